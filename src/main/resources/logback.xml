@@ -2,7 +2,8 @@
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
   <!-- Masks 14 to 19 digits in a row, which could be a card number, in the messages of all libraries. -->
   <property name="TEXT" value="%replace(%msg%n%xEx){'\d{14,19}','[digits]'}%nopex"/>
-  <property name="LINE" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} ${TEXT}"/>
+  <property name="TRACE" value="%replace(%X{trace_id}){'.+','trace_id=$0 '}"/>
+  <property name="LINE" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} ${TRACE}${TEXT}"/>
   <!--
     USHER_LOG, an environment variable or system property, names one of these three. Standard error, so that standard
     output has only the results of a command.

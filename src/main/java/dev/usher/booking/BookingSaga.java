@@ -6,6 +6,7 @@ import dev.usher.booking.Bookings.Refused;
 import dev.usher.booking.Bookings.Result;
 import dev.usher.booking.Bookings.Unavailable;
 import dev.usher.booking.SagaStep.StepKind;
+import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,6 +92,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
 
   private final TimerScheduler<Command> timers;
   private final SagaFlow flow;
+  private final TraceContext trace;
   private final Consumer<ActorRef<Command>> onEnd;
 
   /** The callers that wait for the result, with their orders. */
@@ -109,10 +111,12 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       SagaFlow flow,
+      TraceContext trace,
       Consumer<ActorRef<Command>> onEnd) {
     super(context);
     this.timers = timers;
     this.flow = flow;
+    this.trace = trace;
     this.onEnd = onEnd;
     scheduleSuspend();
   }
@@ -122,8 +126,11 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
    *     answered, with the saga's result
    */
   static Behavior<Command> create(SagaFlow flow, Consumer<ActorRef<Command>> onEnd) {
+    // Of the call that starts the saga.
+    var trace = TraceContext.current();
     return Behaviors.setup(
-        context -> Behaviors.withTimers(timers -> new BookingSaga(context, timers, flow, onEnd)));
+        context ->
+            Behaviors.withTimers(timers -> new BookingSaga(context, timers, flow, trace, onEnd)));
   }
 
   @Override
@@ -236,7 +243,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
     paymentChanged = false;
     getContext()
         .pipeToSelf(
-            step.action().get(),
+            trace.step(step.kind().name(), step.order().bookingId(), step.action()),
             (next, failure) -> {
               if (failure != null) {
                 throw new IllegalStateException("step " + step.kind() + " must not fail", failure);

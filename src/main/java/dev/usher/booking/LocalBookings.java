@@ -10,6 +10,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -80,7 +81,8 @@ public final class LocalBookings implements Bookings {
   public CompletionStage<Result> book(BookingRequest request, Duration timeout) {
     var sagaTimeout =
         timeout.compareTo(REPLY_MARGIN.multipliedBy(2)) > 0 ? timeout.minus(REPLY_MARGIN) : timeout;
-    return limitInFlight(() -> book(request, sagaTimeout, timeout));
+    return TraceContext.current()
+        .resumeAfter(limitInFlight(() -> book(request, sagaTimeout, timeout)));
   }
 
   /**

@@ -366,7 +366,7 @@ public final class ChatbotActor
   /** Nothing was changed, so the user may send the same message again. */
   private Effect<ChatState.ChatEvent, ChatState> failTurn(
       ChatState state, PendingTurn current, String cause) {
-    context.getLog().warn("chat turn failed: cause=\"{}\"", cause);
+    context.getLog().warn("chat turn failed: conversation={} cause=\"{}\"", id, cause);
     sendReply(current, immediateReply(state, current.turn(), ReplyId.READ_FAILED));
     return Effect().unstashAll();
   }

@@ -6,6 +6,8 @@ import dev.usher.auth.AuthProtocol.Secret;
 import dev.usher.grpc.limit.CallLimits;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.replica.GroupUnavailableException;
+import dev.usher.trace.CallTracer;
+import dev.usher.trace.TraceContext;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,7 @@ public final class CallAuthorizer {
   private final CallLimits limits;
   private final LongSupplier nanoTime;
   private final CallAudit audit;
+  private final CallTracer tracer;
 
   public CallAuthorizer(
       String service,
@@ -43,13 +46,15 @@ public final class CallAuthorizer {
       ActorRef<AuthProtocol.Request> auth,
       CallLimits limits,
       LongSupplier nanoTime,
-      CallAudit audit) {
+      CallAudit audit,
+      CallTracer tracer) {
     this.service = service;
     this.system = system;
     this.auth = auth;
     this.limits = limits;
     this.nanoTime = nanoTime;
     this.audit = audit;
+    this.tracer = tracer;
   }
 
   /** Runs a method that changes nothing. Late: DEADLINE_EXCEEDED. */
@@ -174,11 +179,23 @@ public final class CallAuthorizer {
       Function<CallContext, CompletionStage<T>> body) {
     try {
       var deadline = parseDeadline.get();
-      return authorize(method, metadata, deadline)
-          .thenCompose(call -> withDeadline(body.apply(call), deadline, lateError));
+      return tracer.trace(
+          service,
+          method,
+          metadata.getText(CallTracer.HEADER),
+          CallAuthorizer::errorType,
+          () ->
+              authorize(method, metadata, deadline)
+                  .thenCompose(call -> withDeadline(body.apply(call), deadline, lateError)));
     } catch (ApiErrors.CallException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  private static String errorType(Throwable failure) {
+    return failure instanceof ApiErrors.CallException error
+        ? error.reason().name()
+        : failure.getClass().getSimpleName();
   }
 
   /** Identifies the caller and checks its role. */
@@ -221,6 +238,12 @@ public final class CallAuthorizer {
   }
 
   private CompletionStage<CallContext> authenticate(
+      CallContext anonymous, Secret token, boolean linearizable) {
+    return TraceContext.waitFor(
+        "check", "session", () -> checkSession(anonymous, token, linearizable));
+  }
+
+  private CompletionStage<CallContext> checkSession(
       CallContext anonymous, Secret token, boolean linearizable) {
     var deadline = anonymous.deadline();
     var timeout = deadline.stepTimeout();

@@ -40,6 +40,7 @@ import dev.usher.payment.stripe.StripeWebhookHandler;
 import dev.usher.raft.NodeId;
 import dev.usher.seats.SeatGroups;
 import dev.usher.sharding.ShardedEntities;
+import dev.usher.trace.CallTracer;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -168,7 +169,7 @@ final class ApplicationActors {
   }
 
   EdgeServices.EdgeDependencies edgeDependencies(
-      BooleanSupplier ready, Metrics metrics, AuditLogs audit) {
+      BooleanSupplier ready, Metrics metrics, AuditLogs audit, CallTracer tracer) {
     return new EdgeServices.EdgeDependencies(
         seats,
         auth,
@@ -190,7 +191,8 @@ final class ApplicationActors {
             random,
             metrics.registry(),
             settings.limits(),
-            new CallAudit(audit, InstantSource.system())));
+            new CallAudit(audit, InstantSource.system()),
+            tracer));
   }
 
   private WebSettings webSettings() {

@@ -2,6 +2,7 @@ package dev.usher.node;
 
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.usher.trace.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
@@ -10,7 +11,9 @@ import java.util.regex.Pattern;
  * card number, as the text format does. Used by logback.xml.
  */
 public final class JsonLogEncoder extends JsonEncoder {
-  private static final Pattern CARD_NUMBER = Pattern.compile("\\d{14,19}");
+  /** A trace id (group 1) is kept: one in a hundred has as many digits in a row. */
+  private static final Pattern TRACE_ID_OR_CARD_NUMBER =
+      Pattern.compile("(\"" + TraceContext.LOG_KEY + "\": ?\"[0-9a-f]{32}\")|\\d{14,19}");
 
   public JsonLogEncoder() {
     setWithMessage(false);
@@ -24,6 +27,9 @@ public final class JsonLogEncoder extends JsonEncoder {
   @Override
   public byte[] encode(ILoggingEvent event) {
     var line = new String(super.encode(event), StandardCharsets.UTF_8);
-    return CARD_NUMBER.matcher(line).replaceAll("[digits]").getBytes(StandardCharsets.UTF_8);
+    return TRACE_ID_OR_CARD_NUMBER
+        .matcher(line)
+        .replaceAll(found -> found.group(1) == null ? "[digits]" : "$1")
+        .getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -9,6 +9,7 @@ import dev.usher.grpc.service.EdgeServices;
 import dev.usher.journal.JournalSetup;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.payment.stripe.StripeProvider;
+import dev.usher.trace.CallTracer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -119,6 +120,8 @@ public final class Node {
     var tls = NodeTls.load(settings.ports());
     stops.push(tls::close);
     protectData();
+    var tracer = tracer();
+    stops.push(tracer::close);
 
     var system = actorSystem();
     stops.push(() -> terminate(system));
@@ -155,7 +158,8 @@ public final class Node {
         edge(
             tls.clientPort(Http.get(system)),
             system,
-            services.edgeDependencies(() -> readiness.notReadyReason().isEmpty(), metrics, audit));
+            services.edgeDependencies(
+                () -> readiness.notReadyReason().isEmpty(), metrics, audit, tracer));
     stops.push(() -> closeEdge(edge));
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);
@@ -194,6 +198,13 @@ public final class Node {
     return StripeProvider.StripeSettings.of(
             settings.payment().baseUrl(), secretKey, settings.clusterName(), returnUrl)
         .withRequestTimeout(settings.payment().requestTimeout());
+  }
+
+  private CallTracer tracer() {
+    return settings
+        .tracingEndpoint()
+        .map(uri -> CallTracer.exportingTo(uri, settings.clusterName(), settings.self().value()))
+        .orElse(CallTracer.OFF);
   }
 
   private AuditLogs openAudit() {

@@ -47,6 +47,7 @@ public record NodeSettings(
     Payment payment,
     Web web,
     LimitSettings limits,
+    Optional<URI> tracingEndpoint,
     ZoneId chatZone) {
 
   /** An entry of {@code cluster.nodes}. */
@@ -181,6 +182,9 @@ public record NodeSettings(
                 .filter(text -> !text.isEmpty())
                 .map(NodeSettings::webDirectory)),
         LimitSettings.from(usher.getConfig("limits")),
+        Optional.of(usher.getString("tracing.endpoint"))
+            .filter(text -> !text.isEmpty())
+            .map(text -> httpUri(text, "tracing.endpoint")),
         zone(usher.getString("chat.zone")));
   }
 

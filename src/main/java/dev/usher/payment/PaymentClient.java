@@ -1,5 +1,6 @@
 package dev.usher.payment;
 
+import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class PaymentClient implements PaymentProvider {
   public CompletionStage<MethodOutcome> createPaymentMethod(
       CardSource card, String userId, String idempotencyKey) {
     return ask(
+        "CreatePaymentMethod",
         to -> new PaymentActor.CreatePaymentMethod(card, userId, idempotencyKey, timeout, to),
         new OutcomeUnknown(NO_RESPONSE));
   }
@@ -53,6 +55,7 @@ public final class PaymentClient implements PaymentProvider {
   @Override
   public CompletionStage<DeleteOutcome> deletePaymentMethod(String paymentMethodId) {
     return ask(
+        "DeletePaymentMethod",
         to -> new PaymentActor.DeletePaymentMethod(paymentMethodId, timeout, to),
         new OutcomeUnknown(NO_RESPONSE));
   }
@@ -60,6 +63,7 @@ public final class PaymentClient implements PaymentProvider {
   @Override
   public CompletionStage<AuthorizeOutcome> authorize(AuthorizationRequest authorization) {
     return ask(
+        "Authorize",
         to -> new PaymentActor.Authorize(authorization, timeout, to),
         new OutcomeUnknown(NO_RESPONSE));
   }
@@ -68,6 +72,7 @@ public final class PaymentClient implements PaymentProvider {
   public CompletionStage<SettlementOutcome> capture(
       String paymentId, String bookingId, OptionalLong amountMinor) {
     return ask(
+        "Capture",
         to -> new PaymentActor.Capture(paymentId, bookingId, amountMinor, timeout, to),
         new OutcomeUnknown(NO_RESPONSE));
   }
@@ -75,6 +80,7 @@ public final class PaymentClient implements PaymentProvider {
   @Override
   public CompletionStage<SettlementOutcome> voidAuthorization(String paymentId, String bookingId) {
     return ask(
+        "VoidAuthorization",
         to -> new PaymentActor.VoidAuthorization(paymentId, bookingId, timeout, to),
         new OutcomeUnknown(NO_RESPONSE));
   }
@@ -83,6 +89,7 @@ public final class PaymentClient implements PaymentProvider {
   public CompletionStage<SettlementOutcome> refund(
       String paymentId, String bookingId, long amountMinor, int sequence) {
     return ask(
+        "Refund",
         to -> new PaymentActor.Refund(paymentId, bookingId, amountMinor, sequence, timeout, to),
         new OutcomeUnknown(NO_RESPONSE));
   }
@@ -90,12 +97,15 @@ public final class PaymentClient implements PaymentProvider {
   @Override
   public CompletionStage<Lookup<Optional<Payment>>> find(String paymentId) {
     return ask(
-        to -> new PaymentActor.Find(paymentId, timeout, to), new LookupFailed<>(NO_RESPONSE));
+        "Find",
+        to -> new PaymentActor.Find(paymentId, timeout, to),
+        new LookupFailed<>(NO_RESPONSE));
   }
 
   @Override
   public CompletionStage<Lookup<List<Payment>>> findByBooking(String bookingId) {
     return ask(
+        "FindByBooking",
         to -> new PaymentActor.FindByBooking(bookingId, timeout, to),
         new LookupFailed<>(NO_RESPONSE));
   }
@@ -104,6 +114,7 @@ public final class PaymentClient implements PaymentProvider {
   public CompletionStage<Lookup<Page>> list(
       Optional<String> userId, int limit, String startingAfter) {
     return ask(
+        "ListPayments",
         to -> new PaymentActor.ListPayments(userId, limit, startingAfter, timeout, to),
         new LookupFailed<>(NO_RESPONSE));
   }
@@ -111,6 +122,7 @@ public final class PaymentClient implements PaymentProvider {
   @Override
   public CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs) {
     return ask(
+        "ListFailedRefunds",
         to -> new PaymentActor.ListFailedRefunds(createdAfterMs, timeout, to),
         new LookupFailed<>(NO_RESPONSE));
   }
@@ -118,8 +130,14 @@ public final class PaymentClient implements PaymentProvider {
   @Override
   public CompletionStage<Lookup<List<Payment>>> uncapturedAuthorizations(long createdBeforeMs) {
     return ask(
+        "ListUncapturedAuthorizations",
         to -> new PaymentActor.ListUncapturedAuthorizations(createdBeforeMs, timeout, to),
         new LookupFailed<>(NO_RESPONSE));
+  }
+
+  private <R> CompletionStage<R> ask(
+      String operation, Function<ActorRef<R>, PaymentActor.Request> request, R noResponse) {
+    return TraceContext.waitFor("provider", operation, () -> ask(request, noResponse));
   }
 
   private <R> CompletionStage<R> ask(

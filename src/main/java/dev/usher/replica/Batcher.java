@@ -1,5 +1,6 @@
 package dev.usher.replica;
 
+import dev.usher.trace.TraceContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,10 @@ public final class Batcher<T, R> {
    *     requests wait
    */
   public CompletionStage<R> submit(T request) {
+    return TraceContext.waitFor("raft propose", "batch", () -> enqueue(request));
+  }
+
+  private CompletionStage<R> enqueue(T request) {
     var pending = new Pending<>(request, new CompletableFuture<R>());
     synchronized (this) {
       if (queue.size() >= MAX_QUEUED) {

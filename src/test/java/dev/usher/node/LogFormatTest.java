@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.trace.TraceContext;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -45,6 +46,22 @@ class LogFormatTest {
   void linesAreTextByDefault() throws Exception {
     assertThat(standardError(Map.of(), context -> context.getLogger("test").info("card {}", CARD)))
         .endsWith(" INFO  test card [digits]\n");
+  }
+
+  @Test
+  @ResourceLock(Resources.SYSTEM_ERR)
+  void aTraceIdIsNotTakenForACardNumber() throws Exception {
+    var id = "ab0123456789012345678cdef0123456";
+    Lines traced =
+        context -> {
+          context.getMDCAdapter().put(TraceContext.LOG_KEY, id);
+          context.getLogger("test").info("card {}", CARD);
+        };
+
+    assertThat(standardError(Map.of(), traced)).endsWith(" trace_id=" + id + " card [digits]\n");
+    assertThat(standardError(Map.of("USHER_LOG", "json"), traced))
+        .contains(id)
+        .doesNotContain(CARD);
   }
 
   @Test

@@ -50,6 +50,7 @@ import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.seats.SeatGroups;
+import dev.usher.trace.CallTracer;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -127,7 +128,8 @@ public final class EdgeServices {
       RandomGenerator random,
       MeterRegistry metrics,
       LimitSettings limits,
-      CallAudit audit) {}
+      CallAudit audit,
+      CallTracer tracer) {}
 
   /** In the order in which reflection lists them. */
   public static final List<ServiceDescription> SERVICES =
@@ -288,6 +290,12 @@ public final class EdgeServices {
 
   private CallAuthorizer authorizer(String service) {
     return new CallAuthorizer(
-        service, system, deps.auth(), limits, deps.runtime().nanoTime(), deps.runtime().audit());
+        service,
+        system,
+        deps.auth(),
+        limits,
+        deps.runtime().nanoTime(),
+        deps.runtime().audit(),
+        deps.runtime().tracer());
   }
 }

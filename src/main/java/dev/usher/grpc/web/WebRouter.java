@@ -194,7 +194,7 @@ public final class WebRouter {
                     RawHeader.create(
                         "Access-Control-Allow-Headers",
                         "authorization, connect-protocol-version, connect-timeout-ms, content-type,"
-                            + " "
+                            + " traceparent, tracestate, "
                             + SessionCookie.PAGE_HEADER),
                     RawHeader.create("Access-Control-Max-Age", "7200")));
   }

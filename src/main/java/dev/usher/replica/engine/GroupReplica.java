@@ -12,6 +12,7 @@ import dev.usher.replica.engine.ReplicaCall.ReadCall;
 import dev.usher.replica.peer.ProposalAttemptResult;
 import dev.usher.replica.peer.ProposalForwarder;
 import dev.usher.replica.statemachine.EnvelopeCodec;
+import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -105,6 +106,11 @@ public final class GroupReplica<V> implements Replica<V> {
 
   @Override
   public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
+    return TraceContext.waitFor(
+        "raft propose", group().value(), () -> startProposal(proposal, timeout));
+  }
+
+  private CompletionStage<ProposalOutcome> startProposal(Proposal proposal, Duration timeout) {
     if (proposals.incrementAndGet() > dependencies.maxInFlight()) {
       proposals.decrementAndGet();
       return CompletableFuture.completedFuture(
@@ -124,6 +130,10 @@ public final class GroupReplica<V> implements Replica<V> {
 
   @Override
   public <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
+    return TraceContext.waitFor("raft read", group().value(), () -> startRead(query, timeout));
+  }
+
+  private <R> CompletionStage<R> startRead(Function<V, R> query, Duration timeout) {
     if (reads.incrementAndGet() > dependencies.maxInFlight()) {
       reads.decrementAndGet();
       return CompletableFuture.failedFuture(
@@ -135,6 +145,10 @@ public final class GroupReplica<V> implements Replica<V> {
 
   @Override
   public <R> CompletionStage<R> readStale(Function<V, R> query) {
+    return TraceContext.waitFor("stale read", group().value(), () -> startStaleRead(query));
+  }
+
+  private <R> CompletionStage<R> startStaleRead(Function<V, R> query) {
     ReadCall<V, R> call = readCall(query, Long.MAX_VALUE);
     dependencies.stateMachine().tell(new StateMachineActor.Read(0, call));
     return call.result();

@@ -45,6 +45,7 @@ import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatModel;
+import dev.usher.trace.CallTracer;
 import io.grpc.Status;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -215,7 +216,8 @@ public final class EdgeFixture implements AutoCloseable {
                 new SecureRandom(),
                 metrics,
                 limits,
-                new CallAudit(audit, InstantSource.system())));
+                new CallAudit(audit, InstantSource.system()),
+                CallTracer.OFF));
     return await(
         EdgeServices.bind(
                 kit.system(),

@@ -1,0 +1,118 @@
+package dev.usher.trace;
+
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.Tracer;
+import io.opentelemetry.api.trace.TracerProvider;
+import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.propagation.TextMapGetter;
+import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
+import io.opentelemetry.sdk.resources.Resource;
+import io.opentelemetry.sdk.trace.SdkTracerProvider;
+import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
+import io.opentelemetry.sdk.trace.export.SpanExporter;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Starts the traces of calls and sends their spans to a collector. Thread-safe. */
+public final class CallTracer implements AutoCloseable {
+  /** The caller's span, as W3C Trace Context defines it. */
+  public static final String HEADER = "traceparent";
+
+  /** Makes no spans. Log lines still have the trace id that a caller sends. */
+  public static final CallTracer OFF = new CallTracer(TracerProvider.noop());
+
+  /** Further spans are dropped while the collector is slow. Each takes less than a kilobyte. */
+  private static final int MAX_QUEUED_SPANS = 8_192;
+
+  private static final int CLOSE_TIMEOUT_SECONDS = 5;
+
+  private final TracerProvider provider;
+  private final Tracer tracer;
+  private final boolean isOn;
+
+  private CallTracer(TracerProvider provider) {
+    this.provider = provider;
+    this.tracer = provider.get("dev.usher");
+    this.isOn = provider instanceof SdkTracerProvider;
+  }
+
+  /**
+   * @param endpoint for OTLP over HTTP, with its path
+   */
+  public static CallTracer exportingTo(URI endpoint, String cluster, String node) {
+    return exportingTo(
+        OtlpHttpSpanExporter.builder().setEndpoint(endpoint.toString()).build(), cluster, node);
+  }
+
+  static CallTracer exportingTo(SpanExporter exporter, String cluster, String node) {
+    return new CallTracer(
+        SdkTracerProvider.builder()
+            .addResource(
+                Resource.builder()
+                    .put("service.name", "usher")
+                    .put("service.namespace", cluster)
+                    .put("service.instance.id", node)
+                    .build())
+            .addSpanProcessor(
+                BatchSpanProcessor.builder(exporter).setMaxQueueSize(MAX_QUEUED_SPANS).build())
+            .build());
+  }
+
+  /**
+   * Runs a call in a span.
+   *
+   * @param traceparent the request's {@link #HEADER}; ignored if malformed
+   * @param errorType names a failure, without any of its content
+   */
+  public <T> CompletionStage<T> trace(
+      String service,
+      String method,
+      Optional<String> traceparent,
+      Function<Throwable, String> errorType,
+      Supplier<CompletionStage<T>> call) {
+    if (!isOn && traceparent.isEmpty()) {
+      return call.get();
+    }
+    var caller =
+        W3CTraceContextPropagator.getInstance()
+            .extract(Context.root(), traceparent.orElse(null), new TraceparentGetter());
+    var span =
+        tracer
+            .spanBuilder(service + "/" + method)
+            .setParent(caller)
+            .setSpanKind(SpanKind.SERVER)
+            .startSpan();
+    var context = new TraceContext(tracer, span);
+    // Continues in the call's context, because an internal error is logged after it.
+    return context.runSpan(span, context, call, errorType);
+  }
+
+  /** Sends the queued spans, unless the collector takes too long. */
+  @Override
+  public void close() {
+    if (provider instanceof SdkTracerProvider sdk) {
+      sdk.shutdown().join(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Leaves {@code tracestate} out: it is a stranger's text, and would be in every span. */
+  private static final class TraceparentGetter implements TextMapGetter<String> {
+    @Override
+    @SuppressWarnings("deprecation") // Has to be implemented.
+    public Iterable<String> keys(String traceparent) {
+      return List.of(HEADER);
+    }
+
+    @Override
+    public @Nullable String get(@Nullable String traceparent, String key) {
+      return key.equals(HEADER) ? traceparent : null;
+    }
+  }
+}
