@@ -5,20 +5,17 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.TracerProvider;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
-import io.opentelemetry.context.propagation.TextMapGetter;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.resources.Resource;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
 import java.net.URI;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Starts the traces of calls and sends their spans to a collector. Thread-safe. */
 public final class CallTracer implements AutoCloseable {
@@ -80,9 +77,13 @@ public final class CallTracer implements AutoCloseable {
     if (!isOn && traceparent.isEmpty()) {
       return call.get();
     }
+    // Without tracestate: it is a stranger's text, and would be in every span.
     var caller =
         W3CTraceContextPropagator.getInstance()
-            .extract(Context.root(), traceparent.orElse(null), new TraceparentGetter());
+            .extract(
+                Context.root(),
+                traceparent.orElse(null),
+                (value, key) -> key.equals(HEADER) ? value : null);
     var span =
         tracer
             .spanBuilder(service + "/" + method)
@@ -99,20 +100,6 @@ public final class CallTracer implements AutoCloseable {
   public void close() {
     if (provider instanceof SdkTracerProvider sdk) {
       sdk.shutdown().join(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-    }
-  }
-
-  /** Leaves {@code tracestate} out: it is a stranger's text, and would be in every span. */
-  private static final class TraceparentGetter implements TextMapGetter<String> {
-    @Override
-    @SuppressWarnings("deprecation") // Has to be implemented.
-    public Iterable<String> keys(String traceparent) {
-      return List.of(HEADER);
-    }
-
-    @Override
-    public @Nullable String get(@Nullable String traceparent, String key) {
-      return key.equals(HEADER) ? traceparent : null;
     }
   }
 }
