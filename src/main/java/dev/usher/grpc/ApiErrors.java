@@ -226,7 +226,7 @@ public final class ApiErrors {
       ErrorReason reason, String message, Map<String, String> metadata, Duration retryAfter) {
     var sent = TruncatedError.truncate(message, metadata);
     var status = status(reason, sent.message()).addDetails(Any.pack(info(reason, sent.metadata())));
-    if (reason.retriable()) {
+    if (reason.retriable() || metadata.containsKey(RETRY_AFTER_SECONDS)) {
       var delay = retryAfter.isZero() ? RETRY_DELAY : retryAfter;
       status.addDetails(Any.pack(retryInfo(delay)));
     }

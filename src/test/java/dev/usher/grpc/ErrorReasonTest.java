@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.rpc.Code;
+import com.google.rpc.RetryInfo;
 import dev.usher.directory.DirectoryReason;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.seats.SeatReason;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -101,6 +103,14 @@ class ErrorReasonTest {
     assertThat(
             Arrays.stream(ErrorReason.values()).filter(r -> r.code() == Code.FAILED_PRECONDITION))
         .noneMatch(ErrorReason::retriable);
+  }
+
+  @Test
+  void aSeatLimitThatEndsByItselfHasRetryInfo() {
+    var error =
+        ApiErrors.of(ErrorReason.SEAT_LIMIT_PER_USER, "", Map.of("retryAfterSeconds", "60"));
+
+    assertThat(error.status().getDetailsList()).anyMatch(detail -> detail.is(RetryInfo.class));
   }
 
   @Test
