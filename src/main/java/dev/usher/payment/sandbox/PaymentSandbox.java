@@ -1,39 +1,20 @@
 package dev.usher.payment.sandbox;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
-import java.net.InetSocketAddress;
+import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBinding;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpCharsets;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
-import org.apache.pekko.http.javadsl.model.HttpMethods;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
+import org.apache.hc.core5.io.Closer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,27 +28,24 @@ import org.slf4j.LoggerFactory;
  */
 public final class PaymentSandbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentSandbox.class);
-  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+  private static final int BACKLOG = 1_024;
   private static final String ALPHABET =
       "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
   private final SandboxSettings settings;
   private final SandboxLedger ledger;
-  private final ActorSystem<Void> system;
-  private final ServerBinding binding;
+  private final SandboxServer server;
   private final WebhookSender.WebhookPoller webhooks;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private PaymentSandbox(
       SandboxSettings settings,
       SandboxLedger ledger,
-      ActorSystem<Void> system,
-      ServerBinding binding,
+      SandboxServer server,
       WebhookSender.WebhookPoller webhooks) {
     this.settings = settings;
     this.ledger = ledger;
-    this.system = system;
-    this.binding = binding;
+    this.server = server;
     this.webhooks = webhooks;
   }
 
@@ -94,7 +72,21 @@ public final class PaymentSandbox implements AutoCloseable {
       SandboxSettings settings,
       InstantSource clock,
       Function<Duration, CompletionStage<Boolean>> delay) {
-    int port = freePort(settings);
+    var listener = listen(settings);
+    try {
+      return start(settings, clock, delay, listener);
+    } catch (RuntimeException e) {
+      Closer.closeQuietly(listener);
+      throw e;
+    }
+  }
+
+  private static PaymentSandbox start(
+      SandboxSettings settings,
+      InstantSource clock,
+      Function<Duration, CompletionStage<Boolean>> delay,
+      ServerSocket listener) {
+    int port = listener.getLocalPort();
     var recovered =
         LedgerFile.RecoveredLedger.open(
             settings.dataDir(),
@@ -116,26 +108,14 @@ public final class PaymentSandbox implements AutoCloseable {
             new QueryHandler(ledger, json, faults, clock::millis),
             json,
             settings);
-    var system = ActorSystem.<Void>create(Behaviors.empty(), "usher-sandbox", config());
-    try {
-      var binding =
-          Http.get(system)
-              .newServerAt(settings.host(), port)
-              .bind(new HttpAdapter(api, system)::handle)
-              .toCompletableFuture()
-              .join();
-      var webhooks =
-          new WebhookSender.WebhookPoller(
-              new WebhookSender(ledger, settings.webhooks(), json, faults, clock::millis),
-              !settings.webhooks().isEmpty());
-      var sandbox = new PaymentSandbox(settings, ledger, system, binding, webhooks);
-      LOG.info("sandbox=started address={} ledger={}", sandbox.baseUrl(), settings.dataDir());
-      return sandbox;
-    } catch (CompletionException e) {
-      system.terminate();
-      close(ledger);
-      throw bindFailure(settings, e.getCause() == null ? e : e.getCause());
-    }
+    var webhooks =
+        new WebhookSender.WebhookPoller(
+            new WebhookSender(ledger, settings.webhooks(), json, faults, clock::millis),
+            !settings.webhooks().isEmpty());
+    var sandbox =
+        new PaymentSandbox(settings, ledger, SandboxServer.start(listener, api), webhooks);
+    LOG.info("sandbox=started address={} ledger={}", sandbox.baseUrl(), settings.dataDir());
+    return sandbox;
   }
 
   private static CompletionStage<Boolean> delay(Duration time) {
@@ -143,21 +123,17 @@ public final class PaymentSandbox implements AutoCloseable {
         .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
   }
 
-  /** Checks the port before the actor system does, which would log a stack trace. */
-  private static int freePort(SandboxSettings settings) {
-    try (var socket = new ServerSocket()) {
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(settings.host(), settings.port()));
-      return socket.getLocalPort();
+  private static ServerSocket listen(SandboxSettings settings) {
+    try {
+      return new ServerSocket(settings.port(), BACKLOG, InetAddress.getByName(settings.host()));
     } catch (IOException e) {
       throw bindFailure(settings, e);
     }
   }
 
   private static SandboxException bindFailure(SandboxSettings settings, Throwable cause) {
-    boolean busy = cause instanceof BindException || cause.getCause() instanceof BindException;
     var reason =
-        busy
+        cause instanceof BindException
             ? "the port is in use, or the host is not an address of this machine; set"
                 + " usher.sandbox.host and usher.sandbox.port"
             : cause.toString();
@@ -169,38 +145,16 @@ public final class PaymentSandbox implements AutoCloseable {
 
   private static String newId(String prefix, SecureRandom random) {
     var id = new StringBuilder(prefix);
-    random.ints(24, 0, ALPHABET.length()).forEach(i -> id.append(ALPHABET.charAt(i)));
+    var bytes = new byte[24];
+    random.nextBytes(bytes);
+    for (byte b : bytes) {
+      id.append(ALPHABET.charAt(Math.floorMod(b, ALPHABET.length())));
+    }
     return id.toString();
   }
 
-  /** Independent of a node's configuration. */
-  private static Config config() {
-    return ConfigFactory.parseString(
-            """
-            pekko.actor.provider = local
-            pekko.loglevel = WARNING
-            pekko.loggers = ["org.apache.pekko.event.slf4j.Slf4jLogger"]
-            pekko.logging-filter = "org.apache.pekko.event.slf4j.Slf4jLoggingFilter"
-            pekko.logger-startup-timeout = 60s
-            pekko.jvm-exit-on-fatal-error = off
-            pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
-            pekko.coordinated-shutdown.exit-jvm = off
-            pekko.http.server.server-header = "usher-sandbox"
-            pekko.http.server.max-connections = 4096
-            pekko.http.server.pipelining-limit = 1
-            pekko.http.server.idle-timeout = 60s
-            pekko.http.server.request-timeout = infinite
-            pekko.http.server.backlog = 1024
-            # Stripe's own client sends expand[] as it is.
-            pekko.http.server.parsing.uri-parsing-mode = relaxed
-            pekko.http.server.parsing.max-content-length = 64k
-            """)
-        .withFallback(ConfigFactory.defaultReference())
-        .resolve();
-  }
-
   public int port() {
-    return binding.localAddress().getPort();
+    return server.port();
   }
 
   /** For example {@code http://127.0.0.1:7500}. */
@@ -221,10 +175,7 @@ public final class PaymentSandbox implements AutoCloseable {
   public void close() {
     if (closed.compareAndSet(false, true)) {
       webhooks.close();
-      binding.unbind().toCompletableFuture().join();
-      binding.terminate(STOP_TIMEOUT).toCompletableFuture().join();
-      system.terminate();
-      system.getWhenTerminated().toCompletableFuture().join();
+      server.close();
       close(ledger);
     }
   }
@@ -247,79 +198,6 @@ public final class PaymentSandbox implements AutoCloseable {
 
     SandboxException(String message, Throwable cause) {
       super(message, cause);
-    }
-  }
-
-  /** Connects Pekko HTTP with the {@link SandboxApi}. Never logs a body. */
-  private static final class HttpAdapter {
-    private static final long BODY_TIMEOUT_MS = 5_000;
-
-    private final SandboxApi api;
-    private final ActorSystem<?> system;
-
-    HttpAdapter(SandboxApi api, ActorSystem<?> system) {
-      this.api = api;
-      this.system = system;
-    }
-
-    CompletionStage<HttpResponse> handle(HttpRequest request) {
-      // Not on the ledger's thread, where it would delay the next fsync.
-      return readForm(request)
-          .thenCompose(form -> api.handle(toRequest(request, form)))
-          .exceptionally(SandboxApi.Response::of)
-          .thenApplyAsync(HttpAdapter::toHttp, system.executionContext());
-    }
-
-    private CompletionStage<String> readForm(HttpRequest request) {
-      if (!request.method().equals(HttpMethods.POST)) {
-        request.discardEntityBytes(system);
-        return CompletableFuture.completedFuture(request.getUri().rawQueryString().orElse(""));
-      }
-      return request
-          .entity()
-          .toStrict(BODY_TIMEOUT_MS, system)
-          .thenApply(strict -> strict.getData().decodeString(StandardCharsets.UTF_8))
-          .exceptionally(
-              failure -> {
-                var cause = failure instanceof CompletionException ? failure.getCause() : failure;
-                throw new FormParams.BadRequestException(
-                    cause instanceof EntityStreamSizeException
-                        ? StripeApiError.bodyTooLong()
-                        : StripeApiError.bodyUnreadable());
-              });
-    }
-
-    private static SandboxApi.Request toRequest(HttpRequest request, String form) {
-      return new SandboxApi.Request(
-          request.method().name(),
-          request.getUri().path(),
-          form,
-          header(request, "Authorization").orElse(""),
-          header(request, "Idempotency-Key"));
-    }
-
-    private static Optional<String> header(HttpRequest request, String name) {
-      return request.getHeader(name).map(HttpHeader::value);
-    }
-
-    private static HttpResponse toHttp(SandboxApi.Response response) {
-      return HttpResponse.create()
-          .withStatus(StatusCodes.get(response.status()))
-          .addHeaders(
-              response.headers().entrySet().stream()
-                  .<HttpHeader>map(header -> RawHeader.create(header.getKey(), header.getValue()))
-                  .toList())
-          .withEntity(HttpEntities.create(type(response.format()), response.body()));
-    }
-
-    private static ContentType.NonBinary type(SandboxApi.Response.Format format) {
-      return switch (format) {
-        case JSON -> ContentTypes.APPLICATION_JSON;
-        case HTML -> ContentTypes.TEXT_HTML_UTF8;
-        case TEXT -> ContentTypes.TEXT_PLAIN_UTF8;
-        case CSS -> MediaTypes.TEXT_CSS.toContentType(HttpCharsets.UTF_8);
-        case SCRIPT -> MediaTypes.APPLICATION_JAVASCRIPT.toContentType(HttpCharsets.UTF_8);
-      };
     }
   }
 }

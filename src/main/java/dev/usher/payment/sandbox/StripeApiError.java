@@ -142,11 +142,6 @@ record StripeApiError(
         null);
   }
 
-  static StripeApiError bodyUnreadable() {
-    return new StripeApiError(
-        400, "invalid_request_error", "body_unreadable", null, "The body cannot be read.", null);
-  }
-
   static StripeApiError ledgerFailed() {
     return new StripeApiError(
         500, "api_error", "ledger_failed", null, "The ledger cannot be written.", null);

@@ -5,23 +5,30 @@ import static java.util.Objects.requireNonNull;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
 import dev.usher.payment.stripe.StripeWebhookHandler;
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.config.RequestConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,19 +43,31 @@ final class WebhookSender implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookSender.class);
   private static final int MAX_EVENTS_PER_POLL = 256;
-  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
+  private static final int MAX_CONNECTIONS_PER_SERVER = 4;
+  private static final Timeout TIMEOUT = Timeout.ofSeconds(10);
+  private static final RequestConfig REQUEST =
+      RequestConfig.custom().setConnectionRequestTimeout(TIMEOUT).build();
 
   private final SandboxLedger ledger;
   private final Map<String, SandboxSettings.WebhookEndpoint> endpoints;
   private final StripeJsonWriter json;
   private final FaultInjector.ActiveFaults faults;
   private final LongSupplier nowMs;
-  private final HttpClient client =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(RESPONSE_TIMEOUT)
-          .build();
-
+  private final CloseableHttpClient client =
+      HttpClients.createMinimal(
+          PoolingHttpClientConnectionManagerBuilder.create()
+              .setConnectionFactory(
+                  ManagedHttpClientConnectionFactory.builder()
+                      .http1Config(SandboxServer.HTTP)
+                      .build())
+              .setMaxConnTotal(MAX_EVENTS_PER_POLL)
+              .setMaxConnPerRoute(MAX_CONNECTIONS_PER_SERVER)
+              .setDefaultConnectionConfig(
+                  ConnectionConfig.custom()
+                      .setConnectTimeout(TIMEOUT)
+                      .setSocketTimeout(TIMEOUT)
+                      .build())
+              .build());
   private final Map<String, DeliverySchedule> schedules;
   private boolean holdNext = true;
 
@@ -85,7 +104,10 @@ final class WebhookSender implements AutoCloseable {
         (endpoint, schedule) ->
             schedule
                 .takeDue(pending.getOrDefault(endpoint, List.of()), this::plan, now)
-                .forEach(due -> send(due.event(), endpoint, due.copies())));
+                .forEach(
+                    due ->
+                        Thread.startVirtualThread(
+                            () -> send(due.event(), endpoint, due.copies()))));
   }
 
   private DeliverySchedule.PlannedDelivery plan(WebhookEvent event) {
@@ -106,23 +128,24 @@ final class WebhookSender implements AutoCloseable {
     return new DeliverySchedule.PlannedDelivery(due, 0, copies);
   }
 
+  /** Blocks its virtual thread until the delivery has failed or is recorded. */
   private void send(WebhookEvent event, String endpoint, int copies) {
-    CompletionStage<Integer> status = post(event, endpoint);
-    for (int copy = 1; copy < copies; copy++) {
-      status = status.thenCompose(first -> post(event, endpoint));
+    boolean delivered = false;
+    for (int copy = 0; copy < copies; copy++) {
+      delivered = post(event, endpoint);
     }
-    status
-        .exceptionally(failure -> 0)
-        .thenCompose(code -> onResponse(event, endpoint, code))
-        .exceptionally(
-            failure -> {
-              LOG.warn("event=not-recorded id={} reason={}", event.id(), failure.toString());
-              return null;
-            });
+    if (finishAttempt(event, endpoint, delivered)) {
+      var done = CommandHandler.Decision.accept(new EventDelivered(event.id(), endpoint));
+      ledger
+          .write(new SandboxLedger.WriteRequest(null, "", (state, time) -> done))
+          .toCompletableFuture()
+          .join();
+      removeInFlight(endpoint, event.id());
+    }
   }
 
-  /** Starts with another server for each event. */
-  private CompletionStage<Integer> post(WebhookEvent event, String address) {
+  /** Whether a server accepted the event. Starts with another server for each event. */
+  private boolean post(WebhookEvent event, String address) {
     var endpoint = requireNonNull(endpoints.get(address), address);
     var body = json.write(event, false).toString();
     var signature =
@@ -130,66 +153,42 @@ final class WebhookSender implements AutoCloseable {
             endpoint.secret(), nowMs.getAsLong() / 1000, body);
     int servers = endpoint.urls().size();
     int first = Math.floorMod(event.id().hashCode(), servers);
-    var status = post(endpoint.urls().get(first), signature, body);
-    for (int i = 1; i < servers; i++) {
-      var next = endpoint.urls().get((first + i) % servers);
-      status =
-          status
-              .exceptionally(failure -> 0)
-              .thenCompose(
-                  code ->
-                      isAccepted(code)
-                          ? CompletableFuture.completedFuture(code)
-                          : post(next, signature, body));
+    for (int i = 0; i < servers; i++) {
+      if (post(endpoint.urls().get((first + i) % servers), signature, body)) {
+        return true;
+      }
     }
-    return status;
+    return false;
   }
 
-  private static boolean isAccepted(int status) {
-    return status >= 200 && status < 300;
+  private boolean post(URI url, String signature, String body) {
+    var request = new HttpPost(url);
+    request.setConfig(REQUEST);
+    request.setHeader("Stripe-Signature", signature);
+    request.setEntity(new StringEntity(body, ContentType.APPLICATION_JSON));
+    try {
+      return client.execute(request, response -> response.getCode() / 100 == 2);
+    } catch (IOException | IllegalStateException e) {
+      // A closed client throws IllegalStateException.
+      return false;
+    }
   }
 
-  private CompletionStage<Integer> post(URI url, String signature, String body) {
-    var request =
-        HttpRequest.newBuilder(url)
-            .timeout(RESPONSE_TIMEOUT)
-            .header("Content-Type", "application/json; charset=utf-8")
-            .header("Stripe-Signature", signature)
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
-    return client
-        .sendAsync(request, HttpResponse.BodyHandlers.discarding())
-        .thenApply(HttpResponse::statusCode);
-  }
-
-  /**
-   * @param status the HTTP status, or 0 if there was no response
-   */
-  private synchronized CompletionStage<?> onResponse(
-      WebhookEvent event, String endpoint, int status) {
-    var schedule = schedule(endpoint);
+  /** Returns whether this was the last attempt; if not, plans the next one. */
+  private synchronized boolean finishAttempt(
+      WebhookEvent event, String endpoint, boolean delivered) {
     long now = nowMs.getAsLong();
-    boolean delivered = isAccepted(status);
-    boolean expired = !delivered && now - event.createdMs() >= MAX_EVENT_AGE.toMillis();
-    if (!delivered && !expired) {
-      schedule.failed(event.id(), now);
-      return CompletableFuture.completedFuture(status);
-    }
     if (delivered) {
-      schedule.succeeded(now);
+      schedule(endpoint).succeeded(now);
+      LOG.debug("event=delivered id={} endpoint={}", event.id(), endpoint);
+      return true;
     }
-    LOG.info(
-        "event={} id={} endpoint={}", delivered ? "delivered" : "expired", event.id(), endpoint);
-    return ledger
-        .write(
-            new SandboxLedger.WriteRequest(
-                null,
-                "",
-                (state, time) ->
-                    CommandHandler.Decision.accept(new EventDelivered(event.id(), endpoint))))
-
-        // Not on the ledger's thread: sendDue() waits for it while it holds the lock.
-        .thenAcceptAsync(recorded -> removeInFlight(endpoint, event.id()));
+    if (now - event.createdMs() >= MAX_EVENT_AGE.toMillis()) {
+      LOG.info("event=expired id={} endpoint={}", event.id(), endpoint);
+      return true;
+    }
+    schedule(endpoint).failed(event.id(), now);
+    return false;
   }
 
   private synchronized void removeInFlight(String endpoint, String eventId) {
@@ -202,7 +201,7 @@ final class WebhookSender implements AutoCloseable {
 
   @Override
   public void close() {
-    client.shutdownNow();
+    client.close(CloseMode.IMMEDIATE);
   }
 
   /** Calls {@link #sendDue} at a fixed interval. */
@@ -255,7 +254,7 @@ final class WebhookSender implements AutoCloseable {
    * <p>Bounded, because it is only given the oldest events.
    */
   static final class DeliverySchedule {
-    static final int MAX_IN_FLIGHT = 16;
+    static final int MAX_IN_FLIGHT = 128;
 
     private static final long FIRST_BACKOFF_MS = 1_000;
     private static final long MAX_BACKOFF_MS = 3_600_000;
