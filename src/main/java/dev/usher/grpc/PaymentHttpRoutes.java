@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -50,17 +51,23 @@ public final class PaymentHttpRoutes {
     if (signature.isEmpty()) {
       return reject(request, StatusCodes.BAD_REQUEST, "The Stripe-Signature header is missing.\n");
     }
-    return request
-        .entity()
-        .withSizeLimit(PaymentWebhookHandler.MAX_BODY_BYTES)
-        // Without the second limit Pekko reads one from its configuration for every request.
-        .toStrict(BODY_TIMEOUT_MS, PaymentWebhookHandler.MAX_BODY_BYTES, system)
+    return readBody(request.entity())
         .thenApply(strict -> webhook.receive(signature, strict.getData().toArray()))
         .handle(
             (valid, failure) ->
                 failure == null && valid
                     ? text(StatusCodes.OK, "")
                     : text(StatusCodes.BAD_REQUEST, "Invalid event or signature.\n"));
+  }
+
+  private CompletionStage<HttpEntity.Strict> readBody(HttpEntity entity) {
+    // The handler checks the size of what has arrived as a whole.
+    return entity instanceof HttpEntity.Strict whole
+        ? CompletableFuture.completedFuture(whole)
+        : entity
+            .withSizeLimit(PaymentWebhookHandler.MAX_BODY_BYTES)
+            // Without the second limit Pekko reads one from its configuration for every request.
+            .toStrict(BODY_TIMEOUT_MS, PaymentWebhookHandler.MAX_BODY_BYTES, system);
   }
 
   /** Says nothing about the payment: its outcome is in the booking. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
@@ -81,6 +82,19 @@ class TransportTest {
                 edge.client.call(
                     method, Empty.getDefaultInstance(), Empty.getDefaultInstance(), ""));
     assertThat(thrown.getStatus().getCode()).isEqualTo(Code.UNIMPLEMENTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CreateHold", "GetHold"})
+  void aMalformedMessageIsInvalidOnTheFastPathAndOffIt(String method) {
+    var notUtf8 = BytesValue.of(ByteString.fromHex("ff"));
+
+    var error =
+        edge.client.callExpectingError(
+            BookingService.name + "/" + method, notUtf8, TestAuthActor.ALICE);
+
+    assertThat(error.code()).isEqualTo(Code.INVALID_ARGUMENT);
+    assertThat(error.message()).contains("not a valid message");
   }
 
   @Test

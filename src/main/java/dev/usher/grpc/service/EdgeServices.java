@@ -1,5 +1,12 @@
 package dev.usher.grpc.service;
 
+import static dev.usher.api.booking.v1.BookingService.Serializers.BookingSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.CreateBookingRequestSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.CreateHoldRequestSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.HoldSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsRequestSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
+
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.AuthServicePowerApiHandlerFactory;
 import dev.usher.api.booking.v1.BookingService;
@@ -28,6 +35,7 @@ import dev.usher.grpc.PaymentHttpRoutes;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.UnaryFastPath;
 import dev.usher.grpc.booking.BookingCalls;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.SeatWatch;
@@ -197,8 +205,6 @@ public final class EdgeServices {
   }
 
   private Map<String, RequestRouter.Handler> handlers(SeatWatch.WatchSettings watchSettings) {
-    var ticketCodes =
-        new TicketCodes(deps.payments().directory(), deps.seats(), deps.runtime().random());
     var cards =
         new PaymentMethodCalls(
             deps.payments().client(),
@@ -221,18 +227,7 @@ public final class EdgeServices {
                 system)
             ::apply,
         BookingService.name,
-        BookingServicePowerApiHandlerFactory.create(
-                new BookingGrpcService(
-                    authorizer(BookingService.name),
-                    deps.seats(),
-                    new BookingCalls(deps.bookings(), deps.seats(), ticketCodes, requestIds),
-                    ticketCodes,
-                    requestIds,
-                    watchSettings,
-                    drainControl),
-                exceptionMapper,
-                system)
-            ::apply,
+        bookings(watchSettings),
         PaymentService.name,
         PaymentServicePowerApiHandlerFactory.create(payments(cards), exceptionMapper, system)
             ::apply,
@@ -253,6 +248,34 @@ public final class EdgeServices {
         HealthPowerApiHandlerFactory.create(health(), exceptionMapper, system)::apply,
         RequestRouter.REFLECTION,
         ServerReflection.create(SERVICES, system)::apply);
+  }
+
+  private RequestRouter.Handler bookings(SeatWatch.WatchSettings watchSettings) {
+    var ticketCodes =
+        new TicketCodes(deps.payments().directory(), deps.seats(), deps.runtime().random());
+    var service =
+        new BookingGrpcService(
+            authorizer(BookingService.name),
+            deps.seats(),
+            new BookingCalls(deps.bookings(), deps.seats(), ticketCodes, requestIds),
+            ticketCodes,
+            requestIds,
+            watchSettings,
+            drainControl);
+    var generated = BookingServicePowerApiHandlerFactory.create(service, exceptionMapper, system);
+    return new UnaryFastPath(generated::apply, exceptionMapper, system)
+        .with(
+            "ListSeats",
+            ListSeatsRequestSerializer,
+            ListSeatsResponseSerializer,
+            service::listSeats)
+        .with("CreateHold", CreateHoldRequestSerializer, HoldSerializer, service::createHold)
+        .with(
+            "CreateBooking",
+            CreateBookingRequestSerializer,
+            BookingSerializer,
+            service::createBooking)
+        .handler();
   }
 
   private PaymentGrpcService payments(PaymentMethodCalls cards) {

@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
@@ -62,6 +64,12 @@ final class StripeHttpClient implements AutoCloseable {
           .mapToObj(Duration::ofMillis)
           .toArray(Duration[]::new);
 
+  private static final Pattern PATH_SEPARATOR = Pattern.compile("[/?]");
+
+  private record Series(String resource, String status) {}
+
+  // Looking a timer up in the registry costs more than recording.
+  private final Map<Series, Timer> timers = new ConcurrentHashMap<>();
   private final StripeProvider.StripeSettings settings;
   private final MeterRegistry registry;
   private final CloseableHttpClient client;
@@ -228,14 +236,17 @@ final class StripeHttpClient implements AutoCloseable {
    */
   private void record(HttpUriRequestBase request, String status, Timer.Sample started) {
     // "/v1/payment_intents/pi_1/capture?…": the third part has no identifiers.
-    var resource = request.getPath().split("[/?]", 4)[2];
-    started.stop(
-        Timer.builder("usher.provider.requests")
-            .description("Requests to the payment provider, repetitions included.")
-            .tag("resource", resource)
-            .tag("status", status)
-            .serviceLevelObjectives(LATENCY_BUCKETS)
-            .register(registry));
+    var resource = PATH_SEPARATOR.split(request.getPath(), 4)[2];
+    started.stop(timers.computeIfAbsent(new Series(resource, status), this::timer));
+  }
+
+  private Timer timer(Series series) {
+    return Timer.builder("usher.provider.requests")
+        .description("Requests to the payment provider, repetitions included.")
+        .tag("resource", series.resource())
+        .tag("status", series.status())
+        .serviceLevelObjectives(LATENCY_BUCKETS)
+        .register(registry);
   }
 
   /**

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.slf4j.Logger;
@@ -137,6 +138,8 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
     static final Duration TOLERANCE = Duration.ofMinutes(5);
 
     private static final int MAX_HEADER_LENGTH = 1_000;
+    private static final Pattern TIME = Pattern.compile("t=[0-9]{1,12}");
+    private static final Pattern SIGNATURE = Pattern.compile("v1=[0-9a-f]{64}");
 
     private StripeSignature() {}
 
@@ -179,9 +182,9 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
         for (var part :
             header.length() > MAX_HEADER_LENGTH ? new String[0] : header.split(",", -1)) {
           var item = part.strip();
-          if (item.matches("t=[0-9]{1,12}")) {
+          if (TIME.matcher(item).matches()) {
             seconds = OptionalLong.of(Long.parseLong(item.substring(2)));
-          } else if (item.matches("v1=[0-9a-f]{64}")) {
+          } else if (SIGNATURE.matcher(item).matches()) {
             signatures.add(HexFormat.of().parseHex(item.substring(3)));
           }
         }
