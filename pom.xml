@@ -41,7 +41,7 @@
     <usher.lint.phase>prepare-package</usher.lint.phase>
 
     <usher.jvm.opens>--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</usher.jvm.opens>
-    <usher.test.jvm>-Xmx1g ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
+    <usher.test.jvm>-Xmx1g @src/build/jvm.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -501,6 +501,10 @@
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
+            <arg>-J-XX:+UseParallelGC</arg>
+            <arg>-J-Xms1g</arg>
+            <arg>-J-XX:FreqInlineSize=50</arg>
+            <arg>-J-XX:InlineSmallCode=500</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>--should-stop=ifNoError=FLOW</arg>
@@ -656,6 +660,8 @@
             </goals>
             <configuration>
               <skip>${usher.slow.skip}</skip>
+              <!-- Tests of clusters mostly wait for elections and timeouts. -->
+              <forkCount>4</forkCount>
               <groups>${usher.slow}</groups>
             </configuration>
           </execution>
@@ -666,7 +672,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx512m ${usher.jvm.opens}</argLine>
+          <argLine>-Xmx512m @src/build/jvm.options ${usher.jvm.opens}</argLine>
           <!-- The default is the jar, which contains all dependencies a second time. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>

@@ -83,15 +83,14 @@ class JournalTableTest {
   void finishedActorsNeedLittleMemoryAndTheirSnapshotLess() {
     int count = 100_000;
 
-    // Other tests use the same heap meanwhile, so the lowest of several figures counts.
-    var measured = Stream.generate(() -> JournalMemory.ofFinishedActors(count)).limit(3).toList();
-
-    assertThat(measured.stream().mapToLong(JournalMemory::state).min().orElseThrow() / count)
-        .as("bytes per actor")
-        .isLessThan(300);
-    assertThat(measured.stream().mapToLong(JournalMemory::snapshot).min().orElseThrow() / count)
-        .as("bytes per actor for a snapshot")
-        .isLessThan(100);
+    // Other tests use the same heap meanwhile, so a figure that is too high is measured again.
+    assertThat(
+            Stream.generate(() -> JournalMemory.ofFinishedActors(count))
+                .limit(5)
+                .filter(bytes -> bytes.state() / count < 300 && bytes.snapshot() / count < 100)
+                .findFirst())
+        .as("less than 300 bytes per actor, and 100 for a snapshot")
+        .isPresent();
   }
 
   @Test

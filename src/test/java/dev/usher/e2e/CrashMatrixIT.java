@@ -33,7 +33,7 @@ class CrashMatrixIT {
   void aNodeDiesWithASagaAtEveryStepOfItsMoney(EndToEndFixture fixture)
       throws IOException, InterruptedException, ExecutionException {
     int home = (fixture.indexOf(fixture.leaderExcept(Set.of()).id()) + 1) % 3;
-    var buyers = fixture.buyers(7).stream().map(buyer -> buyer.startingAt(home)).toList();
+    var buyers = fixture.sharedBuyers(7).stream().map(buyer -> buyer.startingAt(home)).toList();
     String contested = fixture.freshSeat();
     List<Future<Booking>> held = new ArrayList<>();
     try (var faults = SandboxClient.of(fixture.cluster());

@@ -26,7 +26,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,6 +63,7 @@ final class EndToEndFixture implements AutoCloseable {
   private final LocalCluster cluster;
   private final Thread onExit;
   private final SaleScenario sale;
+  private final List<Buyer> sharedBuyers = new ArrayList<>();
   private int nextSeat;
 
   private EndToEndFixture(LocalCluster cluster, Thread onExit, SaleScenario sale) {
@@ -136,6 +139,23 @@ final class EndToEndFixture implements AutoCloseable {
 
   List<Buyer> buyers(int count) {
     return sale.buyers(count, TestCard.OK.card());
+  }
+
+  /** Buyers that other tests use too. Saves the time that their passwords take. */
+  synchronized List<Buyer> sharedBuyers(int count) {
+    if (sharedBuyers.size() < count) {
+      sharedBuyers.addAll(buyers(count - sharedBuyers.size()));
+    }
+    return List.copyOf(sharedBuyers.subList(0, count));
+  }
+
+  /** Restarts all nodes with a further setting, which stays for later tests. */
+  void restartWith(String setting) throws IOException {
+    for (ProcessSpec node : cluster.layout().nodes()) {
+      cluster.kill(node);
+      Files.writeString(node.config(), setting + "\n", StandardOpenOption.APPEND);
+    }
+    cluster.start(progress -> {});
   }
 
   /** A free seat that no test has used. */

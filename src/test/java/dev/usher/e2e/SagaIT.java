@@ -4,26 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Poll;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Kills the coordinator of many sagas with SIGKILL, while their clients are gone for good (rows 5
- * to 10 of the crash matrix).
+ * to 10 of the crash matrix). Runs last, because it changes a setting.
  */
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
+@Order(Integer.MAX_VALUE)
 class SagaIT {
   private static final int BUYERS = 12;
 
   @Test
-  void otherNodesSettleThePaymentsOfAKilledNode(EndToEndFixture fixture) {
+  void otherNodesSettleThePaymentsOfAKilledNode(EndToEndFixture fixture) throws IOException {
+    fixture.restartWith("usher.booking.orphan-authorization-age = 5 s");
     var leader = fixture.leaderExcept(Set.of());
     var home = (fixture.indexOf(leader.id()) + 1) % 3;
-    var buyers = fixture.buyers(BUYERS).stream().map(buyer -> buyer.startingAt(home)).toList();
+    var buyers =
+        fixture.sharedBuyers(BUYERS).stream().map(buyer -> buyer.startingAt(home)).toList();
     Set<String> sold = fixture.bookedSeats();
     int captures = fixture.settledLedgerTotals().captures();
     var clients = Executors.newVirtualThreadPerTaskExecutor();
@@ -43,7 +48,6 @@ class SagaIT {
     fixture.cluster().kill(fixture.cluster().layout().nodes().get(home));
 
     assertThat(
-            // An authorization without a booking is voided when it is a minute old.
             Poll.until(
                 EndToEndFixture.LONG_TIMEOUT,
                 () -> {

@@ -29,7 +29,7 @@ class StressIT {
 
   @Test
   void thirtyClientsWhoBookOneSeatGiveOneBookingAndTwentyNineRefusals(EndToEndFixture fixture) {
-    List<Buyer> buyers = fixture.buyers(CLIENTS);
+    List<Buyer> buyers = fixture.sharedBuyers(CLIENTS);
     String seat = fixture.freshSeat();
     int captures = fixture.settledLedgerTotals().captures();
     var result = SeatRace.run(buyers, buyer -> buyer.book(fixture.event(), seat));
@@ -39,7 +39,7 @@ class StressIT {
   @Test
   void thirtyClientsWhoHoldOneSeatAndThenBookGiveOneBookingAndTwentyNineRefusals(
       EndToEndFixture fixture) {
-    List<Buyer> buyers = fixture.buyers(CLIENTS);
+    List<Buyer> buyers = fixture.sharedBuyers(CLIENTS);
     String seat = fixture.freshSeat();
     int captures = fixture.settledLedgerTotals().captures();
     var result = SeatRace.run(buyers, buyer -> buyer.bookHold(buyer.hold(fixture.event(), seat)));

@@ -78,7 +78,7 @@ public final class CardNumberScanner {
       while ((read = bytes.readNBytes(block, kept, BLOCK)) > 0) {
         int filled = kept + read;
         if (Arrays.mismatch(block, 0, filled, EMPTY, 0, filled) >= 0) {
-          found.addAll(findIn(new String(block, 0, filled, StandardCharsets.ISO_8859_1)));
+          found.addAll(findIn(new String(block, 0, filled, StandardCharsets.ISO_8859_1).trim()));
         }
         kept = Math.min(LONGEST_FORM, filled);
         System.arraycopy(block, filled - kept, block, 0, kept);
