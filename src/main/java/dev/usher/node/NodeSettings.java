@@ -323,7 +323,7 @@ public record NodeSettings(
         var defaults = ConfigFactory.parseResources("usher.conf");
         var all =
             ConfigFactory.systemProperties().withFallback(own).withFallback(defaults).resolve();
-        SettingNames.check(
+        UnknownSettingCheck.check(
             own.withFallback(defaults).resolveWith(all).getConfig("usher"),
             defaults.resolve().getConfig("usher"));
         return new ConfigReader(file, all.getConfig("usher"));

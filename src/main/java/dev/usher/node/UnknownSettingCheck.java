@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Finds misspelt settings: those that conf/usher.conf does not have. */
-final class SettingNames {
+final class UnknownSettingCheck {
   /** In conf/usher.conf they are comments, since they have no default. */
   private static final Set<String> REQUIRED =
       Set.of(
@@ -38,7 +38,7 @@ final class SettingNames {
           "sandbox.webhooks",
           Set.of("url", "secret-file", "events"));
 
-  private SettingNames() {}
+  private UnknownSettingCheck() {}
 
   /**
    * Checks the content of a file.
