@@ -39,7 +39,7 @@ class ArchitectureTest {
 
   /**
    * Packages below {@code dev.usher} and the packages that each may use. {@code raft..} includes
-   * sub-packages. Everyone may use libraries, the generated API and {@code trace}.
+   * sub-packages. Everyone may use libraries, the generated API, {@code retry} and {@code trace}.
    */
   private static final Map<String, List<String>> ALLOWED = new TreeMap<>();
 
@@ -50,6 +50,7 @@ class ArchitectureTest {
   static {
     // Consensus and replication
     allow("tls");
+    allow("retry");
     allow("trace");
     allow("raft");
     allow("raft.core", "raft");
@@ -214,7 +215,7 @@ class ArchitectureTest {
 
   private static DescribedPredicate<JavaClass> isForbidden(String own, List<String> allowed) {
     String[] packages =
-        Stream.concat(Stream.of(own, "api..", "trace"), allowed.stream())
+        Stream.concat(Stream.of(own, "api..", "retry", "trace"), allowed.stream())
             .map(ArchitectureTest::fullName)
             .flatMap(name -> Stream.of(name, name.replaceFirst("\\.\\.$", "") + ".proto.."))
             .toArray(String[]::new);

@@ -1,5 +1,6 @@
 package dev.usher.auth;
 
+import dev.usher.retry.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
@@ -60,13 +61,7 @@ final class LoginThrottle {
   }
 
   private Duration delayAfter(int attempts) {
-    int doublings = attempts - freeAttempts;
-    if (doublings < 0) {
-      return Duration.ZERO;
-    }
-    // The shift is limited to avoid an overflow.
-    var delay = FIRST_DELAY.multipliedBy(1L << Math.min(doublings, 20));
-    return delay.compareTo(maxDelay) < 0 ? delay : maxDelay;
+    return new Backoff(FIRST_DELAY, maxDelay).after(attempts - freeAttempts + 1);
   }
 
   synchronized void succeeded(String key) {

@@ -6,6 +6,7 @@ import dev.usher.booking.Bookings.Refused;
 import dev.usher.booking.Bookings.Result;
 import dev.usher.booking.Bookings.Unavailable;
 import dev.usher.booking.SagaStep.StepKind;
+import dev.usher.retry.Backoff;
 import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   /**
    * Timeouts of sagas.
    *
-   * @param firstBackoff pause after the first unknown outcome; doubles up to {@code maxBackoff}
+   * @param backoff after unknown outcomes
    * @param maxActiveDuration after which a saga is suspended until recovery resumes it, unless it
    *     waits for its buyer
    * @param authenticationPollInterval between queries for the buyer's authentication; the
@@ -65,26 +66,16 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
    * @param authenticationTimeout how long a buyer may take to authenticate
    */
   public record SagaSettings(
-      Duration firstBackoff,
-      Duration maxBackoff,
+      Backoff backoff,
       Duration maxActiveDuration,
       Duration authenticationPollInterval,
       Duration authenticationTimeout) {
     public static final SagaSettings DEFAULT =
         new SagaSettings(
-            Duration.ofMillis(100),
-            Duration.ofSeconds(5),
+            new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5)),
             Duration.ofSeconds(60),
             Duration.ofSeconds(20),
             Duration.ofMinutes(15));
-
-    Duration nextBackoff(Duration backoff) {
-      if (backoff.isZero()) {
-        return firstBackoff;
-      }
-      var doubled = backoff.multipliedBy(2);
-      return doubled.compareTo(maxBackoff) > 0 ? maxBackoff : doubled;
-    }
   }
 
   /** Further callers are answered with OVERLOADED. */

@@ -238,8 +238,8 @@ public final class SagaFlow {
       }
       return passed.holdExpireMs() - nowMs < MIN_HOLD_TIME.toMillis()
           ? keepHoldBefore(
-              authorize(intent.withHoldExtended(), Duration.ZERO, settings.firstBackoff()))
-          : authorize(intent, Duration.ZERO, settings.firstBackoff());
+              authorize(intent.withHoldExtended(), Duration.ZERO, settings.backoff().first()))
+          : authorize(intent, Duration.ZERO, settings.backoff().first());
     }
 
     private SagaStep load(boolean interactive, Duration timeout) {
@@ -276,7 +276,7 @@ public final class SagaFlow {
           pause,
           () -> store.save(saga),
           stored -> afterStored(stored, then),
-          () -> save(kind, saga, then, settings.nextBackoff(pause)));
+          () -> save(kind, saga, then, settings.backoff().next(pause)));
     }
 
     /**
@@ -331,7 +331,7 @@ public final class SagaFlow {
               switch (result) {
                 case KnownBooking(var booking) -> repeat(booking);
                 case PreflightUnavailable unavailable ->
-                    recheck(intent, settings.nextBackoff(pause), voided);
+                    recheck(intent, settings.backoff().next(pause), voided);
                 case PreflightResult missing when voided -> declineUnauthenticated(intent);
                 case PreflightResult missing when intent.isFree() -> commit(intent);
                 // The saga may have authorized the payment already.
@@ -396,7 +396,7 @@ public final class SagaFlow {
           outcome ->
               isDecided(outcome) || then.kind() == StepKind.AUTHORIZE
                   ? then
-                  : keepHold(then, settings.nextBackoff(pause)));
+                  : keepHold(then, settings.backoff().next(pause)));
     }
 
     private static boolean isDecided(SeatOutcome outcome) {
@@ -434,7 +434,7 @@ public final class SagaFlow {
           found ->
               found
                   .map(payments -> afterQuery(intent, payments, pause, authenticationEndMs()))
-                  .orElseGet(() -> query(intent, settings.nextBackoff(pause))));
+                  .orElseGet(() -> query(intent, settings.backoff().next(pause))));
     }
 
     private SagaStep awaitBuyer(BookingIntent intent) {
@@ -453,7 +453,7 @@ public final class SagaFlow {
           found ->
               found
                   .map(payments -> afterQuery(intent, payments, pause, endMs))
-                  .orElseGet(() -> awaitBuyer(intent, settings.nextBackoff(pause), endMs)));
+                  .orElseGet(() -> awaitBuyer(intent, settings.backoff().next(pause), endMs)));
     }
 
     /** For a wait that begins now, on this node: the clocks of two nodes are not compared. */
@@ -484,7 +484,7 @@ public final class SagaFlow {
     private SagaStep afterQuery(
         BookingIntent intent, List<Payment> found, Duration pause, long authenticationEndMs) {
       if (found.isEmpty()) {
-        return authorize(intent, Duration.ZERO, settings.nextBackoff(pause));
+        return authorize(intent, Duration.ZERO, settings.backoff().next(pause));
       }
       var own = found.stream().filter(intent::isPaidBy).toList();
       if (own.isEmpty()) {
@@ -524,11 +524,11 @@ public final class SagaFlow {
           outcome ->
               outcome instanceof Settled
                   ? declineUnauthenticated(intent)
-                  : query(intent, settings.firstBackoff()));
+                  : query(intent, settings.backoff().first()));
     }
 
     private SagaStep commit(BookingIntent intent) {
-      return commit(intent, Duration.ZERO, settings.firstBackoff());
+      return commit(intent, Duration.ZERO, settings.backoff().first());
     }
 
     /** T4. Repeated until the outcome is known. */
@@ -551,7 +551,7 @@ public final class SagaFlow {
     }
 
     private SagaStep retryCommit(BookingIntent intent, Duration backoff) {
-      return saveBefore(intent, commit(intent, backoff, settings.nextBackoff(backoff)));
+      return saveBefore(intent, commit(intent, backoff, settings.backoff().next(backoff)));
     }
 
     /** As for a capture, recovery makes the void if this attempt fails. */

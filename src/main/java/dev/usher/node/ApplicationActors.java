@@ -38,6 +38,7 @@ import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.payment.stripe.StripeWebhookHandler;
 import dev.usher.raft.NodeId;
+import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.sharding.ShardedEntities;
 import dev.usher.trace.CallTracer;
@@ -67,7 +68,10 @@ final class ApplicationActors {
 
   private static final RecoveryTask.Timing ORPHAN_TIMING =
       new RecoveryTask.Timing(
-          Duration.ofSeconds(10), Duration.ZERO, Duration.ofSeconds(10), Duration.ofMinutes(1), 32);
+          Duration.ofSeconds(10),
+          Duration.ZERO,
+          new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(1)),
+          32);
 
   private final ActorSystem<?> system;
   private final NodeSettings settings;
@@ -299,8 +303,7 @@ final class ApplicationActors {
     return new RecoveryTask.Timing(
         settings.booking().reconcileInterval(),
         settings.booking().settlementGrace(),
-        Duration.ofSeconds(1),
-        Duration.ofMinutes(1),
+        new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1)),
         32);
   }
 

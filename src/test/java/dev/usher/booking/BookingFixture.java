@@ -29,6 +29,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.BookingRecord;
@@ -61,8 +62,7 @@ public final class BookingFixture implements AutoCloseable {
   public static final Duration TIMEOUT = BookingTestData.TIMEOUT;
   static final BookingSaga.SagaSettings FAST_SETTINGS =
       new BookingSaga.SagaSettings(
-          Duration.ofMillis(1),
-          Duration.ofMillis(20),
+          new Backoff(Duration.ofMillis(1), Duration.ofMillis(20)),
           Duration.ofSeconds(60),
           Duration.ofMillis(5),
           Duration.ofMinutes(15));
@@ -72,7 +72,10 @@ public final class BookingFixture implements AutoCloseable {
 
   private static final RecoveryTask.Timing EAGER_TIMING =
       new RecoveryTask.Timing(
-          Duration.ofMillis(10), Duration.ZERO, Duration.ofMillis(5), Duration.ofMillis(20), 8);
+          Duration.ofMillis(10),
+          Duration.ZERO,
+          new Backoff(Duration.ofMillis(5), Duration.ofMillis(20)),
+          8);
 
   static final NodeId NODE_ID = new NodeId("node-1");
 

@@ -23,11 +23,7 @@ class PaymentChangedTest {
     return new BookingFixture(
             kit,
             new BookingSaga.SagaSettings(
-                BookingFixture.FAST_SETTINGS.firstBackoff(),
-                BookingFixture.FAST_SETTINGS.maxBackoff(),
-                maxActiveDuration,
-                HOURLY,
-                HOURLY))
+                BookingFixture.FAST_SETTINGS.backoff(), maxActiveDuration, HOURLY, HOURLY))
         .buyer("ann")
         .card("ann", FakePaymentProvider.THREE_D_SECURE_CARD);
   }

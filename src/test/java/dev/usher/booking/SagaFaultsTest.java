@@ -10,6 +10,7 @@ import dev.usher.booking.Bookings.PaymentUnknown;
 import dev.usher.booking.Bookings.Unavailable;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.retry.Backoff;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import java.time.Duration;
@@ -176,8 +177,7 @@ class SagaFaultsTest {
         fixtures
             .open(
                 new BookingSaga.SagaSettings(
-                    Duration.ofMillis(1),
-                    Duration.ofMillis(5),
+                    new Backoff(Duration.ofMillis(1), Duration.ofMillis(5)),
                     Duration.ofMillis(200),
                     Duration.ofMillis(5),
                     Duration.ofMinutes(15)),

@@ -21,6 +21,7 @@ import dev.usher.payment.DeclineLimiter;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.SeatView.SeatState;
@@ -102,7 +103,7 @@ final class SimulatedBookingSystem {
   }
 
   private static RecoveryTask.Timing every(Duration interval) {
-    return new RecoveryTask.Timing(interval, Duration.ZERO, interval, interval, 100);
+    return new RecoveryTask.Timing(interval, Duration.ZERO, new Backoff(interval, interval), 100);
   }
 
   /** A hold of seat a-1. */

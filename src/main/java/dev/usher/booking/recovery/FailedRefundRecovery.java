@@ -7,6 +7,7 @@ import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
@@ -34,7 +35,11 @@ public final class FailedRefundRecovery implements RecoveryTask<String> {
   private static final Duration MAX_AGE = Duration.ofDays(30);
 
   private static final Timing TIMING =
-      new Timing(Duration.ofDays(1), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1), 8);
+      new Timing(
+          Duration.ofDays(1),
+          Duration.ZERO,
+          new Backoff(Duration.ofMinutes(1), Duration.ofHours(1)),
+          8);
 
   private final SeatGroups seats;
   private final PaymentProvider payments;

@@ -1,5 +1,6 @@
 package dev.usher.booking.recovery;
 
+import dev.usher.retry.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -17,15 +18,10 @@ public interface RecoveryTask<T> {
    *
    * @param interval between two searches for unfinished items
    * @param grace how long a new item is left alone, because it may complete by itself
-   * @param firstBackoff pause after the first failure; doubles up to {@code maxBackoff}
+   * @param backoff after failures
    * @param maxInFlight items that are tried at once
    */
-  record Timing(
-      Duration interval,
-      Duration grace,
-      Duration firstBackoff,
-      Duration maxBackoff,
-      int maxInFlight) {}
+  record Timing(Duration interval, Duration grace, Backoff backoff, int maxInFlight) {}
 
   Timing timing();
 

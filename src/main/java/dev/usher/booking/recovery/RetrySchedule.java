@@ -23,7 +23,7 @@ final class RetrySchedule<T> {
   /** Above this, new items wait until others are done. */
   static final int MAX_ITEMS = 10_000;
 
-  private record Attempt(long dueMs, long backoffMs, boolean inFlight) {}
+  private record Attempt(long dueMs, int failures, boolean inFlight) {}
 
   private final Timing timing;
   private final Function<T, Duration> grace;
@@ -65,9 +65,7 @@ final class RetrySchedule<T> {
     for (var item : found) {
       var attempt = attempts.get(key.apply(item));
       if (attempt == null && attempts.size() < MAX_ITEMS) {
-        attempt =
-            new Attempt(
-                nowMs + grace.apply(item).toMillis(), timing.firstBackoff().toMillis(), false);
+        attempt = new Attempt(nowMs + grace.apply(item).toMillis(), 0, false);
         attempts.put(key.apply(item), attempt);
       }
       if (attempt != null && !attempt.inFlight() && attempt.dueMs() <= nowMs) {
@@ -82,7 +80,7 @@ final class RetrySchedule<T> {
     while (inFlight < timing.maxInFlight() && !due.isEmpty()) {
       var item = due.remove();
       attempts.computeIfPresent(
-          key.apply(item), (k, attempt) -> new Attempt(attempt.dueMs(), attempt.backoffMs(), true));
+          key.apply(item), (k, attempt) -> new Attempt(attempt.dueMs(), attempt.failures(), true));
       taken.add(item);
       inFlight++;
     }
@@ -96,8 +94,9 @@ final class RetrySchedule<T> {
     inFlight--;
     var attempt = attempts.remove(key.apply(item));
     if (!succeeded && attempt != null) {
-      long pauseMs = Math.min(attempt.backoffMs(), timing.maxBackoff().toMillis());
-      attempts.put(key.apply(item), new Attempt(nowMs + pauseMs, pauseMs * 2, false));
+      int failures = attempt.failures() + 1;
+      long pauseMs = timing.backoff().after(failures).toMillis();
+      attempts.put(key.apply(item), new Attempt(nowMs + pauseMs, failures, false));
     }
   }
 }

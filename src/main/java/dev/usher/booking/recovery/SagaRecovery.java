@@ -5,6 +5,7 @@ import dev.usher.booking.PendingSagas;
 import dev.usher.booking.PendingSagas.PendingSaga;
 import dev.usher.booking.SagaStore;
 import dev.usher.raft.NodeId;
+import dev.usher.retry.Backoff;
 import dev.usher.sharding.ShardedEntities;
 import java.time.Duration;
 import java.util.List;
@@ -26,8 +27,7 @@ public final class SagaRecovery implements RecoveryTask<PendingSaga> {
       new Timing(
           Duration.ofMillis(500),
           Duration.ofSeconds(2),
-          Duration.ofSeconds(4),
-          Duration.ofSeconds(30),
+          new Backoff(Duration.ofSeconds(4), Duration.ofSeconds(30)),
           256);
 
   private final PendingSagas sagas;

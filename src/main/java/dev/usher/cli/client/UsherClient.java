@@ -1,6 +1,7 @@
 package dev.usher.cli.client;
 
 import com.google.protobuf.Message;
+import dev.usher.retry.Backoff;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
@@ -65,8 +66,7 @@ public final class UsherClient {
   /** After this time a node that accepted a call without answering is considered failed. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration MIN_BACKOFF = Duration.ofMillis(20);
-  private static final Duration MAX_BACKOFF = Duration.ofMillis(250);
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMillis(250));
 
   private final NodeChannels channels;
   private final ClientClock clock;
@@ -227,10 +227,9 @@ public final class UsherClient {
 
   /** Pause after all nodes have failed: doubles each round, or follows the server's RetryInfo. */
   private static Duration backoff(int round, CallFailedException failure) {
-    long doubled = MIN_BACKOFF.toMillis() << Math.min(round - 1, 10);
-    long requested = failure.retryDelay().map(Duration::toMillis).orElse(0L);
-    return Duration.ofMillis(
-        Math.clamp(Math.max(doubled, requested), MIN_BACKOFF.toMillis(), MAX_BACKOFF.toMillis()));
+    var own = BACKOFF.after(round);
+    return BACKOFF.limit(
+        failure.retryDelay().filter(asked -> asked.compareTo(own) > 0).orElse(own));
   }
 
   private Channel channel(int node) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
 import dev.usher.payment.stripe.StripeWebhookHandler;
+import dev.usher.retry.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -256,8 +257,7 @@ final class WebhookSender implements AutoCloseable {
   static final class DeliverySchedule {
     static final int MAX_IN_FLIGHT = 128;
 
-    private static final long FIRST_BACKOFF_MS = 1_000;
-    private static final long MAX_BACKOFF_MS = 3_600_000;
+    private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofHours(1));
 
     /**
      * The next delivery of an event.
@@ -266,7 +266,7 @@ final class WebhookSender implements AutoCloseable {
      */
     record PlannedDelivery(long dueMs, int tries, int copies) {
       private PlannedDelivery retry(long nowMs) {
-        long pause = Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS << Math.min(tries, 20));
+        long pause = BACKOFF.after(tries + 1).toMillis();
         return new PlannedDelivery(nowMs + pause, tries + 1, 1);
       }
     }

@@ -2,6 +2,7 @@ package dev.usher.replica.peer;
 
 import dev.usher.raft.NodeId;
 import dev.usher.replica.PeerAddress;
+import dev.usher.retry.Backoff;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
@@ -204,8 +205,7 @@ public final class PeerLinkActor {
     timers.startSingleTimer(Connect.NOW, backoff);
     // Non-members back off longer, but retry often enough to notice being added.
     Duration max = dependencies.timing().maxBackoff().multipliedBy(loss.notMember() ? 8 : 1);
-    Duration doubled = backoff.multipliedBy(2);
-    backoff = doubled.compareTo(max) < 0 ? doubled : max;
+    backoff = new Backoff(dependencies.timing().minBackoff(), max).next(backoff);
     return waiting();
   }
 

@@ -2,6 +2,7 @@ package dev.usher.booking.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.retry.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -15,8 +16,7 @@ class RetryScheduleTest {
         new RecoveryTask.Timing(
             Duration.ofSeconds(2),
             Duration.ofSeconds(3),
-            Duration.ofSeconds(1),
-            Duration.ofSeconds(5),
+            new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(5)),
             maxInFlight),
         item -> Duration.ofSeconds(item.equals("urgent") ? 0 : 3),
         item -> item);

@@ -34,6 +34,7 @@ import dev.usher.raft.NodeId;
 import dev.usher.replica.PeerAddress;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.SeatView;
@@ -234,7 +235,7 @@ public final class EdgeFixture implements AutoCloseable {
 
   private static PaymentReconciliation reconciliation(BookingBackend backend) {
     var sagas = new PendingSagas(backend.directory(), TIMEOUT);
-    var timing = new RecoveryTask.Timing(TIMEOUT, Duration.ZERO, TIMEOUT, TIMEOUT, 1);
+    var timing = new RecoveryTask.Timing(TIMEOUT, Duration.ZERO, new Backoff(TIMEOUT, TIMEOUT), 1);
     return new PaymentReconciliation(
         backend,
         sagas,
