@@ -7,6 +7,7 @@ import dev.usher.booking.Bookings.Result;
 import dev.usher.booking.Bookings.Unavailable;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.retry.Backoff;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -55,6 +56,15 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
 
   private record Stop() implements Command {}
 
+  /** What a caller has ordered, and the state of the booking that it waits for. */
+  private record Caller(BookingOrder order, BookingRecord.State waitFor) {
+    boolean isAnsweredAt(SagaStep step) {
+      return step.isLast()
+          || step.kind() == StepKind.AWAIT_BUYER
+          || (step.kind() == StepKind.CAPTURE && waitFor == BookingRecord.State.STATE_COMMITTED);
+    }
+  }
+
   /**
    * Timeouts of sagas.
    *
@@ -86,8 +96,8 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   private final TraceContext trace;
   private final Consumer<ActorRef<Command>> onEnd;
 
-  /** The callers that wait for the result, with their orders. */
-  private final Map<ActorRef<Result>, BookingOrder> callers = new LinkedHashMap<>();
+  /** The callers that wait for the result. */
+  private final Map<ActorRef<Result>, Caller> callers = new LinkedHashMap<>();
 
   private @Nullable SagaStep current;
   private boolean pausing;
@@ -148,11 +158,11 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
       return this;
     }
     var order = BookingOrder.of(book.request());
-    callers.put(caller, order);
+    callers.put(caller, new Caller(order, book.request().waitFor()));
     if (current == null) {
       enter(flow.check(order, book.request().interactive(), book.timeout()));
-    } else if (awaitsBuyer() || current.isLast()) {
-      replyAll(current);
+    } else {
+      replyIfDue(current);
     }
     if (callers.containsKey(caller)) {
       timers.startSingleTimer(caller, new CallerTimedOut(caller), book.timeout());
@@ -196,9 +206,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
       end(step);
       return;
     }
-    if (awaitsBuyer()) {
-      replyAll(step);
-    }
+    replyIfDue(step);
     pausing = !step.pause().isZero() && !(paymentChanged && awaitsBuyer());
     if (pausing) {
       getContext().scheduleOnce(step.pause(), getContext().getSelf(), new ExecuteStep(step));
@@ -247,7 +255,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
     // Before the reply, so that a caller who repeats the request then starts a new saga.
     onEnd.accept(getContext().getSelf());
     getContext().getSelf().tell(new Stop());
-    replyAll(last);
+    replyIfDue(last);
     if (last.kind() == StepKind.END && saved) {
       flow.forget(last.order());
     }
@@ -275,17 +283,21 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
     return this;
   }
 
-  private void replyAll(SagaStep step) {
-    List.copyOf(callers.keySet()).forEach(caller -> reply(caller, step));
+  private void replyIfDue(SagaStep step) {
+    for (var caller : List.copyOf(callers.entrySet())) {
+      if (caller.getValue().isAnsweredAt(step)) {
+        reply(caller.getKey(), step);
+      }
+    }
   }
 
   /** Replies with the step's interim result if the caller gave the same order. */
   private void reply(ActorRef<Result> caller, SagaStep step) {
-    var order = callers.remove(caller);
-    if (order != null) {
+    var waiting = callers.remove(caller);
+    if (waiting != null) {
       timers.cancel(caller);
       caller.tell(
-          order.equals(step.order())
+          waiting.order().equals(step.order())
               ? step.interim()
               : new Refused(BookingRefusals.requestIdReused()));
     }

@@ -32,6 +32,7 @@ public interface Bookings {
    * @param paymentMethodId may be empty if the total is 0
    * @param expectedTotalMinor if given, another price is refused with PRICE_CHANGED
    * @param interactive whether the buyer can be sent to the card issuer's page (3-D Secure)
+   * @param waitFor the earliest state in which the caller wants the booking: COMMITTED or CONFIRMED
    */
   record BookingRequest(
       Principal buyer,
@@ -42,7 +43,8 @@ public interface Bookings {
       String paymentMethodId,
       OptionalLong expectedTotalMinor,
       String expectedCurrency,
-      boolean interactive) {
+      boolean interactive,
+      BookingRecord.State waitFor) {
     public BookingRequest {
       seatIds = List.copyOf(seatIds);
     }

@@ -20,6 +20,7 @@ import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.SeatView.Event;
 import dev.usher.seats.SeatView.Seat;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.Refusal;
@@ -115,7 +116,8 @@ public final class ActionExecutor {
         book.paymentMethodId(),
         OptionalLong.of(book.totalMinor()),
         book.currency(),
-        false);
+        false,
+        BookingRecord.State.STATE_CONFIRMED);
   }
 
   private static Bookings.CancellationRequest request(

@@ -205,12 +205,14 @@ public final class BookingFixture implements AutoCloseable {
         paymentMethodId,
         OptionalLong.empty(),
         "",
-        false);
+        false,
+        State.STATE_CONFIRMED);
   }
 
   static BookingRequest withExpectedTotal(
       BookingRequest request, long totalMinor, String currency) {
-    return copy(request, OptionalLong.of(totalMinor), currency, request.interactive());
+    return copy(
+        request, OptionalLong.of(totalMinor), currency, request.interactive(), request.waitFor());
   }
 
   /** The same order for another event. */
@@ -224,18 +226,30 @@ public final class BookingFixture implements AutoCloseable {
         request.paymentMethodId(),
         request.expectedTotalMinor(),
         request.expectedCurrency(),
-        request.interactive());
+        request.interactive(),
+        request.waitFor());
   }
 
   static BookingRequest interactive(BookingRequest request) {
-    return copy(request, request.expectedTotalMinor(), request.expectedCurrency(), true);
+    return copy(
+        request, request.expectedTotalMinor(), request.expectedCurrency(), true, request.waitFor());
+  }
+
+  static BookingRequest waitingFor(State state, BookingRequest request) {
+    return copy(
+        request,
+        request.expectedTotalMinor(),
+        request.expectedCurrency(),
+        request.interactive(),
+        state);
   }
 
   private static BookingRequest copy(
       BookingRequest request,
       OptionalLong expectedTotalMinor,
       String expectedCurrency,
-      boolean interactive) {
+      boolean interactive,
+      State waitFor) {
     return new BookingRequest(
         request.buyer(),
         request.requestId(),
@@ -245,7 +259,8 @@ public final class BookingFixture implements AutoCloseable {
         request.paymentMethodId(),
         expectedTotalMinor,
         expectedCurrency,
-        interactive);
+        interactive,
+        waitFor);
   }
 
   /** The state of the booking in a result that must be {@link Booked}. */

@@ -48,6 +48,18 @@ public class BookingSagaTest {
   }
 
   @Test
+  void aCallerMayBeAnsweredAtTheCommitWhileTheCaptureGoesOn() {
+    var request = order("ann", "r1", "a-1");
+
+    var early = node.book(BookingFixture.waitingFor(State.STATE_COMMITTED, request));
+
+    assertThat(stateOf(early)).isEqualTo(State.STATE_COMMITTED);
+    fixture.awaitRecord("ann", "r1", booking -> booking.getState() == State.STATE_CONFIRMED);
+    assertThat(stateOf(node.book(request))).isEqualTo(State.STATE_CONFIRMED);
+    assertThat(fixture.fakeProvider.payments()).hasSize(1);
+  }
+
+  @Test
   void aDeclinedCardPutsNoSeatCommandIntoTheLog() {
     int before = fixture.commands().size();
     fixture.card("ann", FakePaymentProvider.DECLINED_CARD);

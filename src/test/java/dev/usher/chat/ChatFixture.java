@@ -145,7 +145,8 @@ final class ChatFixture {
             "pm_other",
             OptionalLong.of(total),
             "GBP",
-            false);
+            false,
+            BookingRecord.State.STATE_CONFIRMED);
     var result = bookings.commit(request).toCompletableFuture().join();
     if (!(result instanceof Bookings.Booked)) {
       throw new AssertionError("not booked: " + result);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.cli.client.CallFailedException;
@@ -49,6 +50,27 @@ class PaymentIT {
 
     Booking paid = buyer.book(fixture.event(), seat);
     assertThat(paid.getSeatsList()).containsExactly(seat);
+  }
+
+  @Test
+  void aBookingThatIsAnsweredAtItsCommitIsConfirmedLater(EndToEndFixture fixture) {
+    Buyer buyer = fixture.buyers(1).getFirst();
+    var request =
+        CreateBookingRequest.newBuilder()
+            .setParent(fixture.event())
+            .setBooking(Booking.newBuilder().addSeats(fixture.freshSeat()))
+            .setPaymentMethod(buyer.paymentMethod())
+            .setRequestId("early")
+            .setWaitFor(Booking.State.STATE_COMMITTED);
+
+    Booking early =
+        buyer
+            .client()
+            .withAttemptTimeout(EndToEndFixture.TIMEOUT)
+            .call(BookingServiceGrpc.getCreateBookingMethod(), request.build());
+
+    assertThat(early.getState()).isEqualTo(Booking.State.STATE_COMMITTED);
+    assertThat(fixture.confirmed(buyer, early).getCaptured()).isEqualTo(fixture.sale().price());
   }
 
   @Test

@@ -79,6 +79,7 @@ public final class BookingCalls {
             ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", violations)
             : Optional.<MoneyCodec.Amount>empty();
     var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    var waitFor = parseWaitFor(in.getWaitFor(), violations);
     violations.check();
     return new Bookings.BookingRequest(
         call.principal(),
@@ -89,7 +90,18 @@ public final class BookingCalls {
         paymentMethod,
         expected.map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
         expected.map(MoneyCodec.Amount::currency).orElse(""),
-        in.getInteractive());
+        in.getInteractive(),
+        waitFor);
+  }
+
+  private static BookingRecord.State parseWaitFor(Booking.State state, Violations violations) {
+    if (state == Booking.State.STATE_COMMITTED) {
+      return BookingRecord.State.STATE_COMMITTED;
+    }
+    if (state != Booking.State.STATE_CONFIRMED && state != Booking.State.STATE_UNSPECIFIED) {
+      violations.add("wait_for", "must be STATE_COMMITTED or STATE_CONFIRMED");
+    }
+    return BookingRecord.State.STATE_CONFIRMED;
   }
 
   private static String parseHold(String hold, String eventId, Violations violations) {
