@@ -45,7 +45,7 @@ formats:
 # Woran die Sprache erkannt wird: Wörter, die für sie zählen, auch wenn andere Sprachen sie haben, und
 # Nachrichten, die um sie bitten, in jeder Sprache.
 detection_hints:
-  words: [ich, du, sie, wir, ihr, mir, mich, uns, der, die, das, den, dem, ein, eine, einen, einer, und, oder, nicht, kein, keine, ist, sind, gibt, es, für, mit, auf, zu, von, im, am, um, an dem, was, wie, wo, wann, welche, welcher, welches, wer, kann, kannst, können, möchte, möchten, will, hätte, habe, haben, hat, bitte, danke, ja, nein, hallo, noch, auch, mein, meine, meinen, karten, plätze, heute, morgen]
+  words: [ich, du, sie, wir, ihr, mir, mich, uns, der, die, das, den, dem, ein, eine, einen, einer, und, oder, nicht, kein, keine, ist, sind, gibt, es, für, mit, auf, zu, von, im, am, um, an dem, was, wie, wo, wann, welche, welcher, welches, wer, kann, kannst, können, möchte, möchten, will, hätte, habe, haben, hat, bitte, danke, ja, nein, hallo, noch, auch, mein, meine, meinen, karten, plätze, heute, morgen, zwei, drei, vier]
   language_requests:
     - "[bitte] [(sprechen|reden|schreiben) wir|wechseln wir|lieber|weiter] (auf|in) deutsch [weiter] [bitte]"
     - "[bitte] deutsch [bitte]"
@@ -73,7 +73,7 @@ consent:
     - "(das|es|so|alles) ist [so|alles|genau|ganz] (richtig|korrekt|in ordnung|perfekt|einverstanden)"
     - "[das|es|alles] (klingt|sieht) [sehr|wirklich|alles] (gut|prima|super|perfekt|toll|richtig) [aus]"
     - "[das] hört sich [sehr|wirklich] (gut|prima|super|perfekt|toll) an"
-    - "[dann|so] (mach|mache|machen sie|macht|tu|tun sie) (das|es|das so|es so|so)"
+    - "[dann|so] (mach|mache|machen sie|macht|tu|tun sie) (das|es|das so|es so|so|mal)"
     - "(machen wir|mach ich|mache ich|so machen wir es|so machen wir das|das machen wir|machen wir so|so sei es|los|los geht's|los gehts|nur zu|bitte machen)"
     - "(ich|wir) (bestätige|bestätigen|stimme zu|stimmen zu|bin einverstanden|sind einverstanden) [das|es|alles]"
   booking:

@@ -52,7 +52,7 @@ formats:
 # How the language is recognized: words that count for it even if other languages have them, and
 # messages that ask for it, in any language.
 detection_hints:
-  words: [the, a, and, of, to, is, are, i, you, it, my, your, what, which, how, where, when, do, does, can, for, with, on, not, please, "yes", "no", there, any, some, have, want, would, like, this, that, me, we, us]
+  words: [the, a, and, of, to, is, are, i, you, it, my, your, what, which, how, where, when, do, does, can, for, with, on, not, please, "yes", "no", there, any, some, have, want, would, like, this, that, me, we, us, two, three, four]
   language_requests:
     - "[please|can we|could we|can you|could you] [speak|talk|switch to|continue in|in|to] english [please]"
     - "[do you|can you] speak english [please]"
@@ -75,7 +75,7 @@ card_sentences:
 # together are none. A value, such as {quantity}, counts when it is the one that was read back.
 consent:
   "yes":
-    - "(yes|yep|yup|yeah|yea|yess|ye|ya|ja|y|aye|ok|okay|okey|kk|k|alright|all right|sure|sure thing)"
+    - "(yes|yep|yup|yeah|yea|yess|ye|ya|ja|y|aye|ok|okay|okey|kk|k|alright|all right|sure|sure thing|sure why not)"
     - "(of course|absolutely|definitely|certainly|indeed|exactly|precisely|correct|affirmative|agreed|deal|confirm|confirmed|gladly|by all means|most certainly|perfect|exactly right|absolutely right)"
     - "(yes|yeah|yep|yup) (i|we) (do|would|am|are)"
     - "(yes|yeah|yep|yup) (that's|thats|that is) [it|all]"
@@ -86,10 +86,10 @@ consent:
     - "[and] (that's|thats|that is|it's|it is|this is|that would be|all is|everything is|all of that is|all of it is|that all is|the details are|all details are|all of the information is) [all|just|absolutely|perfectly|totally|exactly|entirely] (right|correct|perfect|confirmed|what i want|what we want|what i need|what we need|what i wanted|what i would like|what i'd like|the one) [for me|for us]"
     - "[that|it|this|all|everything|that all|it all] (sounds|looks|seems) [all|just|absolutely|perfectly|very|really] (good|great|perfect|right|correct|fine|excellent|lovely|wonderful|ok|okay|like a plan|like a good plan) [to me|to us]"
     - "[that|it|this|which] (works|work|will work|would work|suits me|suits us|fits|works fine|works great) [perfectly|well|fine] [for me|for us|with me|with us]"
-    - "(that'll|thatll|it'll) (work|be fine|be great|be perfect) [for me|for us]"
+    - "(that'll|thatll|it'll) (do nicely|work|be fine|be great|be perfect) [for me|for us]"
     - "(you got it|you've got it|you are right|you're right|you are correct|you're correct|you have it right|you have it correct|permission granted)"
   booking:
-    - "[i want to|we want to|i would like to|i'd like to|we'd like to|and|then|now] (book|buy|reserve|order|purchase|get) (it|them|that|this|those|these|the tickets|my ticket|the ticket|these tickets|those tickets|the seats|these seats|those seats|my tickets|my seats) [now|right now|right away|then|for me|for us]"
+    - "[i want to|we want to|i would like to|i'd like to|we'd like to|let's|lets|and|then|now] (book|buy|reserve|order|purchase|get) (it|them|that|this|those|these|the tickets|my ticket|the ticket|these tickets|those tickets|the seats|both|these seats|those seats|my tickets|my seats) [now|right now|right away|then|for me|for us]"
     - "[and|go ahead and] (book|buy|reserve|order|purchase) [now|right now|right away|away]"
     - "(i'll|we'll|ill|i will|we will|i|we) take (it|them|that|those|these|this|the tickets|the seats|these seats|those seats)"
     - "(i|we) (want|need|would like|would love) (it|them|that|those|these)"
@@ -98,7 +98,7 @@ consent:
     - "charge (it|my card|the card)"
   cancellation:
     - "(yes|yep|yeah|ok|okay|sure|go ahead and) [please] cancel"
-    - "[i want to|we want to|i would like to|i'd like to] cancel (it|them|the booking|my booking|this booking|that booking|the reservation|my reservation|the tickets|my tickets|these tickets)"
+    - "[i want to|we want to|i would like to|i'd like to] cancel (it|them|everything|it all|both|the whole booking|the booking|my booking|this booking|that booking|the reservation|my reservation|the tickets|my tickets|these tickets)"
   besides:
     - "(please|pls|plz|please and thank you|thanks|thank you|thank u|thx|ty|cheers) [so much|very much|a lot]"
     - "(fine|great|good|ideal|excellent|awesome|lovely|wonderful|brilliant|super|cool|amazing|fantastic|very good|nice)"

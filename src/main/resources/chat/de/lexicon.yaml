@@ -1,25 +1,34 @@
 # Die Wörter der Slot-Werte: Mengen, Plätze, Tage und Uhrzeiten.
 
 quantities:
-  numbers: { ein: 1, eine: 1, einen: 1, einer: 1, einem: 1, eins: 1, nen: 1, ne: 1, zwei: 2, zwo: 2, drei: 3, vier: 4, fünf: 5, sechs: 6, sieben: 7, acht: 8, neun: 9, zehn: 10, elf: 11, zwölf: 12, dreizehn: 13, vierzehn: 14, fünfzehn: 15, sechzehn: 16, siebzehn: 17, achtzehn: 18, neunzehn: 19, zwanzig: 20, einundzwanzig: 21, zweiundzwanzig: 22, dreiundzwanzig: 23, vierundzwanzig: 24, fünfundzwanzig: 25, dreißig: 30, fünfunddreißig: 35, vierzig: 40, fünfundvierzig: 45, fünfzig: 50, fünfundfünfzig: 55, hundert: 100, zu zweit: 2, zu dritt: 3, zu viert: 4, zu fünft: 5, zu sechst: 6, wir beide: 2, wir beiden: 2, uns beide: 2, uns beiden: 2, beide: 2, nur für mich: 1, nur mich: 1, für mich allein: 1, für mich alleine: 1, einmal: 1, zweimal: 2, dreimal: 3, viermal: 4, fünfmal: 5, sechsmal: 6, 1x: 1, 2x: 2, 3x: 3, 4x: 4, 5x: 5, 6x: 6, 7x: 7, 8x: 8, ein dutzend: 12, ein paar: 0, einige: 0, ein bisschen: 0, noch ein: 0, noch eine: 0, noch einen: 0 }
+  numbers: { ein: 1, eine: 1, einen: 1, einer: 1, einem: 1, eins: 1, nen: 1, ne: 1, zwei: 2, zwo: 2, drei: 3, vier: 4, fünf: 5, sechs: 6, sieben: 7, acht: 8, neun: 9, zehn: 10, elf: 11, zwölf: 12, dreizehn: 13, vierzehn: 14, fünfzehn: 15, sechzehn: 16, siebzehn: 17, achtzehn: 18, neunzehn: 19, zwanzig: 20, einundzwanzig: 21, zweiundzwanzig: 22, dreiundzwanzig: 23, vierundzwanzig: 24, fünfundzwanzig: 25, dreißig: 30, fünfunddreißig: 35, vierzig: 40, fünfundvierzig: 45, fünfzig: 50, fünfundfünfzig: 55, hundert: 100, zu zweit: 2, zu dritt: 3, zu viert: 4, zu fünft: 5, zu sechst: 6, wir beide: 2, wir beiden: 2, uns beide: 2, uns beiden: 2, beide: 2, nur für mich: 1, nur mich: 1, für mich allein: 1, für mich alleine: 1, einmal: 1, zweimal: 2, dreimal: 3, viermal: 4, fünfmal: 5, sechsmal: 6, 1x: 1, 2x: 2, 3x: 3, 4x: 4, 5x: 5, 6x: 6, 7x: 7, 8x: 8, ein dutzend: 12, ein paar: 0, einige: 0, ein bisschen: 0, noch ein: 0, noch eine: 0, noch einen: 0, sechzig: 60, siebzig: 70, achtzig: 80, neunzig: 90, zweihundert: 200, nur ich: 1, allein: 1, alleine: 1, beiden: 2, zwei paare: 4, drei paare: 6, two: 2, three: 3, four: 4, nur noch eine: 1 }
   # Zahlen nur vor einem Wort für Karten, oder am Ende nach einem der Wörter von leads
-  weak_numbers: [ein, eine, einen, einer, einem, nen, ne, eins, beide, einmal]
+  weak_numbers: [ein, eine, einen, einer, einem, nen, ne, eins, beide, einmal, beiden]
   leads: [für, nur, auf, brauche, will, nehme, doch, mit, bloß]
-  ticket_words: [karte, karten, ticket, tickets, eintrittskarte, eintrittskarten, theaterkarte, theaterkarten, konzertkarte, konzertkarten, platz, plätze, plätzen, sitzplatz, sitzplätze, sitze, person, personen, leute, leuten, erwachsene, erwachsenen, kinder, mal, stück, mann, freunde, billett, billetts]
+  ticket_words: [karte, karten, ticket, tickets, eintrittskarte, eintrittskarten, theaterkarte, theaterkarten, konzertkarte, konzertkarten, platz, plätze, plätzen, sitzplatz, sitzplätze, sitze, person, personen, leute, leuten, erwachsene, erwachsenen, kinder, mal, stück, mann, freunde, billett, billetts, rollstuhlplatz, rollstuhlplätze, gangplatz]
   ticket_nouns: [karte, karten, ticket, tickets, eintrittskarte, eintrittskarten, theaterkarte, theaterkarten, platz, plätze, plätzen, sitzplatz, sitzplätze, sitze]
   ordinals: { erste: 1, ersten: 1, erster: 1, erstes: 1, erstere: 1, ersteres: 1, zweite: 2, zweiten: 2, zweiter: 2, zweites: 2, dritte: 3, dritten: 3, dritter: 3, drittes: 3, vierte: 4, vierten: 4, vierter: 4, viertes: 4, fünfte: 5, fünften: 5, fünfter: 5, sechste: 6, sechsten: 6, sechster: 6, siebte: 7, siebten: 7, siebter: 7, siebente: 7, siebenten: 7, achte: 8, achten: 8, achter: 8, neunte: 9, neunten: 9, neunter: 9, zehnte: 10, zehnten: 10, zehnter: 10, elfte: 11, elften: 11, elfter: 11, zwölfte: 12, zwölften: 12, zwölfter: 12, dreizehnte: 13, dreizehnten: 13, vierzehnte: 14, vierzehnten: 14, fünfzehnte: 15, fünfzehnten: 15, sechzehnte: 16, sechzehnten: 16, siebzehnte: 17, siebzehnten: 17, achtzehnte: 18, achtzehnten: 18, neunzehnte: 19, neunzehnten: 19, zwanzigste: 20, zwanzigsten: 20, einundzwanzigste: 21, einundzwanzigsten: 21, zweiundzwanzigste: 22, zweiundzwanzigsten: 22, dreiundzwanzigste: 23, dreiundzwanzigsten: 23, vierundzwanzigste: 24, vierundzwanzigsten: 24, fünfundzwanzigste: 25, fünfundzwanzigsten: 25, sechsundzwanzigste: 26, sechsundzwanzigsten: 26, siebenundzwanzigste: 27, siebenundzwanzigsten: 27, achtundzwanzigste: 28, achtundzwanzigsten: 28, neunundzwanzigste: 29, neunundzwanzigsten: 29, dreißigste: 30, dreißigsten: 30, einunddreißigste: 31, einunddreißigsten: 31 }
-  last: [letzte, letzten, letzter, letztes, letztere, letzteres]
-  ordinal_tails: [option, termin, veranstaltung, vorstellung, buchung, vorschlag, davon, möglichkeit, auswahl, zeile, eintrag]
-  more: [mehr, noch, weitere, zusätzlich, zusätzliche]
+  last: [letzte, letzten, letzter, letztes, letztere, letzteres, spätere, späteren]
+  ordinal_tails: [option, termin, veranstaltung, vorstellung, buchung, vorschlag, davon, möglichkeit, auswahl, zeile, eintrag, stück]
+  more: [mehr, noch, weitere, zusätzlich, zusätzliche, dazu]
   less: [weniger]
+  first: [frühere, früheren]
+  choice_leads: [nummer, nr, option]
+  choice_ends: [bitte, für, klingt, nehme, nehmen, dann, denn, an, stornieren, buchen]
+  age_leads: [wird, alter, alter von, sie ist, er ist]
+  units: [jahre, jahren, jährige, jährigen, jähriger, jähriges, monate, minuten, stunden]
 
 people:
-  counts: { ich: 1, mich: 1, mir: 1, erwachsener: 1, erwachsenen: 1, erwachsene: 0, kind: 1, kinder: 0, kindern: 0, baby: 1, jugendlicher: 1, jugendliche: 0, schüler: 1, student: 1, studentin: 1, studenten: 0, senior: 1, senioren: 0, rentner: 1, rentnerin: 1, frau: 1, mann: 1, partner: 1, partnerin: 1, freund: 1, freundin: 1, freunde: 0, freunden: 0, mutter: 1, vater: 1, mama: 1, papa: 1, eltern: 2, bruder: 1, brüder: 0, schwester: 1, schwestern: 0, sohn: 1, söhne: 0, tochter: 1, töchter: 0, tante: 1, onkel: 1, oma: 1, opa: 1, großmutter: 1, großvater: 1, großeltern: 2, kollege: 1, kollegin: 1, kollegen: 0, nachbar: 1, nachbarin: 1 }
-  leads: [mein, meine, meinen, meinem, meiner, unser, unsere, unseren, unserem, unserer, für]
+  counts: { ich: 1, mich: 1, mir: 1, erwachsener: 1, erwachsenen: 1, erwachsene: 0, kind: 1, kinder: 0, kindern: 0, baby: 1, jugendlicher: 1, jugendliche: 0, schüler: 1, student: 1, studentin: 1, studenten: 0, senior: 1, senioren: 0, rentner: 1, rentnerin: 1, frau: 1, mann: 1, partner: 1, partnerin: 1, freund: 1, freundin: 1, freunde: 0, freunden: 0, mutter: 1, vater: 1, mama: 1, papa: 1, eltern: 2, bruder: 1, brüder: 0, schwester: 1, schwestern: 0, sohn: 1, söhne: 0, tochter: 1, töchter: 0, tante: 1, onkel: 1, oma: 1, opa: 1, großmutter: 1, großvater: 1, großeltern: 2, kollege: 1, kollegin: 1, kollegen: 0, nachbar: 1, nachbarin: 1, zwillinge: 2, enkel: 0, enkelin: 1, enkelkinder: 0, freundinnen: 0, kumpel: 1, nichte: 1, neffe: 1, neffen: 1, schwiegereltern: 2, schwiegermutter: 1, begleitung: 1, begleitperson: 1, begleiter: 1, begleitplatz: 1, familie: 0, kids: 0, erw: 0, söhnen: 0, töchtern: 0, enkeln: 0 }
+  leads: [mein, meine, meinen, meinem, meiner, unser, unsere, unseren, unserem, unserer, für, ihr, ihre, ihren, sein, seine, seinen]
   joiners: [und, plus, mit]
   # neben so einem Wort ändern sie die Zahl der Karten
   joining: [kommt auch, kommt mit, kommt noch mit, kommt doch mit, kommen auch, kommen mit, will auch mit, ist auch dabei]
   leaving: [kommt nicht, kommt doch nicht, kann nicht, kann doch nicht, kommen nicht, nicht mitkommen]
+  adjectives: [beste, bester, besten, kleine, kleiner, kleinen, kleines, große, großer, großen, weitere]
+  spaces: [rollstuhlplatz, rollstuhlplätze, rollstuhlfahrer, rollstuhlfahrerin]
+  escorts: [mit]
+  copulas: [ist, sind]
 
 seats:
   row_words: [reihe]
@@ -38,16 +47,21 @@ dates:
   seasons: { weihnachten: 1225, den feiertagen: 1228, die feiertage: 1228, jahreswechsel: 101, den jahreswechsel: 101 }
   season_leads: [an, zu, über, in]
   around_words: [um, rund um, gegen]
-  between_words: [zwischen]
+  between_words: [zwischen, von, vom]
   except_words: [außer, nur nicht, aber nicht, bloß nicht]
   period_parts: { anfang: 1, zu beginn: 1, beginn: 1, mitte: 2, ende: 3, gegen ende: 3, erste hälfte: 4, ersten hälfte: 4, zweite hälfte: 5, zweiten hälfte: 5 }
   weekends: [wochenende, dieses wochenende, diesem wochenende, das wochenende, am wochenende]
   this_words: [diesen, diese, dieser, dieses, diesem]
-  next_words: [nächsten, nächste, nächster, nächstes, nächstem]
+  next_words: [nächsten, nächste, nächster, nächstes, nächstem, übernächste, übernächsten, übernächstes, übernächster]
   coming_words: [kommenden, kommende, kommender, kommendes, kommendem]
   week_words: [woche]
   month_words: [monat, monats, monate, monaten]
   day_suffixes: [ter, ten, te]
+  before_words: [vor]
+  until_words: [bis, spätestens]
+  after_words: [nach]
+  from_words: [ab, frühestens, nicht vor]
+  after_next_words: [übernächste, übernächsten, übernächstes, übernächster]
 
 times:
   times: { mitternacht: 0 }
@@ -62,35 +76,57 @@ times:
   leads: [um, gegen, ab, vor, nach, so gegen, circa, ca]
 
 wishes:
-  cheapest: [billig, billige, billigen, billiges, billiger, billigere, billigeren, billigeres, billigste, billigsten, günstig, günstige, günstigen, günstiges, günstiger, günstigere, günstigeren, günstigeres, günstigste, günstigsten, preiswert, preiswerte, preiswerten, preiswerter, zu teuer, weniger teuer]
-  best: [beste, besten, die teuersten, teuerste]
-  front: [vorne, vorn, weiter vorne, weiter vorn, ganz vorne, erste reihe, ersten reihe, ersten reihen, vordere, vorderen, vorderste, vordersten, nah an der bühne, nahe der bühne, näher, dichter]
-  middle: [mitte, in der mitte, mittig, mittlere, mittleren, zentral, zentrale]
+  cheapest: [billig, billige, billigen, billiges, billiger, billigere, billigeren, billigeres, billigste, billigsten, günstig, günstige, günstigen, günstiges, günstiger, günstigere, günstigeren, günstigeres, günstigste, günstigsten, preiswert, preiswerte, preiswerten, preiswerter, zu teuer, weniger teuer, nicht so teuer, nicht zu teuer, nicht teuer, nicht ganz so teuer, nicht allzu teuer, nichts teures, schön teuer, wenig geld, knapp bei kasse, preiswerteste, preiswertesten, zu viel]
+  best: [beste, besten, die teuersten, teuerste, bessere, besseren, schönsten]
+  front: [vorne, vorn, weiter vorne, weiter vorn, ganz vorne, erste reihe, ersten reihe, ersten reihen, vordere, vorderen, vorderste, vordersten, nah an der bühne, nahe der bühne, näher, dichter, nah dran, zu weit weg]
+  middle: [mitte, in der mitte, mittig, mittlere, mittleren, zentral, zentrale, etwas weiter hinten, bisschen weiter hinten, zu nah, zu weit vorne, zu weit vorn, zu weit hinten]
   back: [hinten, weiter hinten, ganz hinten, letzte reihe, letzten reihe, letzten reihen, hintere, hinteren, hinterste, hintersten]
   aisle: [gang, am gang, gangplatz, gangplätze, am rand, außen, randplatz, randplätze]
-  accessible: [rollstuhl, rollstuhlplatz, rollstuhlplätze, rollstuhlplätzen, rollstuhlfahrer, rollstuhlfahrerin, rollstuhlgerecht, rollstuhlgerechte, barrierefrei, barrierefreie, barrierefreien]
+  accessible: [rollstuhl, rollstuhlplatz, rollstuhlplätze, rollstuhlplätzen, rollstuhlfahrer, rollstuhlfahrerin, rollstuhlgerecht, rollstuhlgerechte, barrierefrei, barrierefreie, barrierefreien, rolli, behindertengerecht, behindertengerechte]
   altogether: [insgesamt, zusammen, alles zusammen, für alle, für beide, für uns alle, für uns beide, wir haben, ich habe, unser budget, mein budget, gesamt]
   negations: [nicht, kein, keine, keinen, nichts, ohne]
+  each: [pro, je, jeweils, das stück, die karte]
 
 visitors:
-  length: [wie lange, dauer, dauert, zu ende, endet, vorbei]
-  doors: [einlass, türen, tür, wie früh, saalöffnung]
-  address: [adresse, anschrift, wo genau, straße, wie komme ich, wie kommen wir, anfahrt]
-  parking: [parken, parkplatz, parkplätze, parkhaus, tiefgarage]
-  accessibility: [rollstuhl, rollstuhlgerecht, barrierefrei, aufzug, fahrstuhl, rampe]
-  other: [pause, gang, beinfreiheit, sicht, kleiderordnung, anziehen, essen, getränke, bar, garderobe, besetzung, schauspieler, untertitel, übertitel, alter, geeignet, sprache, programmheft]
+  length: [wie lange, dauer, dauert, zu ende, endet, vorbei, wie lang, länge, spieldauer, schluss, ende]
+  doors: [einlass, türen, tür, wie früh, saalöffnung, da sein, dort sein, man rein, wir rein]
+  address: [adresse, anschrift, wo genau, straße, wie komme ich, wie kommen wir, anfahrt, wo ist, wo liegt, wo finde ich, wo befindet]
+  parking: [parken, parkplatz, parkplätze, parkhaus, tiefgarage, auto, parkmöglichkeiten, parkmöglichkeit]
+  accessibility: [rollstuhl, rollstuhlgerecht, barrierefrei, aufzug, fahrstuhl, rampe, treppen, stufen, lift, barrierefreiheit]
+  other: [pause, gang, beinfreiheit, sicht, kleiderordnung, anziehen, essen, getränke, bar, garderobe, besetzung, schauspieler, untertitel, übertitel, alter, geeignet, sprache, programmheft, ermäßigung, ermäßigungen, ermäßigt, ermäßigte, rabatt, studentenrabatt, gutschein, gutscheine, hund, hunde, mitbringen, fotos, fotografieren, toilette, toiletten, induktionsschleife, hörgerät, kinderwagen, trinken, wlan, erlaubt, worum, handlung, wer spielt, regie, kritiken, dresscode, bus, bahn, haltestelle, zu spät kommen, jahren, rauchen, babys, für kinder, inklusive]
   # wo die Plätze sind, die angeboten oder gebucht wurden: ein Wort aus jeder Liste
-  where_words: [wo, wie weit, wie nah, welche reihe, welcher reihe, welche seite, welcher seite, welcher bereich, welchem bereich]
+  where_words: [wo, wie weit, wie nah, welche reihe, welcher reihe, welche seite, welcher seite, welcher bereich, welchem bereich, gute plätze]
   own_seats: [diese, die plätze, der platz, den plätzen, unsere plätze, meine plätze, mein platz, sitze ich, sitzen wir, wir sitzen, ich sitze, die karten, von der bühne, zur bühne, reihe, seite, bereich]
   # vor einem Ort fragen sie und wünschen nicht: „Sind die am Gang?“
   place_questions: [ist das, ist der, ist der platz, sind das, sind die, sind die plätze, sitzen wir, sitze ich, liegen die]
+  listed: [wann, uhr, uhrzeit, datum, tag, tagen, termin, termine, wo, ort, stadt, haus, theater, beginnt, beginn, mehr, details, infos, informationen, was ist mit, heißt, läuft, welches stück]
+  subjects: [es, das stück, vorstellung, aufführung, theater, adresse, euch, ihnen]
+  adjacent: [nebeneinander, beieinander, wir zusammen, plätze zusammen]
 
 articles: [der, die, das, den, dem, des]
 prepositions: [in, im, am, an, auf, vom, zum, für, von, ins, ab, bis, während]
 joiners: [und, sowie, ","]
-limit_words: [unter, über, höchstens, maximal, max, bis zu, weniger als, mehr als, nicht über]
+limit_words: [unter, über, höchstens, maximal, max, bis zu, weniger als, mehr als, nicht über, bis, budget, budget ist, budget von, etwa, ungefähr, um die]
 separators: [und, dann, außerdem, auch, aber, sowie]
-undo_phrases: [storniere das, storniere es, storniere sie, stornier das, stornieren sie das, das stornieren, wieder stornieren, rückgängig, falscher tag, falscher termin, falsche karten, falsches stück, falsche vorstellung]
-money_words: [euro, euros, pfund, dollar, franken]
+undo_phrases: [storniere das, storniere es, storniere sie, stornier das, stornieren sie das, das stornieren, wieder stornieren, rückgängig, falscher tag, falscher termin, falsche karten, falsches stück, falsche vorstellung, ich meinte, aus versehen, versehentlich]
+money_words: [euro, euros, pfund, dollar, franken, eur]
 # Diese Wörter können auch zum Namen einer Veranstaltung gehören.
 event_kinds: [jazz, rock, pop, blues, klassik, komödie, krimi, ballett, tanz, kabarett, oper, operette, musical, festival, sport, fußball, comedy, drama, lesung, zirkus, theater]
+rejections: [nicht, statt, anstatt, anstelle, außer, auf keinen fall, keinesfalls]
+rejection_fillers: [so, zu, ganz, allzu, direkt, weit, alle, gerade]
+
+cues:
+  questions: [was, wann, wo, wer, wen, wie, welche, welcher, warum, worum, ist, sind, gibt, gibts, kann, können, darf, dürfen, habt, hat]
+  staff: [beschwerde, beschweren, reklamation, unfreundlich, unverschämt, unverschämtheit, frechheit, zumutung, dreckig, schmutzig, enttäuscht, katastrophe, war kaputt, liegen lassen, liegen gelassen, fundbüro, telefonnummer]
+  programme: [läuft, laufen, spielt, gespielt, programm, spielplan, veranstaltungen, vorstellungen, stücke, konzert, konzerte, was, etwas, irgendwas, welche, sehen, empfehlen, suche, zeig]
+  also: [auch, außerdem, und noch, dann noch, danach, zusätzlich, dazu, ja und]
+  same: [dasselbe, das gleiche, dieselbe, die gleiche, weitere karten]
+  part: [davon, darunter, von uns, nur eine, nur einen, eine der, eine von, nur noch]
+  corrections: [nein, doch, ich meine, sondern, lieber, quatsch, jetzt]
+  hold: [halten, hältst, reserviert, zurücklegen]
+  keep: [nicht stornieren, das nicht, es nicht, sie nicht, falls, später]
+  unsupported: [links, rechts, linke seite, rechte seite, beinfreiheit, ausgang, gute sicht, guter sicht, säule, treppen]
+  past: [gestern, vorgestern, letztes mal, letzten mal, letzte woche]
+  trade: [karte, karten, ticket, tickets, platz, plätze, buchen, buchung, kaufen, reservieren, bestellen, zahlen, bezahlen, viel, kostet, kosten, preis, preise, teuer, frei, noch, ausverkauft, sehen, stornieren, geld]
+  pause: [moment, sekunde, augenblick, warte, überlegen, nachfragen]
+  elsewhere: [hotel, hotels, restaurant, taxi, flug, flüge, pizza]

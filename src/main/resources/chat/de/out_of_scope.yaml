@@ -3,7 +3,7 @@
 intents:
   out_of_scope:
     description: Etwas anderes
-    when: { unknown: 1900, opening: 150, question: 40, offer: 130, answer: 110, confirmation_request: 40, booking_suggestion: 60, done: 70, failed: 10, anything_else: 80 }
+    when: { unknown: 1900, opening: 150, question: 160, offer: 130, answer: 110, confirmation_request: 80, booking_suggestion: 60, done: 70, failed: 10, anything_else: 80 }
     templates:
       - "wie (wird|ist|war) [der] (wetter|temperatur) [heute|morgen|{date}|in {city}|in *|am {date}|am wochenende]"
       - "(regnet|schneit|gewittert|stürmt|friert) es [heute|morgen|{date}|in *|am {date}|draußen]"

@@ -128,7 +128,7 @@ intents:
       booking_suggestion:
         - "(no|not now|not right now|not yet|no thank you|later|maybe later) [i just want|i am just interested in|find me|what are|can you find|tell me|i need|first] (dates|show times|some dates|the dates|the times|the date|the available show times|finding dates) [for|of|to] [event|the event|other event|it|*|{event}] [on {date}|<when>]"
         - "[no] i (would rather|just|only) (want to know|want|have) (the|) (dates|times|address|time|date|location) [for the other event|of it]"
-        - "no [i want to|can you] (watch|see|find) (it|*|{event}|event) [at {venue}|in {city}] [on {date}|<when>]"
+        - "no (i want to|can you) (watch|see|find) (it|*|event) [at {venue}|in {city}] [on {date}|<when>]"
       offer:
         - "[<ok>] ({event}|*|* *|the first one|{choice}|that|it) [sounds <good>|is <good>|works for me] [i want to see it] (what time|when|where|at what time) (is it|is it playing|is it showing|does it play|can i watch it|do they have it|will it be) [available|<when>]"
         - "[<ok>] [{event}|* *] (what|when) (are|is) the (show times|times|time|showtimes|timings|dates|available times) [for it|on {date}|at {venue}|<when>]"

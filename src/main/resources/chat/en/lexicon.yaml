@@ -1,25 +1,34 @@
 # The words of slot values: quantities, seats, dates and times.
 
 quantities:
-  numbers: { a: 1, an: 1, one: 1, two: 2, three: 3, four: 4, five: 5, six: 6, seven: 7, eight: 8, nine: 9, ten: 10, eleven: 11, twelve: 12, a couple: 2, couple: 2, a couple of: 2, a pair: 2, a pair of: 2, a dozen: 12, single: 1, a single: 1, both of us: 2, just me: 1, only me: 1 }
+  numbers: { a: 1, an: 1, one: 1, two: 2, three: 3, four: 4, five: 5, six: 6, seven: 7, eight: 8, nine: 9, ten: 10, eleven: 11, twelve: 12, a couple: 2, couple: 2, a couple of: 2, a pair: 2, a pair of: 2, a dozen: 12, single: 1, a single: 1, both of us: 2, just me: 1, only me: 1, twenty: 20, twenty five: 25, thirty: 30, thirty five: 35, forty: 40, forty five: 45, fifty: 50, sixty: 60, seventy: 70, eighty: 80, ninety: 90, hundred: 100, a hundred: 100, one hundred: 100, two hundred: 200, just myself: 1, by myself: 1, on my own: 1, two couples: 4, 2 couples: 4, three couples: 6, 3 couples: 6, half a dozen: 6, 2x: 2, 3x: 3, 4x: 4, zwei: 2, drei: 3, vier: 4 }
   # numbers only before a word for tickets, or at the end after one of leads
   weak_numbers: [a, an, one, single, a single, couple]
-  leads: [for, only, it, to, need, want]
-  ticket_words: [ticket, tickets, seat, seats, place, places, person, people, adult, adults, spot, spots]
+  leads: [for, only, it, to, need, want, just]
+  ticket_words: [ticket, tickets, seat, seats, place, places, person, people, adult, adults, spot, spots, aisle, cheap]
   ticket_nouns: [ticket, tickets, seat, seats, place, places, spot, spots]
   ordinals: { first: 1, second: 2, third: 3, fourth: 4, fifth: 5, sixth: 6, seventh: 7, eighth: 8, ninth: 9, tenth: 10, eleventh: 11, twelfth: 12, thirteenth: 13, fourteenth: 14, fifteenth: 15, sixteenth: 16, seventeenth: 17, eighteenth: 18, nineteenth: 19, twentieth: 20, thirtieth: 30, 1st: 1, 2nd: 2, 3rd: 3, 4th: 4, 5th: 5 }
-  last: [last, latter]
+  last: [last, latter, later]
   ordinal_tails: [one, option, booking, event, choice]
-  more: [more, extra, additional]
-  less: [less, fewer]
+  more: [more, extra, additional, add, another]
+  less: [less, fewer, remove, drop]
+  first: [earlier, former]
+  choice_leads: [number, option]
+  choice_ends: [please, for, sounds, looks, then, cost, start, show, play]
+  age_leads: [aged, age, ages, turns, turning, she's, he's, who is, she is, he is]
+  units: [year, years, yo, months, minutes, hours]
 
 people:
-  counts: { i: 1, me: 1, myself: 1, adult: 1, adults: 0, child: 1, children: 0, kid: 1, kids: 0, baby: 1, toddler: 1, teenager: 1, teenagers: 0, student: 1, students: 0, senior: 1, seniors: 0, pensioner: 1, pensioners: 0, wife: 1, husband: 1, partner: 1, girlfriend: 1, boyfriend: 1, friend: 1, friends: 0, mother: 1, father: 1, mum: 1, mom: 1, dad: 1, parents: 2, brother: 1, brothers: 0, sister: 1, sisters: 0, son: 1, sons: 0, daughter: 1, daughters: 0, aunt: 1, uncle: 1, cousin: 1, grandma: 1, grandmother: 1, grandpa: 1, grandfather: 1, grandparents: 2, colleague: 1, colleagues: 0, neighbour: 1, neighbor: 1, guest: 1, guests: 0 }
+  counts: { i: 1, me: 1, myself: 1, adult: 1, adults: 0, child: 1, children: 0, kid: 1, kids: 0, baby: 1, toddler: 1, teenager: 1, teenagers: 0, student: 1, students: 0, senior: 1, seniors: 0, pensioner: 1, pensioners: 0, wife: 1, husband: 1, partner: 1, girlfriend: 1, boyfriend: 1, friend: 1, friends: 0, mother: 1, father: 1, mum: 1, mom: 1, dad: 1, parents: 2, brother: 1, brothers: 0, sister: 1, sisters: 0, son: 1, sons: 0, daughter: 1, daughters: 0, aunt: 1, uncle: 1, cousin: 1, grandma: 1, grandmother: 1, grandpa: 1, grandfather: 1, grandparents: 2, colleague: 1, colleagues: 0, neighbour: 1, neighbor: 1, guest: 1, guests: 0, twins: 2, boy: 1, boys: 0, girl: 1, girls: 0, niece: 1, nephew: 1, grandson: 1, granddaughter: 1, grandchildren: 0, grandkids: 0, mate: 1, mates: 0, teens: 0, ups: 0, grownups: 0, fiance: 1, fiancee: 1, companion: 1, carer: 1, family: 0, seat next to it: 1, nan: 1, granny: 1 }
   leads: [my, our, his, her, their, for]
   joiners: [and, plus, with]
   # beside such a word these change the number of tickets
   joining: [is coming, are coming, coming too, comes too, coming along, is joining, also coming, wants to come, coming as well]
   leaving: [can't come, cannot come, isn't coming, not coming, can't make it, can't join]
+  adjectives: [best, little, small, young, younger, older, old, elderly, big, other, good, grown]
+  spaces: [wheelchair space, wheelchair spaces, wheelchair user, wheelchair]
+  escorts: [take, taking, bring, bringing, with]
+  copulas: [is, are]
 
 seats:
   row_words: [row]
@@ -38,7 +47,7 @@ dates:
   seasons: { christmas: 1225, xmas: 1225, the holidays: 1228, new year: 101, new year's: 101, the new year: 101 }
   season_leads: [at, over, during, for]
   around_words: [around, near, round about]
-  between_words: [between]
+  between_words: [between, from]
   except_words: [except, except for, but not, other than, apart from, any day but]
   period_parts: { beginning: 1, the beginning: 1, start: 1, the start: 1, early: 1, middle: 2, the middle: 2, mid: 2, end: 3, the end: 3, late: 3, first half: 4, the first half: 4, second half: 5, the second half: 5 }
   weekends: [weekend, this weekend, the weekend, at the weekend]
@@ -48,6 +57,11 @@ dates:
   week_words: [week]
   month_words: [month, months]
   day_suffixes: [st, nd, rd, th]
+  before_words: [before, earlier than]
+  until_words: [until, till, no later than]
+  after_words: [after, later than]
+  from_words: [starting from, not before, from]
+  after_next_words: []
 
 times:
   times: { noon: 720, midday: 720, midnight: 0 }
@@ -62,35 +76,57 @@ times:
   leads: [at, around, by, after, before]
 
 wishes:
-  cheapest: [cheap, cheaper, cheapest, cheaply, inexpensive, less expensive, least expensive, affordable, lowest price, lower price, too expensive, too much money, too pricey, over budget, on a budget]
-  best: [best, best seats, very good seats, top seats, most expensive, dearest]
-  front: [front, front row, front rows, first row, first rows, very front, closer, close to the stage, closer to the stage, near the stage, nearer, further forward, up close]
-  middle: [in the middle, middle, central, centre, center, centrally]
-  back: [at the back, back row, back rows, last row, last rows, in the back, further back, far back]
+  cheapest: [cheap, cheaper, cheapest, cheaply, inexpensive, less expensive, least expensive, affordable, lowest price, lower price, too expensive, too much money, too pricey, over budget, on a budget, less pricey, pricey, not too expensive, not so expensive, not expensive, nothing too expensive, nothing expensive, bit expensive, bit steep, too steep, too much, tight budget, for less, cost less, can't afford, more than i wanted, money is tight, bit much]
+  best: [best, best seats, very good seats, top seats, most expensive, dearest, better seats, something better, nicest, finest]
+  front: [front, front row, front rows, first row, first rows, very front, closer, close to the stage, closer to the stage, near the stage, nearer, further forward, up close, by the stage, too far away]
+  middle: [in the middle, middle, central, centre, center, centrally, bit further back, little further back, few rows back, too close, too far forward, too far back, halfway]
+  back: [at the back, back row, back rows, last row, last rows, in the back, further back, far back, the back, very back, rear, higher up]
   aisle: [aisle, aisle seat, aisle seats, gangway, end of a row, end of the row]
   accessible: [wheelchair, wheelchairs, accessible, step free, disabled]
   altogether: [altogether, all together, in total, total, in all, for both, for all, for everyone, for the two, for the three, for the four, for the five, for the lot, we have, i have, our budget, my budget]
   negations: [not, no, nothing, without]
+  each: [each, per, apiece, a ticket, a seat, a head, pp]
 
 visitors:
-  length: [how long, duration, running time, run time, length, when does it end, when does it finish, end, ends, finish, finishes, over]
-  doors: [door, doors, how early, let in, admission time]
-  address: [address, where exactly, street, how do i get there, how do we get there, how to get there, directions]
-  parking: [parking, park, car park, garage]
-  accessibility: [wheelchair, accessible, accessibility, step free, lift, elevator, ramp, disabled]
-  other: [interval, intermission, aisle, legroom, view, dress code, wear, food, drinks, bar, cloakroom, wardrobe, cast, actors, subtitles, surtitles, age, suitable, language, programme, air conditioning]
+  length: [how long, duration, running time, run time, length, when does it end, when does it finish, end, ends, finish, finishes, over, runtime, how many hours]
+  doors: [door, doors, how early, let in, admission time, to be there, we be there, i be there, we arrive, i arrive, we get in]
+  address: [address, where exactly, street, how do i get there, how do we get there, how to get there, directions, where is, where's, located, how do i get to, how do we get to]
+  parking: [parking, park, car park, garage, the car, my car]
+  accessibility: [wheelchair, accessible, accessibility, step free, lift, elevator, ramp, disabled, stairs, steps]
+  other: [interval, intermission, aisle, legroom, view, dress code, wear, food, drinks, bar, cloakroom, wardrobe, cast, actors, subtitles, surtitles, age, suitable, language, programme, air conditioning, break, discount, discounts, concession, concessions, reduced, voucher, vouchers, gift card, dog, dogs, pets, photos, pictures, toilet, toilets, restrooms, hearing, audio description, coat, bag, bags, stroller, snacks, drink, eat, wifi, allowed, it about, plot, who plays, director, reviews, scary, bus, tram, station, public transport, are late, arrive late, babies, smoke, for kids, for children, fees included, include fees, booking fee]
   # where the seats are that were offered or booked: a word of each list
-  where_words: [where, whereabouts, how far, how close, how near, which row, what row, which side, what side, which section, what section]
-  own_seats: [these, those, they, the seat, the seats, this seat, that seat, my seat, my seats, our seat, our seats, i sit, we sit, i be sitting, we be sitting, am i sitting, are we sitting, from the stage, to the stage, row, side, section]
+  where_words: [where, whereabouts, how far, how close, how near, which row, what row, which side, what side, which section, what section, what seat, what seats, which seat, which seats, good seats, any good]
+  own_seats: [these, those, they, the seat, the seats, this seat, that seat, my seat, my seats, our seat, our seats, i sit, we sit, i be sitting, we be sitting, am i sitting, are we sitting, from the stage, to the stage, row, side, section, do i have, do we have, did i get]
   # before a place these ask, and don't wish: "are these on the aisle?"
   place_questions: [is that, is this, is it, is the seat, is my seat, are these, are those, are they, are the seats, are our seats, are we]
+  listed: [when, time, date, dates, day, days, where, venue, city, theatre, theater, place, start, starts, begin, more, details, info, information, tell, what about, how about, name, called, playing, which show, which play]
+  subjects: [is it, does it last, it end, it finish, the show, the play, the performance, the theatre, the theater, the venue, your address, the address, are you, there]
+  adjacent: [next to each other, side by side, together, adjacent]
 
 articles: [the, a, an]
 prepositions: [in, of, on, for, during]
 joiners: [and, ","]
-limit_words: [under, over, below, above, max, maximum, at most, up to, less than, more than, not over, within]
+limit_words: [under, over, below, above, max, maximum, at most, up to, less than, more than, not over, within, budget, budget is, budget of, spend, limit is, around, about]
 separators: [and, then, also, plus, but]
-undo_phrases: [cancel it, cancel that, cancel them, cancel this, undo, undo it, undo that, take it back, wrong day, wrong date, wrong show, wrong event, wrong tickets]
-money_words: [dollar, dollars, bucks, pound, pounds, euro, euros, quid]
+undo_phrases: [cancel it, cancel that, cancel them, cancel this, undo, undo it, undo that, take it back, wrong day, wrong date, wrong show, wrong event, wrong tickets, i meant, by mistake, by accident]
+money_words: [dollar, dollars, bucks, pound, pounds, euro, euros, quid, eur]
 # these words may also be part of an event's name
 event_kinds: [jazz, rock, pop, blues, country, electronica, baseball, basketball, soccer, football, comedy, drama, horror, fantasy, adventure, romance, action, opera, musical, festival, sports, hip, hop, family, classical, theater]
+rejections: [not, don't, dont, instead of, rather than, anywhere but, anything but, except, avoid, away from]
+rejection_fillers: [so, too, that, very, right, at, to, want, like, sit, be, far, all, way, up]
+
+cues:
+  questions: [what, what's, whats, when, where, where's, who, how, which, why, is, are, do you, do i, do we, does, can, could, may, will]
+  staff: [complain, complaint, rude, filthy, dirty, disgusting, disgrace, unacceptable, appalling, worst, ruined, disappointed, furious, was terrible, was awful, was broken, were terrible, were awful, i left my, lost property, lost and found, can i call, do i call, i can call, i can ring, can i ring, can i contact, do i contact, phone number]
+  programme: [on, playing, showing, shows, plays, events, event, a show, a play, concert, concerts, programme, program, schedule, anything, something, see, watch, recommend, suggest, what, what's, whats, which, find, looking, coming up, any]
+  also: [also, as well, and then, plus, after that, yes and, and another]
+  same: [the same, same again, same show, more tickets, more seats, another ticket]
+  part: [of them, of whom, of which, one of, including, just one, only one]
+  corrections: ["no", sorry, actually, i mean, make that, make it, change, now]
+  hold: [hold, held, holding, keep them, to decide]
+  keep: [don't cancel, dont cancel, not cancel, if i, later]
+  unsupported: [on the left, on the right, left side, right side, legroom, leg room, exit, good view, pillar, stairs]
+  past: [yesterday, last night, last time, last week]
+  trade: [ticket, tickets, seat, seats, book, booking, buy, reserve, pay, cash, card, much, cost, costs, price, prices, expensive, left, available, sold, free, room, space, see, go, get, refund, cancel, send, money]
+  pause: [let me, hang on, hold on, second, sec, moment, minute, to ask, to check, to think]
+  elsewhere: [hotel, hotels, restaurant, restaurants, taxi, cab, flight, flights, pizza]

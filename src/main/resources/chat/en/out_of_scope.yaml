@@ -3,7 +3,7 @@ intents:
   out_of_scope:
     description: Anything else
     examples: ["What will the weather be like?"]
-    when: { unknown: 1900, opening: 150, question: 40, offer: 130, answer: 110, confirmation_request: 40, booking_suggestion: 60, done: 70, failed: 10, anything_else: 80 }
+    when: { unknown: 1900, opening: 150, question: 160, offer: 130, answer: 110, confirmation_request: 80, booking_suggestion: 60, done: 70, failed: 10, anything_else: 80 }
     templates:
       - "<elsewhere>"
       - "<i_want_to> <errand> [<where_when>]"
@@ -16,5 +16,10 @@ intents:
       - "(is|are|was|did|does|do|can|should|has|have) (it|the|a|there|*|people|my|your) * [* *] (*|of * *|in *|than *|for *|to * *|a *)"
       - "(explain|describe|define|compare|calculate|name|list|convert|translate|spell|summarize) (*|the * * *|what * *|how to * *|a * and a *)"
       - "[can you] (tell|teach|show|give) me (about|how to|something about|the|a list of|what|why|who) (*|* *|* of *|the * of *|* the *)"
+      - "(by the way|before i forget|one more thing|quick question|unrelated but|while you are at it) (<question>|<can_you> <errand>)"
+      - "(who|which team) (won|lost|scored in|is leading) the (game|match|race|election|league|*) [last night|yesterday]"
+      - "my (phone|laptop|car|printer|internet|boiler|bike) (is broken|will not start|stopped working|is making a noise|keeps *) [what should i do]"
+      - "(how do i|how can i|what is the best way to) (fix|clean|cook|learn|install|grow|repair|remove|build) [a|my|the] * [*|from *]"
+      - "(write|draft|compose|proofread) [me] (a|an|my) (poem|essay|speech|cover letter|script|homework) [about *|for *]"
       - "* * *"
       - "* * * * *"

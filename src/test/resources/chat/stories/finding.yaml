@@ -52,3 +52,14 @@ sold out:
 days that do not suit are left out:
   - { say: "what's on in January except Fridays?", hear: ["Saturday 10 January"], never: ["Friday 9 January", "Jazz"] }
   - { say: "what's on between the 8th and the 9th of January?", hear: ["Friday 9 January"], never: ["Saturday 10 January"] }
+
+periods with one end:
+  - { say: "anything before the 10th", hear: ["Friday 9"], never: ["Saturday"] }
+  - { say: "what's on after the 16th", hear: ["The Tempest"], never: ["Jazz"] }
+  - { say: "what's on from the 10th to the 16th", hear: ["Saturday 10", "Jazz"], never: ["Friday 9"] }
+  - { say: "what's on the week after next", hear: ["Jazz"], never: ["Hamlet"] }
+  - { say: "Was läuft vor dem 10.?", hear: ["Freitag, 9."], never: ["Samstag"] }
+  - { say: "Was läuft übernächste Woche?", hear: ["Jazz"], never: ["Hamlet"] }
+
+a budget narrows the list:
+  - { say: "anything under 20 pounds?", hear: ["Jazz"], never: ["Hamlet"] }

@@ -24,3 +24,22 @@ a weekday is one of the event's own:
 a day without the event does not drop it:
   - { say: "two tickets for the Tempest on 9 January", hear: ["The Tempest isn't on sale for that day", "1. The Tempest: Sunday 1 February"] }
   - { say: "1", hear: ["2 tickets for The Tempest"] }
+
+the same order for two events:
+  - { say: "two tickets each for the Tempest and An Evening of Jazz", hear: ["2 tickets for The Tempest"] }
+  - { say: "yes", hear: ["Done", "2 tickets for An Evening of Jazz"] }
+
+several requests at a read-back:
+  - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
+  - { say: "make it 3 and how long is the show?", hear: ["150 minutes", "3 tickets"] }
+  - { say: "yes and also two for Hamlet on Friday", hear: ["come to that next", "Nothing is booked yet"] }
+  - { say: "yes", hear: ["Done: The Tempest", "2 tickets for Hamlet"] }
+
+a question is about the event of the order beside it:
+  - { say: "two for the Tempest and is there parking nearby?", hear: ["Parking at Corn Hall", "2 tickets"], never: ["Royal"] }
+
+undoing a booking and ordering another:
+  - { say: "two tickets for Hamlet on Friday" }
+  - { say: "yes", hear: ["Done"] }
+  - { say: "cancel that and book three for the Tempest", hear: ["Cancel Hamlet"] }
+  - { say: "yes", hear: ["is cancelled", "3 tickets for The Tempest"] }

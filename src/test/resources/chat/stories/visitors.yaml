@@ -32,3 +32,17 @@ whether a refund is possible, before anything is paid:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
   - { say: "do I get my money back or not", hear: ["everything you paid goes back", "Shall I book"], bookings: [] }
   - { say: "yes", hear: ["Done"] }
+
+what is not known is not answered with something else:
+  - { say: "do you sell gift vouchers?", hear: ["don't know that"] }
+  - { say: "who wrote the Tempest?", hear: ["don't know that"] }
+
+complaints go to a person:
+  - { say: "who can I call", hear: ["can't connect you"] }
+  - { say: "the toilets were filthy", hear: ["can't connect you"] }
+  - { say: "the sound was so bad yesterday", hear: ["can't connect you"] }
+
+questions about the held seats:
+  - { say: "can you hold two seats for the Tempest until tonight?", hear: ["Shall I book"] }
+  - { say: "are they next to each other?", hear: ["side by side", "A-3 and A-4"] }
+  - { say: "how long will you hold them?", hear: ["holding the seats until"], never: ["150 minutes"] }

@@ -31,3 +31,36 @@ seats for other wishes are asked for in German too:
     - { say: "die besten Plätze bitte", hear: ["A-3 und A-4"] }
     - { say: "Geht es noch billiger?", hear: ["je 25,00 £"] }
     - { say: "im Parkett", hear: ["A-"] }
+
+what is not wanted is not chosen:
+  - { say: "two tickets for the Tempest, not in the stalls", hear: ["C-1"] }
+  - { say: "anywhere but the balcony", hear: ["A-3"] }
+  - { say: "not so close to the stage", hear: ["B-3"] }
+
+a section replaces named seats:
+  - { say: "seats A-1 and A-2 for the Tempest", hear: ["A-1 and A-2"] }
+  - { say: "rather upstairs", hear: ["C-1"] }
+  - { say: "second row please", hear: ["B-3"] }
+
+an amount that no ticket reaches is for all:
+  - { say: "two tickets for the Tempest, no more than 60", hear: ["£25.00 each"] }
+  - { say: "my budget is fifty per person", hear: ["£45.00 each"] }
+
+a wish that changes nothing is answered:
+  - { say: "two tickets for the Tempest", hear: ["A-3"] }
+  - { say: "closer to the stage", hear: ["no seats that fit better"] }
+  - { say: "somewhere on the left", hear: ["by price, section, row and aisle only"] }
+
+the party sits beside the wheelchair:
+  - { accessible_event: true, say: "a wheelchair space and a companion seat for Macbeth", hear: ["wheelchair: B-1.", "B-1 and B-2"] }
+  - { say: "make it four", hear: ["B-1, B-2, B-3 and B-4"] }
+  - { say: "just one ticket", hear: ["B-1"], never: ["B-2"] }
+
+only wishes about the seats change them:
+  - { say: "2 seats for the Tempest, max 50 a ticket", hear: ["A-3 and A-4"] }
+  - { say: "can you recommend a cheap restaurant nearby?", hear: ["beyond me", "A-3 and A-4"] }
+  - { say: "alright, let me ask my wife", hear: ["A-3 and A-4"], never: ["beyond me"] }
+  - { say: "got anything nearer the back?", hear: ["C-1"] }
+
+a need after a comma belongs to the order:
+  - { accessible_event: true, say: "can I book Macbeth for me and my wife, she needs wheelchair access", hear: ["B-1 and B-2"] }

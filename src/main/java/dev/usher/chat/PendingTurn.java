@@ -86,7 +86,7 @@ final class PendingTurn {
       var result = parsed.asExactMatch(IntentId.AFFIRM, "consent", "a yes word for word");
       return dialogue.confirm(conversation, input(result, catalog, now.toEpochMilli()));
     }
-    if (conversation.isIdle()) {
+    if (conversation.acceptsSeveralRequests()) {
       var parts = pipeline.nlu().parseRequests(text, catalog, today, conversation.context());
       if (parts.size() > 1) {
         return dialogue.handleAll(conversation, input(parsed, catalog, now.toEpochMilli()), parts);

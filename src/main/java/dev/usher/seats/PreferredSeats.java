@@ -92,6 +92,12 @@ public final class PreferredSeats {
     return new Chosen(chosen, ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length());
   }
 
+  /** Whether the seats are side by side, with no aisle between them. */
+  public boolean areAdjacent(List<Seat> some) {
+    var ranks = some.stream().mapToInt(seat -> rows.rank(seats.indexOf(seat))).summaryStatistics();
+    return ranks.getMax() - ranks.getMin() + 1 == some.size();
+  }
+
   /** Whether a seat is at the end of a row, or beside an aisle in it. */
   public boolean isAtAisle(Seat seat) {
     int rank = rows.rank(seats.indexOf(seat));

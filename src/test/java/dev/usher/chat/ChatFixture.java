@@ -13,6 +13,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
+import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VisitorInfo;
 import dev.usher.seats.state.SeatModel;
@@ -64,26 +65,41 @@ final class ChatFixture {
 
   private void createEvent(
       String id, String name, String venue, String city, String start, long stalls, long circle) {
+    createEvent(event(id, name, venue, city, start, stalls, circle));
+  }
+
+  /** Adds Macbeth, where B-1 is for a wheelchair and B-2 for a companion. */
+  void addAccessibleEvent() {
     var event =
-        CreateEvent.newBuilder()
-            .setEventId(id)
-            .setDisplayName(name)
-            .setVenueId("venue")
-            .setVenueDisplayName(venue)
-            .setCity(city)
-            .setStartTimeMillis(Instant.parse(start).toEpochMilli())
-            .setCurrency("GBP")
-            .setSeatLimitPerBooking(SEAT_LIMIT)
-            .setPlan(plan())
-            .addPrices(price("Premium", stalls))
-            .addPrices(price("Standard", circle))
-            .setInfo(
-                VisitorInfo.newBuilder()
-                    .setParking("under the market square")
-                    .setDurationMinutes(150))
-            .build();
+        event("macbeth", "Macbeth", "Corn Hall", "Leeds", "2026-03-01T19:30:00Z", 4500, 2500)
+            .toBuilder();
+    event.getPlanBuilder().getSeatsBuilder(6).setAccess(SeatAccess.SEAT_ACCESS_WHEELCHAIR);
+    event.getPlanBuilder().getSeatsBuilder(7).setAccess(SeatAccess.SEAT_ACCESS_COMPANION);
+    createEvent(event.build());
+  }
+
+  private static CreateEvent event(
+      String id, String name, String venue, String city, String start, long stalls, long circle) {
+    return CreateEvent.newBuilder()
+        .setEventId(id)
+        .setDisplayName(name)
+        .setVenueId("venue")
+        .setVenueDisplayName(venue)
+        .setCity(city)
+        .setStartTimeMillis(Instant.parse(start).toEpochMilli())
+        .setCurrency("GBP")
+        .setSeatLimitPerBooking(SEAT_LIMIT)
+        .setPlan(plan())
+        .addPrices(price("Premium", stalls))
+        .addPrices(price("Standard", circle))
+        .setInfo(
+            VisitorInfo.newBuilder().setParking("under the market square").setDurationMinutes(150))
+        .build();
+  }
+
+  private void createEvent(CreateEvent event) {
     propose(SeatCommand.newBuilder().setCreateEvent(event).build());
-    var publish = PublishEvent.newBuilder().setEventId(id);
+    var publish = PublishEvent.newBuilder().setEventId(event.getEventId());
     propose(SeatCommand.newBuilder().setPublishEvent(publish).build());
   }
 

@@ -52,6 +52,7 @@ class ChatStoriesTest {
           "suggests",
           "bookings",
           "other_buys",
+          "accessible_event",
           "comes_in",
           "event",
           "told_instead",
@@ -147,6 +148,9 @@ class ChatStoriesTest {
       if (parts.containsKey("after_minutes")) {
         fixture.replica.advanceTime(
             Duration.ofMinutes(Integer.parseInt(text(parts, "after_minutes", ""))));
+      }
+      if (parts.containsKey("accessible_event")) {
+        fixture.addAccessibleEvent();
       }
       if (parts.containsKey("reset")) {
         reset(text(parts, "reset", ""));

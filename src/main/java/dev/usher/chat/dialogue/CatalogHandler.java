@@ -36,7 +36,10 @@ final class CatalogHandler {
 
   DialogueAction listEvents(
       Conversation conversation, Form.SlotValues slots, EventCatalog catalog) {
-    var found = eventFilter.matching(slots, catalog);
+    var found =
+        eventFilter.matching(slots, catalog).stream()
+            .filter(event -> isAffordable(event, slots))
+            .toList();
     if (found.isEmpty()) {
       var reply = catalog.events().isEmpty() ? ReplyId.NO_EVENTS : ReplyId.NO_EVENTS_MATCH;
       return new Respond(conversation, formatter.reply(reply));
@@ -47,7 +50,17 @@ final class CatalogHandler {
       String count = Integer.toString(found.size() - EventResolver.MAX_LINES);
       lines.add(formatter.text(ReplyId.MORE_EVENTS, "count", count));
     }
-    var listed = found.stream().limit(EventResolver.MAX_LINES).map(Event::eventId).toList();
+    var form = conversation.form();
+    // After "the first", "no, the second" still refers to the longer list.
+    boolean chosen =
+        found.size() == 1
+            && !slots.eventIds().isEmpty()
+            && form != null
+            && form.choices().contains(found.getFirst().eventId());
+    var listed =
+        form != null && chosen
+            ? form.choices()
+            : found.stream().limit(EventResolver.MAX_LINES).map(Event::eventId).toList();
     var reply = formatter.reply(ReplyId.EVENTS_FOUND, "lines", String.join("\n", lines));
     var titles = new LinkedHashMap<String, Event>();
     found.forEach(event -> titles.putIfAbsent(event.displayName(), event));
@@ -55,6 +68,11 @@ final class CatalogHandler {
         keepBookingForm(conversation, Form.of(IntentId.FIND_EVENTS, slots)).withList(listed),
         reply.withSuggestions(
             titles.values().stream().limit(MAX_SUGGESTIONS).map(this::seatsFor).toList()));
+  }
+
+  private static boolean isAffordable(Event event, Form.SlotValues slots) {
+    long limitMinor = SeatSelector.limitMinor(event, slots.wishes(), Math.max(1, slots.quantity()));
+    return event.prices().stream().anyMatch(price -> price.priceMinor() <= limitMinor);
   }
 
   private DialogueReply.SuggestedAction seatsFor(Event event) {

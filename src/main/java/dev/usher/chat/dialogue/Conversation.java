@@ -293,11 +293,26 @@ public record Conversation(
   }
 
   /** Whether nothing waits for an answer, so that something else can be begun. */
-  public boolean isIdle() {
+  boolean isIdle() {
     return confirmation() == null
         && requestedSlot() == null
         && disambiguation == null
         && hold() == null;
+  }
+
+  /** Not while an outcome is unknown, a cancellation is read back, or a choice is asked for. */
+  public boolean acceptsSeveralRequests() {
+    return isIdle()
+        || (concernsBooking()
+            && !outcomePending()
+            && disambiguation == null
+            && requestedSlot() != SlotId.CHOICE);
+  }
+
+  /** Merges a message into slots. A section replaces named seats, unless it was asked for. */
+  Form.SlotValues merge(Form.SlotValues slots, NluResult message) {
+    boolean elsewhere = message.has(SlotId.SECTION) && requestedSlot() != SlotId.SECTION;
+    return (elsewhere ? slots.withoutSeats() : slots).merge(message);
   }
 
   Conversation withDisambiguation(Disambiguation next) {

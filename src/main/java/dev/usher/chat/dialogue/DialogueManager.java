@@ -5,14 +5,20 @@ import static java.util.Objects.requireNonNull;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
+import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.RequestSplitter;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides what to do after each message, in one language. A turn is a chain of {@link
@@ -21,6 +27,10 @@ import java.util.List;
  * any thread.
  */
 public final class DialogueManager {
+  /** Limit of the requests that wait for the current one. */
+  private static final int MAX_LATER = 4;
+
+  private final Lexicon.Cues cues;
   private final ReplyFormatter formatter;
   private final ConfirmationPrompt confirmationPrompt;
   private final EventResolver.EventFilter eventFilter;
@@ -38,6 +48,7 @@ public final class DialogueManager {
    * @param zone time zone of the venues, for dates and times in messages and replies
    */
   public DialogueManager(Language language, ZoneId zone) {
+    this.cues = language.lexicon().cues();
     this.formatter = new ReplyFormatter(language, zone);
     this.confirmationPrompt = new ConfirmationPrompt(formatter);
     this.eventFilter = new EventResolver.EventFilter(zone);
@@ -79,17 +90,74 @@ public final class DialogueManager {
         question == null
             ? input.nluResult()
             : question.resolve(input.nluResult()).orElse(input.nluResult());
-    var place = visitorQuestions.answerAboutSeats(next, input.text(), message.wishes());
+    return finishTurn(handleRequest(next, input.withNluResult(message), true), input);
+  }
+
+  /**
+   * @param last whether no other request of the message follows in this turn
+   */
+  private DialogueAction handleRequest(Conversation conversation, TurnInput input, boolean last) {
+    var message = input.nluResult();
+    var place = visitorQuestions.answerAboutSeats(conversation, input.wording(), message.wishes());
     var resolved =
         input.withNluResult(
             place.isPresent()
                 ? message.withIntent(IntentId.EVENT_INFO)
-                : interpreter.interpret(next, message, input));
-    return finishTurn(
-        place
-            .orElseGet(() -> dispatch(next, resolved))
-            .mapResponse(response -> interruptionHandler.resume(next, resolved, response)),
-        input);
+                : interpreter.interpret(conversation, message, input));
+    return place
+        .or(() -> queueAddition(conversation, resolved))
+        .orElseGet(
+            () ->
+                dispatch(conversation, resolved)
+                    .mapResponse(response -> withLimits(input, response)))
+        .mapResponse(
+            response ->
+                last ? interruptionHandler.resume(conversation, resolved, response) : response);
+  }
+
+  /** "Yes, and also two for King Lear" neither confirms nor replaces what was read back. */
+  private Optional<DialogueAction> queueAddition(Conversation conversation, TurnInput input) {
+    var message = input.nluResult();
+    var later = new ArrayList<>(conversation.task().later());
+    if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)
+        || !message.has(SlotId.EVENT)
+        || slotsOf(message).eventIds().contains(booking.eventId())
+        || InterruptionHandler.isQuestion(message.intent())
+        || !input.wording().has(cues.also())) {
+      return Optional.empty();
+    }
+    if (later.size() >= MAX_LATER) {
+      return Optional.of(askAgain(conversation, booking));
+    }
+    later.add(
+        Conversation.Request.of(
+            message.intent() == IntentId.CANCEL_BOOKING
+                ? message
+                : message.withIntent(IntentId.BOOK_TICKETS)));
+    return Optional.of(
+        prefixReply(
+            formatter.reply(ReplyId.REQUEST_QUEUED),
+            askAgain(conversation.withLater(later), booking)));
+  }
+
+  /** Says before a read-back what the message asked for and the assistant cannot do. */
+  private Respond withLimits(TurnInput input, Respond response) {
+    int quantity = slotsOf(input.nluResult()).quantity();
+    if (response.conversation().confirmation()
+        instanceof ConfirmationRequest.OfCancellation whole) {
+      int seats = whole.seatIds().size();
+      boolean part =
+          quantity > 0 ? quantity < seats : seats > 1 && input.wording().has(cues.part());
+      return part ? withRemark(ReplyId.WHOLE_BOOKING_ONLY, response) : response;
+    }
+    return response.conversation().concernsBooking() && input.wording().has(cues.unsupported())
+        ? withRemark(ReplyId.WISH_UNSUPPORTED, response)
+        : response;
+  }
+
+  private Respond withRemark(ReplyId remark, Respond response) {
+    return new Respond(
+        response.conversation(), response.reply().withPrefix(formatter.text(remark)));
   }
 
   /**
@@ -129,15 +197,45 @@ public final class DialogueManager {
       Conversation conversation, TurnInput input, List<RequestSplitter.Part> parts) {
     var requests =
         parts.stream()
-            .map(
-                part ->
-                    interpreter.withDaysOfEvent(
-                        conversation, part.message(), part.text(), input.catalog()))
-            .sorted(Comparator.comparing(one -> !InterruptionHandler.isQuestion(one.intent())))
+            .map(input::withPart)
+            .sorted(
+                Comparator.comparing(
+                    one -> !InterruptionHandler.isQuestion(one.nluResult().intent())))
             .toList();
-    var later = requests.stream().skip(1).map(Conversation.Request::of).toList();
-    var next = conversation.nextTurn().withFallbackCount(0).withLater(later);
-    return finishTurn(dispatch(next, input.withNluResult(requests.getFirst())), input);
+    return finishTurn(handleInOrder(conversation.nextTurn(), requests), input);
+  }
+
+  private DialogueAction handleInOrder(Conversation conversation, List<TurnInput> requests) {
+    var first = requests.getFirst();
+    var rest = requests.subList(1, requests.size());
+    if (rest.isEmpty() || !InterruptionHandler.isQuestion(first.nluResult().intent())) {
+      return handleRequest(postpone(conversation, rest), first, true);
+    }
+    return handleRequest(conversation, first, false)
+        .mapResponse(
+            answer -> {
+              // A question may have led to one of the assistant, or have been a wish for other
+              // seats.
+              var after = answer.conversation();
+              if (conversation.isIdle() && !after.isIdle()) {
+                return new Respond(postpone(after, rest), answer.reply());
+              }
+              return after.holdToRelease().equals(conversation.holdToRelease())
+                  ? prefixReply(answer.reply(), handleInOrder(conversation, rest))
+                  : handleInOrder(after, rest);
+            });
+  }
+
+  private Conversation postpone(Conversation conversation, List<TurnInput> requests) {
+    var added =
+        requests.stream()
+            .map(
+                one ->
+                    interpreter.withDaysOfEvent(
+                        conversation, one.nluResult(), one.text(), one.catalog()))
+            .map(Conversation.Request::of);
+    return conversation.withLater(
+        Stream.concat(conversation.task().later().stream(), added).limit(MAX_LATER).toList());
   }
 
   /** The first action of a turn that only names a card to pay with. */
@@ -260,7 +358,7 @@ public final class DialogueManager {
       case CANCEL_BOOKING, REFUND_REQUEST ->
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
-              : myBookingsHandler.cancel(conversation.changeSubject(), slotsOf(message));
+              : cancel(conversation, input);
       case AFFIRM -> affirm(conversation, input);
       case DENY ->
           changesForm(conversation, message)
@@ -273,6 +371,20 @@ public final class DialogueManager {
               : informHandler.fallBack(before, message);
       case OUT_OF_SCOPE -> informHandler.fallBack(conversation, message);
     };
+  }
+
+  private DialogueAction cancel(Conversation conversation, TurnInput input) {
+    var message = input.nluResult();
+    var form = conversation.form();
+    if (message.has(SlotId.CHOICE) && form != null && form.intent() == IntentId.CANCEL_BOOKING) {
+      return informHandler.handle(conversation, input);
+    }
+    return message.has(SlotId.CHOICE)
+            && !message.has(SlotId.EVENT)
+            && conversation.lastAct() == SystemAct.ANSWER
+        ? myBookingsHandler.cancelListed(
+            conversation.changeSubject(), message.entitiesOf(SlotId.CHOICE).getFirst().value())
+        : myBookingsHandler.cancel(conversation.changeSubject(), slotsOf(message));
   }
 
   private static boolean changesForm(Conversation conversation, NluResult message) {
@@ -315,12 +427,24 @@ public final class DialogueManager {
     return Form.SlotValues.EMPTY.merge(message);
   }
 
-  /** "When does it start?" is about the event of the current form. */
+  /** "When does it start?" is about the event of the current task, or the only one listed. */
   private static Form.SlotValues slotsWithKnownEvent(Conversation conversation, NluResult message) {
     var slots = slotsOf(message);
-    return slots.eventIds().isEmpty()
-        ? slots.withEvents(reusableSlots(conversation).eventIds())
-        : slots;
+    if (!slots.eventIds().isEmpty()) {
+      return slots;
+    }
+    var form = conversation.form();
+    var known = reusableSlots(conversation).eventIds();
+    if (conversation.confirmation() instanceof ConfirmationRequest.OfCancellation booking) {
+      known = List.of(booking.eventId());
+    } else if (known.isEmpty()
+        && form != null
+        && form.intent() == IntentId.FIND_EVENTS
+        && form.choices().size() == 1
+        && !message.hasValues()) {
+      known = form.choices();
+    }
+    return slots.withEvents(known);
   }
 
   /** The slots of the current form; those of a cancellation say nothing about a new task. */
@@ -333,9 +457,17 @@ public final class DialogueManager {
 
   private DialogueAction answerAboutEvent(Conversation conversation, TurnInput input) {
     var slots = slotsWithKnownEvent(conversation, input.nluResult());
+    var form = conversation.form();
+    // From now on "it" is this event. The last list can still be chosen from.
+    var next =
+        conversation.isIdle() && !slots.eventIds().equals(reusableSlots(conversation).eventIds())
+            ? conversation.withForm(
+                Form.of(IntentId.FIND_EVENTS, Form.SlotValues.EMPTY.withEvents(slots.eventIds()))
+                    .withList(form == null ? List.of() : form.choices()))
+            : conversation;
     return visitorQuestions
-        .answer(input.text(), eventFilter.matching(slots, input.catalog()))
-        .<DialogueAction>map(reply -> new Respond(conversation, reply))
+        .answer(input, eventFilter.matching(slots, input.catalog()))
+        .<DialogueAction>map(reply -> new Respond(next, reply))
         .orElseGet(() -> catalogHandler.listEvents(conversation, slots, input.catalog()));
   }
 
@@ -352,11 +484,23 @@ public final class DialogueManager {
 
   private DialogueAction book(Conversation conversation, TurnInput input) {
     var before = reusableSlots(conversation);
-    var slots = before.merge(input.nluResult());
-    return conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking
-            && slots.equals(before)
-        ? askAgain(conversation, booking)
-        : bookingHandler.continueForm(conversation, slots, input);
+    var slots = conversation.merge(before, input.nluResult());
+    if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)) {
+      return bookingHandler.continueForm(conversation, slots, input);
+    }
+    var action =
+        slots.equals(before)
+            ? askAgain(conversation, booking)
+            : bookingHandler.continueForm(conversation, slots, input);
+    return action.mapResponse(
+        response ->
+            !input.nluResult().wishes().wishes().isEmpty()
+                    && response.conversation().confirmation()
+                        instanceof ConfirmationRequest.OfBooking now
+                    && now.eventId().equals(booking.eventId())
+                    && now.seatIds().equals(booking.seatIds())
+                ? withRemark(ReplyId.SAME_SEATS, response)
+                : response);
   }
 
   private DialogueAction affirm(Conversation conversation, TurnInput input) {

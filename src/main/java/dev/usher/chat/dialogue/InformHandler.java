@@ -44,11 +44,14 @@ final class InformHandler {
               conversation.changeSubject(), Form.SlotValues.EMPTY.merge(input.nluResult()))
           : myBookingsHandler.cancelChosen(conversation.changeSubject(), chosen);
     }
-    var merged = form.slots().merge(input.nluResult());
+    var merged = conversation.merge(form.slots(), input.nluResult());
     var slots = chosen.isEmpty() ? merged : applyChoice(form, merged, chosen);
     var next = conversation.changeSubject();
     return switch (form.intent()) {
-      case FIND_EVENTS -> catalogHandler.listEvents(next, slots, input.catalog());
+      case FIND_EVENTS ->
+          input.nluResult().has(SlotId.QUANTITY)
+              ? bookingHandler.continueForm(next, slots, input)
+              : catalogHandler.listEvents(next, slots, input.catalog());
       case ASK_PRICE -> catalogHandler.showPrices(next, slots, input.catalog());
       case CHECK_AVAILABILITY -> catalogHandler.showAvailability(next, slots, input.catalog());
       case BOOK_TICKETS -> bookingHandler.continueForm(next, slots, input);
@@ -119,7 +122,10 @@ final class InformHandler {
   /** Asks to rephrase the message; after the second one in a row, refers to the box office. */
   DialogueAction fallBack(Conversation conversation, NluResult nluResult) {
     int count = conversation.fallbackCount() + 1;
-    boolean outOfScope = nluResult.outOfScopeProbability() * 1000 > outOfScopeThousandths;
+    // Unknown words after a question are rather an answer that was not understood.
+    boolean outOfScope =
+        nluResult.outOfScopeProbability() * 1000 > outOfScopeThousandths
+            && (nluResult.confidence() > 0 || conversation.requestedSlot() == null);
     var reply =
         count > 1
             ? ReplyId.FALLBACK_BOX_OFFICE

@@ -11,11 +11,13 @@ import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatWishes;
+import dev.usher.chat.understanding.Wording;
 import dev.usher.seats.SeatView.Event;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 
 /** Decides what a message means in its conversation, when that is not what it means by itself. */
 final class MessageInterpreter {
@@ -24,23 +26,181 @@ final class MessageInterpreter {
   /** "one less ticket" */
   private static final int MAX_CHANGE_WORDS = 3;
 
+  private static final Set<IntentId> ANSWERS =
+      Set.of(IntentId.INFORM, IntentId.AFFIRM, IntentId.DENY, IntentId.REQUEST_ALTERNATIVES);
+  private static final double SURELY_OUT_OF_SCOPE = 0.95;
+  private static final Set<IntentId> EVENT_QUESTIONS =
+      Set.of(IntentId.EVENT_INFO, IntentId.ASK_PRICE, IntentId.CHECK_AVAILABILITY);
+
   private final Lexicon lexicon;
+  private final TopicRules topicRules;
   private final SynonymNormalizer normalizer;
   private final EventResolver.EventFilter eventFilter;
 
   MessageInterpreter(Language language, EventResolver.EventFilter eventFilter) {
     this.lexicon = language.lexicon();
+    this.topicRules = new TopicRules(lexicon);
     this.normalizer = language.normalizer();
     this.eventFilter = eventFilter;
   }
 
   NluResult interpret(Conversation conversation, NluResult message, TurnInput input) {
-    var chosen = withChosenEvent(conversation, message);
-    var dated = withDaysOfEvent(conversation, chosen, input.text(), input.catalog());
-    return undoesBooking(conversation, input.text())
-        ? dated.withIntent(IntentId.ABORT)
-        : withChangedNumber(conversation, dated, input.text())
-            .orElseGet(() -> readInContext(conversation, dated, input.text().contains("?")));
+    var wording = input.wording();
+    var read = withChosenEvent(conversation, message);
+    read = withDaysOfEvent(conversation, read, input.text(), input.catalog());
+    if (undoesBooking(conversation, wording)) {
+      return read.withIntent(IntentId.ABORT);
+    }
+    if (wording.has(lexicon.cues().hold())) {
+      // Neither "how long" nor "until tonight" is about the event. The read-back has the answer.
+      read = wording.has(lexicon.dates().untilWords()) ? read.without(SlotId.DATE) : read;
+      if (conversation.confirmation() != null
+          && !read.hasValues()
+          && wording.has(lexicon.visitors().length())) {
+        return read.withIntent(IntentId.AFFIRM);
+      }
+    }
+    var changed = withChangedNumber(conversation, read, input.text());
+    if (changed.isPresent()) {
+      return changed.get();
+    }
+    read = asAnswer(conversation, topicRules.apply(read, wording), input);
+    read = withOneQuantity(conversation, read, wording);
+    read = withRecentEvent(conversation, read, input);
+    read = withTotalBudget(conversation, read, input);
+    return readInContext(conversation, read, wording.isQuestion(lexicon));
+  }
+
+  /** An unclear message that has little else than values gives those: "the Friday one". */
+  private NluResult asAnswer(Conversation conversation, NluResult message, TurnInput input) {
+    var wording = input.wording();
+    if (message.intent() == IntentId.OUT_OF_SCOPE
+        && message.has(SlotId.EVENT)
+        && wording.isQuestion(lexicon)) {
+      return message.withIntent(IntentId.EVENT_INFO);
+    }
+    if (message.intent() == IntentId.OUT_OF_SCOPE
+        && conversation.confirmation() != null
+        && !message.hasValues()
+        && wording.has(lexicon.cues().pause())) {
+      return message.withIntent(IntentId.UNSURE);
+    }
+    if (changesBooking(message.intent())
+        && conversation.confirmation() instanceof ConfirmationRequest.OfBooking
+        && wording.has(lexicon.cues().unsupported())) {
+      return message.withIntent(IntentId.BOOK_TICKETS);
+    }
+    boolean values =
+        !message.entities().isEmpty()
+            && switch (message.decision()) {
+              case ACCEPT -> message.intent() == IntentId.INFORM;
+              case DISAMBIGUATE ->
+                  ANSWERS.contains(message.intent())
+                      || (conversation.requestedSlot() == SlotId.CHOICE
+                          && !wording.isQuestion(lexicon));
+              case FALL_BACK ->
+                  words(input.text()).stream()
+                      .allMatch(
+                          word ->
+                              number(word) > 0
+                                  || lexicon.words().contains(word)
+                                  || isFiller(List.of(word)));
+            };
+    boolean order =
+        conversation.bookingSuggested()
+            && message.has(SlotId.QUANTITY)
+            && !wording.isQuestion(lexicon);
+    if (values && order) {
+      return message.withIntent(IntentId.BOOK_TICKETS);
+    }
+    return values && message.decision() != NluResult.Decision.ACCEPT
+        ? message.withIntent(IntentId.INFORM)
+        : message;
+  }
+
+  /**
+   * Of several numbers the whole or the corrected one counts. Otherwise none: the user is asked.
+   */
+  private NluResult withOneQuantity(Conversation conversation, NluResult message, Wording wording) {
+    var numbers =
+        message.entitiesOf(SlotId.QUANTITY).stream()
+            .map(one -> Integer.valueOf(one.value()))
+            .distinct()
+            .toList();
+    // "We need an aisle seat" is one of those that were read back.
+    if (numbers.equals(List.of(1))
+        && conversation.confirmation() != null
+        && message.wishes().exist()
+        && !message.has(SlotId.EVENT)
+        && !wording.has(lexicon.cues().part())
+        && message.intent() != IntentId.ASK_PRICE) {
+      return message.without(SlotId.QUANTITY);
+    }
+    if (numbers.size() < 2) {
+      return message;
+    }
+    boolean part =
+        wording.has(lexicon.cues().part()) || message.wishes().has(SeatWishes.Wish.ACCESSIBLE);
+    int number =
+        part
+            ? Collections.max(numbers)
+            : wording.has(lexicon.cues().corrections()) ? numbers.getLast() : 0;
+    return message.with(SlotId.QUANTITY, List.of(Integer.toString(number)));
+  }
+
+  /** After a booking, "how long is it?" and "two more" are about its event. */
+  private NluResult withRecentEvent(Conversation conversation, NluResult message, TurnInput input) {
+    String recent = conversation.task().recentBooking();
+    if (recent.isEmpty() || !conversation.isIdle()) {
+      return message;
+    }
+    var booked = List.of(recent.substring(0, recent.indexOf('/')));
+    var form = conversation.form();
+    if (form != null && !form.slots().eventIds().equals(booked)) {
+      return message;
+    }
+    var about =
+        message.has(SlotId.EVENT) || message.has(SlotId.DATE)
+            ? message
+            : message.with(SlotId.EVENT, booked);
+    int more = numberChange(words(input.text())).orElse(0);
+    if (more > 0 && message.intent() != IntentId.ASK_PRICE) {
+      return about
+          .withIntent(IntentId.BOOK_TICKETS)
+          .with(SlotId.QUANTITY, List.of(Integer.toString(more)));
+    }
+    boolean order =
+        !input.wording().isQuestion(lexicon) || message.intent() == IntentId.BOOK_TICKETS;
+    if (order
+        && input.wording().has(lexicon.cues().same())
+        && (message.hasValues() || input.wording().has(lexicon.cues().trade()))) {
+      return about.withIntent(IntentId.BOOK_TICKETS);
+    }
+    return EVENT_QUESTIONS.contains(message.intent()) ? about : message;
+  }
+
+  /**
+   * An amount that no ticket reaches is a limit for all of them, unless it is said to be for each.
+   */
+  private NluResult withTotalBudget(Conversation conversation, NluResult message, TurnInput input) {
+    var budget = message.wishes().budget();
+    if (budget == null || input.wording().has(lexicon.wishes().each())) {
+      return message;
+    }
+    var form = conversation.form();
+    var slots = (form == null ? Form.SlotValues.EMPTY : form.slots()).merge(message);
+    boolean reached =
+        eventFilter.matching(slots, input.catalog()).stream()
+            .anyMatch(
+                event ->
+                    event.prices().stream()
+                        .anyMatch(
+                            price ->
+                                price.priceMinor()
+                                    >= ReplyFormatter.minorUnits(budget, event.currency())));
+    return reached
+        ? message
+        : message.withWishes(new SeatWishes(budget, true, message.wishes().wishes()));
   }
 
   /** "One less" and "two more tickets" change the number of tickets of the current booking. */
@@ -51,56 +211,47 @@ final class MessageInterpreter {
         form == null || form.intent() != IntentId.BOOK_TICKETS ? 0 : form.slots().quantity();
     boolean nothingElse =
         message.entities().stream().allMatch(entity -> entity.slot() == SlotId.QUANTITY);
-    if (before == 0 || !nothingElse || text.contains("?")) {
+    if (before == 0
+        || !nothingElse
+        || (message.intent() == IntentId.ASK_PRICE && text.contains("?"))) {
       return Optional.empty();
     }
-    var tokens = Tokenizer.tokens(text).stream().filter(token -> !token.isMark()).toList();
-    return numberChange(tokens)
-        .or(() -> companions(tokens))
-        .filter(change -> change.isWholeMessage() || changesBooking(message.intent()))
-        .map(change -> change.quantity(Math.max(0, before + change.difference())))
-        .map(quantity -> message.withIntent(IntentId.BOOK_TICKETS).withEntities(List.of(quantity)));
+    var words = words(text);
+    boolean implied =
+        !text.contains("?") && !message.has(SlotId.QUANTITY) && changesBooking(message.intent());
+    return numberChange(words)
+        .or(() -> implied ? companions(words) : Optional.empty())
+        .map(change -> List.of(Integer.toString(Math.max(0, before + change))))
+        .map(number -> message.withIntent(IntentId.BOOK_TICKETS).with(SlotId.QUANTITY, number));
   }
 
-  /**
-   * A number of tickets relative to the one before.
-   *
-   * @param first token of it, and {@code last}, inclusive
-   * @param isWholeMessage whether there are no other words
-   */
-  private record NumberChange(
-      int difference, Tokenizer.Token first, Tokenizer.Token last, boolean isWholeMessage) {
-    Entity quantity(int number) {
-      return new Entity(
-          SlotId.QUANTITY, List.of(Integer.toString(number)), 0, 1, first.begin(), last.end());
-    }
-  }
-
-  /** Finds "two more", "one ticket less" or, in German, "noch zwei" at the end of a message. */
-  private Optional<NumberChange> numberChange(List<Tokenizer.Token> tokens) {
-    var words = tokens.stream().map(Tokenizer.Token::text).toList();
-    int end = words.size();
-    while (end > 0 && isFiller(words.subList(end - 1, end))) {
-      end--;
-    }
-    for (int begin = Math.max(0, end - MAX_CHANGE_WORDS); begin < end; begin++) {
-      int difference = difference(words.subList(begin, end));
-      if (difference != 0) {
-        return Optional.of(
-            new NumberChange(
-                difference,
-                tokens.get(begin),
-                tokens.get(end - 1),
-                isFiller(words.subList(0, begin))));
+  /** Finds "two more" or "add one", at the end of a message or before "for my daughter". */
+  private Optional<Integer> numberChange(List<String> words) {
+    for (int end = words.size(); end > 0; end--) {
+      boolean complete =
+          isFiller(words.subList(end, words.size()))
+              || lexicon.people().leads().contains(words.get(end));
+      for (int begin = Math.max(0, end - MAX_CHANGE_WORDS); complete && begin < end; begin++) {
+        int difference = difference(words.subList(begin, end));
+        // "nur noch eine" is not one more
+        boolean remainder =
+            begin > 0
+                && number(words.get(begin)) == 0
+                && lexicon
+                    .cues()
+                    .part()
+                    .contains(String.join(" ", words.subList(begin - 1, begin + 1)));
+        if (difference != 0 && !remainder) {
+          return Optional.of(difference);
+        }
       }
     }
     return Optional.empty();
   }
 
   /** "My wife is coming too" is one more, "my brother can't come" one less. */
-  private Optional<NumberChange> companions(List<Tokenizer.Token> tokens) {
+  private Optional<Integer> companions(List<String> words) {
     var people = lexicon.people();
-    var words = tokens.stream().map(Tokenizer.Token::text).toList();
     int count = 0;
     for (int i = 1; i < words.size(); i++) {
       count +=
@@ -113,8 +264,7 @@ final class MessageInterpreter {
     boolean joining = people.joining().stream().anyMatch(one -> spoken.contains(" " + one + " "));
     return count == 0 || !(leaving || joining)
         ? Optional.empty()
-        : Optional.of(
-            new NumberChange(leaving ? -count : count, tokens.getFirst(), tokens.getLast(), false));
+        : Optional.of(leaving ? -count : count);
   }
 
   private boolean isFiller(List<String> words) {
@@ -143,17 +293,18 @@ final class MessageInterpreter {
   }
 
   /** "Oh no, wrong day, cancel that" right after a booking, whatever else the message says. */
-  private boolean undoesBooking(Conversation conversation, String text) {
+  private boolean undoesBooking(Conversation conversation, Wording wording) {
     return conversation.lastAct() == SystemAct.DONE
         && !conversation.task().recentBooking().isEmpty()
-        && lexicon.undoPhrases().stream()
-            .anyMatch(phrase -> (" " + words(text) + " ").contains(" " + phrase + " "));
+        && wording.has(lexicon.undoPhrases())
+        && !wording.has(lexicon.cues().keep());
   }
 
-  private static String words(String text) {
+  private static List<String> words(String text) {
     return Tokenizer.tokens(text).stream()
+        .filter(token -> !token.isMark())
         .map(Tokenizer.Token::text)
-        .collect(Collectors.joining(" "));
+        .toList();
   }
 
   /** "The second one" after a list of events is that event. */
@@ -163,6 +314,7 @@ final class MessageInterpreter {
     if (form == null
         || form.requestedSlot() != null
         || choices.isEmpty()
+        || message.intent() == IntentId.CANCEL_BOOKING
         || !message.entitiesOf(SlotId.EVENT).isEmpty()) {
       return message;
     }
@@ -175,9 +327,12 @@ final class MessageInterpreter {
             message.entities().stream()
                 .map(entity -> entity.slot() == SlotId.CHOICE ? entity.asEvent(eventId) : entity)
                 .toList());
-    return message.entitiesOf(SlotId.QUANTITY).isEmpty()
-        ? named
-        : named.withIntent(IntentId.BOOK_TICKETS);
+    if (EVENT_QUESTIONS.contains(message.intent())
+        && message.decision() == NluResult.Decision.ACCEPT) {
+      return named;
+    }
+    boolean order = message.has(SlotId.QUANTITY) || message.intent() == IntentId.BOOK_TICKETS;
+    return named.withIntent(order ? IntentId.BOOK_TICKETS : IntentId.INFORM);
   }
 
   /**
@@ -238,10 +393,13 @@ final class MessageInterpreter {
   private static NluResult readInContext(
       Conversation conversation, NluResult message, boolean question) {
     boolean booking = conversation.concernsBooking() || conversation.bookingSuggested();
-    if (booking && message.wishes().exist() && mayBeWish(message, question)) {
+    if (booking
+        && (message.wishes().exist() || (message.has(SlotId.SECTION) && !question))
+        && mayBeWish(message, question)) {
       return message.withIntent(IntentId.BOOK_TICKETS);
     }
-    if (message.intent() == IntentId.OUT_OF_SCOPE
+    if ((message.intent() == IntentId.OUT_OF_SCOPE
+            || (message.intent() == IntentId.CHECK_AVAILABILITY && !question))
         && message.wishes().has(SeatWishes.Wish.ACCESSIBLE)) {
       return message.withIntent(
           message.entitiesOf(SlotId.QUANTITY).isEmpty()
@@ -256,7 +414,24 @@ final class MessageInterpreter {
       return message.withIntent(IntentId.ASK_PRICE);
     }
     if (conversation.confirmation() == null) {
-      return message;
+      boolean unclearAnswer =
+          conversation.requestedSlot() == SlotId.QUANTITY
+              && !question
+              && message.decision() == NluResult.Decision.DISAMBIGUATE;
+      return unclearAnswer ? message.withIntent(IntentId.BOOK_TICKETS) : message;
+    }
+    if (conversation.confirmation() instanceof ConfirmationRequest.OfCancellation
+        && !message.has(SlotId.EVENT)) {
+      if (message.intent() == IntentId.REQUEST_ALTERNATIVES && !question) {
+        return message.withIntent(IntentId.CANCEL_BOOKING);
+      }
+      if (message.has(SlotId.QUANTITY)) {
+        return message.asRequest(IntentId.AFFIRM, List.of(), SeatWishes.NONE);
+      }
+      if (question
+          && (message.intent() == IntentId.ASK_PRICE || message.intent() == IntentId.AFFIRM)) {
+        return message.withIntent(IntentId.CANCELLATION_POLICY);
+      }
     }
     // Nothing is paid yet, so there is only the question.
     if (message.intent() == IntentId.REFUND_REQUEST
@@ -279,9 +454,20 @@ final class MessageInterpreter {
    * "Too expensive" is a wish; "how much is one ticket in front" is a question without its mark.
    */
   private static boolean mayBeWish(NluResult message, boolean question) {
-    return message.intent() == IntentId.ASK_PRICE
-        ? !question && message.entitiesOf(SlotId.QUANTITY).isEmpty()
-        : changesBooking(message.intent());
+    return switch (message.intent()) {
+      case ASK_PRICE ->
+          !message.has(SlotId.QUANTITY)
+              && (!question || message.wishes().has(SeatWishes.Wish.CHEAPEST));
+      // "what is the best pizza in town?"
+      case OUT_OF_SCOPE ->
+          !question
+              || message.outOfScopeProbability() < SURELY_OUT_OF_SCOPE
+              || !message.wishes().has(SeatWishes.Wish.BEST);
+      case HUMAN_AGENT, CANCEL_BOOKING, ABORT -> false;
+      case GOODBYE, THANK -> message.has(SlotId.MONEY);
+      case CHANGE_BOOKING -> true;
+      default -> !question || changesBooking(message.intent());
+    };
   }
 
   /** Whether a message of this intent can be about the seats of a booking in progress. */

@@ -64,6 +64,17 @@ final class MyBookingsHandler {
         : askWhich(conversation, meant.isEmpty() ? live : meant);
   }
 
+  /** Reads back a booking by its place in {@link #list}: a number from 1, or {@code last}. */
+  DialogueAction cancelListed(Conversation conversation, String number) {
+    return new ReadBookings(
+        bookings -> {
+          var keys =
+              bookings.stream().limit(EventResolver.MAX_LINES).map(MyBookingsHandler::key).toList();
+          var listed = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY).withList(keys);
+          return cancelChosen(conversation, listed.choice(number));
+        });
+  }
+
   /** Reads back the booking that the user chose from a list. */
   DialogueAction cancelChosen(Conversation conversation, String bookingName) {
     return new ReadBookings(

@@ -5,6 +5,7 @@ import dev.usher.seats.SeatView.SeatState;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds seats by section, price category, row or name. */
@@ -21,10 +22,17 @@ final class SeatMatcher {
   record NamedSeats(
       List<Seat> seats, List<String> unknown, List<String> ambiguous, List<String> sections) {}
 
-  /** The seats of a section, a price category or a row ("Row F"); all when it is empty. */
+  /**
+   * The seats of a section, a price category or a row ("Row F"); all when it is empty, all others
+   * after a "!".
+   */
   static List<Seat> inSection(List<Seat> all, String section) {
     if (section.isEmpty()) {
       return all;
+    }
+    if (section.startsWith("!")) {
+      var unwanted = Set.copyOf(inSection(all, section.substring(1)));
+      return all.stream().filter(seat -> !unwanted.contains(seat)).toList();
     }
     var part =
         all.stream()
@@ -34,9 +42,15 @@ final class SeatMatcher {
                         || seat.category().equalsIgnoreCase(section))
             .toList();
     String row = section.substring(section.indexOf(' ') + 1);
-    return part.isEmpty() && !row.equals(section)
-        ? all.stream().filter(seat -> seat.row().equalsIgnoreCase(row)).toList()
-        : part;
+    return part.isEmpty() && !row.equals(section) ? inRow(all, row) : part;
+  }
+
+  /** Where rows have letters, row 3 is row C. Only up to H, because many halls have no row I. */
+  private static List<Seat> inRow(List<Seat> all, String row) {
+    var named = all.stream().filter(seat -> seat.row().equalsIgnoreCase(row)).toList();
+    return named.isEmpty() && row.matches("[1-8]")
+        ? inRow(all, Character.toString('A' + Integer.parseInt(row) - 1))
+        : named;
   }
 
   /** In the order of the ids; unknown ids are skipped. */

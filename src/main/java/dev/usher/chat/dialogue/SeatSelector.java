@@ -8,6 +8,8 @@ import dev.usher.chat.understanding.SeatWishes.Wish;
 import dev.usher.seats.PreferredSeats;
 import dev.usher.seats.SeatView.Event;
 import dev.usher.seats.SeatView.Seat;
+import dev.usher.seats.proto.SeatAccess;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -16,6 +18,9 @@ import java.util.stream.Collectors;
 
 /** Chooses the seats to hold, or the reply when there are none. */
 final class SeatSelector {
+  /** Limit of the places that are tried for a party with a wheelchair. */
+  private static final int MAX_WHEELCHAIR_PLACES = 32;
+
   private final ReplyFormatter formatter;
 
   SeatSelector(ReplyFormatter formatter) {
@@ -46,7 +51,7 @@ final class SeatSelector {
     }
     return SeatRequest.best(slots.quantity(), slots.section(), plan)
         .<SeatChoice>map(best -> new Chosen(best, ""))
-        .orElseGet(() -> askForSection(event, plan, slots));
+        .orElseGet(() -> chooseByWishes(event, plan, slots));
   }
 
   private AskForSlot askForSection(Event event, List<Seat> plan, Form.SlotValues slots) {
@@ -57,7 +62,7 @@ final class SeatSelector {
             "event",
             event.displayName(),
             "section",
-            slots.section(),
+            slots.section().replace("!", ""),
             "sections",
             formatter.join(SeatMatcher.sections(plan))));
   }
@@ -110,7 +115,7 @@ final class SeatSelector {
       long eventFree = plan.stream().filter(SeatMatcher::isFree).count();
       return tooFew(event, slots, (int) free, (int) eventFree);
     }
-    var cheapest = SeatWishes.NONE.merge(new SeatWishes(null, false, Set.of(Wish.CHEAPEST)));
+    var cheapest = wishes.merge(new SeatWishes(null, false, Set.of(Wish.CHEAPEST)));
     return withRemark(
         formatter.text(ReplyId.OVER_BUDGET, "price", formatter.money(limitMinor, event.currency())),
         chooseByWishes(event, plan, slots.withWishesInstead(cheapest)));
@@ -123,7 +128,7 @@ final class SeatSelector {
   }
 
   /** What one ticket may cost; {@link Long#MAX_VALUE} without a budget. */
-  private static long limitMinor(Event event, SeatWishes wishes, int count) {
+  static long limitMinor(Event event, SeatWishes wishes, int count) {
     var budget = wishes.budget();
     if (budget == null) {
       return Long.MAX_VALUE;
@@ -136,7 +141,7 @@ final class SeatSelector {
     if (wishes.has(Wish.FRONT)) {
       return PreferredSeats.Place.FRONT;
     }
-    if (wishes.has(Wish.MIDDLE)) {
+    if (wishes.has(Wish.MIDDLE) && !wishes.has(Wish.BACK)) {
       return PreferredSeats.Place.MIDDLE;
     }
     return wishes.has(Wish.BACK) ? PreferredSeats.Place.BACK : PreferredSeats.Place.NEAREST;
@@ -173,24 +178,69 @@ final class SeatSelector {
         new SeatRequest.Named(SeatMatcher.seatIds(found.seats())), remarks.toString().strip());
   }
 
-  /** Only seats that the plan marks for wheelchair users and companions. */
+  /** A place that the plan marks for a wheelchair, and the free seats nearest to it. */
   private SeatChoice chooseAccessible(Event event, List<Seat> section, Form.SlotValues slots) {
-    var accessible = Set.copyOf(section.stream().filter(SeatMatcher::isAccessible).toList());
-    return new PreferredSeats(section)
-        .choose(slots.quantity(), accessible::contains, PreferredSeats.Place.NEAREST, false, true)
-        .<SeatChoice>map(
-            found -> new Chosen(new SeatRequest.Named(SeatMatcher.seatIds(found.seats())), ""))
-        .orElseGet(
-            () ->
-                new NothingFree(
-                    formatter.reply(
-                        accessible.isEmpty()
-                            ? ReplyId.ACCESSIBLE_UNKNOWN
-                            : ReplyId.ACCESSIBLE_TOO_FEW,
-                        "event",
-                        event.displayName(),
-                        "tickets",
-                        formatter.tickets(slots.quantity()))));
+    int count = slots.quantity();
+    long limitMinor = limitMinor(event, slots.wishes(), count);
+    var free = section.stream().filter(SeatMatcher::isFree).toList();
+    var preferred = new PreferredSeats(section);
+    var best =
+        free.stream()
+            .filter(SeatSelector::isWheelchairPlace)
+            .sorted(Comparator.comparingLong(Seat::priceMinor))
+            .limit(MAX_WHEELCHAIR_PLACES)
+            .map(place -> nearest(free, place, count))
+            .flatMap(
+                party ->
+                    preferred
+                        .choose(count, party::contains, PreferredSeats.Place.NEAREST, false, true)
+                        .stream())
+            .min(Comparator.comparing(party -> !party.adjacent()));
+    if (best.isEmpty()) {
+      var reply =
+          section.stream().anyMatch(SeatMatcher::isAccessible)
+              ? ReplyId.ACCESSIBLE_TOO_FEW
+              : ReplyId.ACCESSIBLE_UNKNOWN;
+      return new NothingFree(
+          formatter.reply(
+              reply, "event", event.displayName(), "tickets", formatter.tickets(count)));
+    }
+    var seats = best.get().seats();
+    var places = seats.stream().filter(SeatSelector::isWheelchairPlace).map(Seat::seatId).toList();
+    var remarks =
+        new StringJoiner(" ")
+            .add(formatter.text(ReplyId.WHEELCHAIR_PLACES, "seats", formatter.join(places)));
+    if (!best.get().adjacent()) {
+      remarks.add(formatter.text(ReplyId.NOT_TOGETHER));
+    }
+    if (seats.stream().anyMatch(seat -> seat.priceMinor() > limitMinor)) {
+      remarks.add(
+          formatter.text(
+              ReplyId.OVER_BUDGET, "price", formatter.money(limitMinor, event.currency())));
+    }
+    return new Chosen(new SeatRequest.Named(SeatMatcher.seatIds(seats)), remarks.toString());
+  }
+
+  private static boolean isWheelchairPlace(Seat seat) {
+    return seat.access() == SeatAccess.SEAT_ACCESS_WHEELCHAIR;
+  }
+
+  /**
+   * The place and the nearest seats that are in its row or marked; of equally near ones, a
+   * companion's.
+   */
+  private static Set<Seat> nearest(List<Seat> free, Seat place, int count) {
+    return free.stream()
+        .filter(
+            seat ->
+                SeatMatcher.isAccessible(seat)
+                    || (seat.section().equals(place.section()) && seat.row().equals(place.row())))
+        .sorted(
+            Comparator.<Seat, Boolean>comparing(seat -> !seat.equals(place))
+                .thenComparingDouble(seat -> Math.hypot(seat.x() - place.x(), seat.y() - place.y()))
+                .thenComparing(seat -> seat.access() != SeatAccess.SEAT_ACCESS_COMPANION))
+        .limit(count)
+        .collect(Collectors.toSet());
   }
 
   private SeatChoice chooseNamed(Event event, List<Seat> plan, Form.SlotValues slots) {
@@ -236,7 +286,10 @@ final class SeatSelector {
     if (eventFree == 0) {
       return new NothingFree(formatter.reply(ReplyId.SOLD_OUT, "event", event.displayName()));
     }
-    boolean otherSection = !slots.section().isEmpty() && eventFree >= slots.quantity();
+    boolean otherSection =
+        !slots.section().startsWith("!")
+            && !slots.section().isEmpty()
+            && eventFree >= slots.quantity();
     return ask(
         otherSection ? SlotId.SECTION : SlotId.QUANTITY,
         formatter.reply(

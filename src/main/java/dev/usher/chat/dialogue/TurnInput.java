@@ -2,6 +2,8 @@ package dev.usher.chat.dialogue;
 
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.RequestSplitter;
+import dev.usher.chat.understanding.Wording;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -62,5 +64,20 @@ public record TurnInput(
   TurnInput withNluResult(NluResult other) {
     return new TurnInput(
         text, other, catalog, paymentMethodIds, confirmationToken, lastReplyText, nowMs);
+  }
+
+  TurnInput withPart(RequestSplitter.Part part) {
+    return new TurnInput(
+        part.text(),
+        part.message(),
+        catalog,
+        paymentMethodIds,
+        confirmationToken,
+        lastReplyText,
+        nowMs);
+  }
+
+  Wording wording() {
+    return new Wording(text, nluResult.entities());
   }
 }

@@ -5,9 +5,10 @@ import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
-import dev.usher.chat.language.Tokenizer;
+import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.SeatWishes;
 import dev.usher.chat.understanding.SeatWishes.Wish;
+import dev.usher.chat.understanding.Wording;
 import dev.usher.seats.PreferredSeats;
 import dev.usher.seats.SeatView.Event;
 import dev.usher.seats.SeatView.Seat;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Answers what visitors ask about an event and its venue (length, doors, address, parking,
@@ -38,10 +40,12 @@ final class VisitorQuestions {
   private static final Set<Wish> PLACES = Set.of(Wish.FRONT, Wish.MIDDLE, Wish.BACK, Wish.AISLE);
 
   private final ReplyFormatter formatter;
+  private final Lexicon lexicon;
   private final Lexicon.VisitorWords words;
 
   VisitorQuestions(ReplyFormatter formatter, Lexicon lexicon) {
     this.formatter = formatter;
+    this.lexicon = lexicon;
     this.words = lexicon.visitors();
   }
 
@@ -49,8 +53,15 @@ final class VisitorQuestions {
    * @param events that the question may be about
    * @return empty when it is about date, time, place or price, which a list of the events answers
    */
-  Optional<DialogueReply> answer(String question, List<Event> events) {
+  Optional<DialogueReply> answer(TurnInput input, List<Event> events) {
+    var question = input.wording();
     var topics = topics(question);
+    boolean listed =
+        question.has(words.listed())
+            || Stream.of(SlotId.DATE, SlotId.TIME, SlotId.CITY).anyMatch(input.nluResult()::has);
+    if (topics.isEmpty() && !listed && question.isQuestion(lexicon)) {
+      topics.add(Topic.OTHER);
+    }
     // The list of events has at least the venue and its city.
     if (events.stream().allMatch(event -> event.info().address().isEmpty())) {
       topics.remove(Topic.ADDRESS);
@@ -118,25 +129,14 @@ final class VisitorQuestions {
         : Optional.of(formatter.text(reply, "venue", event.venueDisplayName(), "text", text));
   }
 
-  private List<Topic> topics(String question) {
-    String spoken = spell(question);
+  private List<Topic> topics(Wording spoken) {
     var topics = new ArrayList<Topic>();
     for (var topic : Topic.values()) {
-      if (hasAny(spoken, phrases(topic))) {
+      if (spoken.has(phrases(topic))) {
         topics.add(topic);
       }
     }
     return topics;
-  }
-
-  private static String spell(String question) {
-    return Tokenizer.tokens(question).stream()
-        .map(Tokenizer.Token::text)
-        .collect(Collectors.joining(" ", " ", " "));
-  }
-
-  private static boolean hasAny(String spoken, Set<String> phrases) {
-    return phrases.stream().anyMatch(phrase -> spoken.contains(" " + phrase + " "));
   }
 
   private Set<String> phrases(Topic topic) {
@@ -157,10 +157,11 @@ final class VisitorQuestions {
    * @return empty when the question is not about that
    */
   Optional<DialogueAction> answerAboutSeats(
-      Conversation conversation, String question, SeatWishes wishes) {
-    String spoken = spell(question);
-    boolean where = hasAny(spoken, words.whereWords()) && hasAny(spoken, words.ownSeats());
-    boolean there = hasAny(spoken, words.placeQuestions()) && PLACES.stream().anyMatch(wishes::has);
+      Conversation conversation, Wording spoken, SeatWishes wishes) {
+    boolean where = spoken.has(words.whereWords()) && spoken.has(words.ownSeats());
+    boolean there =
+        spoken.has(words.placeQuestions())
+            && (PLACES.stream().anyMatch(wishes::has) || spoken.has(words.adjacent()));
     if (!(where || there) || wishes.has(Wish.CHEAPEST) || wishes.has(Wish.BEST)) {
       return Optional.empty();
     }
@@ -218,6 +219,9 @@ final class VisitorQuestions {
         .values()
         .forEach(row -> lines.add(place(plan, row)));
     var preferred = new PreferredSeats(plan);
+    if (seats.size() > 1 && preferred.areAdjacent(seats)) {
+      lines.add(formatter.text(ReplyId.SIDE_BY_SIDE));
+    }
     var atAisle = seats.stream().filter(preferred::isAtAisle).toList();
     if (!atAisle.isEmpty()) {
       lines.add(

@@ -25,7 +25,9 @@ import java.util.Set;
  * @param separators between two requests: "and", "then"
  * @param limitWords before an amount without a currency: "under 40"
  * @param undoPhrases right after a booking, these cancel it: "cancel that"
- * @param words every single word of the lexicon
+ * @param rejections before a value or wish that is not wanted: "not", "instead of"
+ * @param rejectionFillers may stand between the two: "not so", "don't want to sit"
+ * @param words every single word of the lexicon, except those of visitors and cues
  */
 public record Lexicon(
     QuantityWords quantities,
@@ -35,6 +37,9 @@ public record Lexicon(
     TimeWords times,
     WishWords wishes,
     VisitorWords visitors,
+    Cues cues,
+    Set<String> rejections,
+    Set<String> rejectionFillers,
     Set<String> articles,
     Set<String> prepositions,
     Set<String> joiners,
@@ -64,6 +69,11 @@ public record Lexicon(
    * @param ordinalTails may follow an ordinal: "option"
    * @param more beside a number that is added: "two more"
    * @param less beside a number that is taken off: "one less"
+   * @param first like the first ordinal, but no day of a month: "earlier"
+   * @param choiceLeads before the number of an option: "number"
+   * @param choiceEnds an ordinal before these is a choice: "the second please"
+   * @param ageLeads before a number that is an age: "aged"
+   * @param units after a number that counts no tickets: "years"
    */
   public record QuantityWords(
       Map<String, Integer> numbers,
@@ -75,7 +85,12 @@ public record Lexicon(
       Set<String> last,
       Set<String> ordinalTails,
       Set<String> more,
-      Set<String> less) {}
+      Set<String> less,
+      Set<String> first,
+      Set<String> choiceLeads,
+      Set<String> choiceEnds,
+      Set<String> ageLeads,
+      Set<String> units) {}
 
   /**
    * People who come along.
@@ -85,13 +100,21 @@ public record Lexicon(
    * @param joiners between two of them: "and"
    * @param joining who does this needs a ticket too: "is coming too"
    * @param leaving who does this needs none: "can't come"
+   * @param adjectives are skipped: "little"
+   * @param escorts the speaker comes too: "take" my two sons
+   * @param copulas between a person and an age: "is"
+   * @param spaces count as a person at the head of a list only: "wheelchair space"
    */
   public record PeopleWords(
       Map<String, Integer> counts,
       Set<String> leads,
       Set<String> joiners,
       Set<String> joining,
-      Set<String> leaving) {}
+      Set<String> leaving,
+      Set<String> adjectives,
+      Set<String> spaces,
+      Set<String> escorts,
+      Set<String> copulas) {}
 
   /**
    * Rows and seats.
@@ -114,6 +137,9 @@ public record Lexicon(
    * @param seasonLeads one must be before a season, which may be part of a name: "at"
    * @param aroundWords before a season or holiday, for the days near it: "around"
    * @param betweenWords before two dates: "between"
+   * @param beforeWords before the day after a period; {@code untilWords}: before its last day
+   * @param afterWords before the day before a period; {@code fromWords}: before its first day
+   * @param afterNextWords those of {@code nextWords} that skip a week or month
    * @param exceptWords before days that do not suit: "except"
    * @param periodParts of a week or month: 1 for its beginning, 2 for its middle, 3 for its end, 4
    *     for its first half, 5 for the second
@@ -132,6 +158,11 @@ public record Lexicon(
       Set<String> seasonLeads,
       Set<String> aroundWords,
       Set<String> betweenWords,
+      Set<String> beforeWords,
+      Set<String> untilWords,
+      Set<String> afterWords,
+      Set<String> fromWords,
+      Set<String> afterNextWords,
       Set<String> exceptWords,
       Map<String, Integer> periodParts,
       Set<String> weekends,
@@ -175,7 +206,8 @@ public record Lexicon(
    * Wishes about the seats.
    *
    * @param altogether tells that an amount is for all tickets: "in total"
-   * @param negations before a wish, which then is none: "not at the back"
+   * @param each tells that it is for one ticket: "per person"
+   * @param negations directly before a wish, which then is none: "no aisle"
    */
   public record WishWords(
       Set<String> cheapest,
@@ -186,6 +218,7 @@ public record Lexicon(
       Set<String> aisle,
       Set<String> accessible,
       Set<String> altogether,
+      Set<String> each,
       Set<String> negations) {}
 
   /**
@@ -195,6 +228,9 @@ public record Lexicon(
    * @param whereWords ask for a place in the hall: "where", "which row"
    * @param ownSeats the seats that are talked about: "these", "we sit"
    * @param placeQuestions before a place these ask whether the seats are there: "is that"
+   * @param listed what a list of events answers: "when"
+   * @param subjects the event or venue without its name: "the show"
+   * @param adjacent "next to each other"
    */
   public record VisitorWords(
       Set<String> length,
@@ -205,7 +241,44 @@ public record Lexicon(
       Set<String> other,
       Set<String> whereWords,
       Set<String> ownSeats,
-      Set<String> placeQuestions) {}
+      Set<String> placeQuestions,
+      Set<String> listed,
+      Set<String> subjects,
+      Set<String> adjacent) {}
+
+  /**
+   * Phrases that decide how a message is read, wherever they stand in it.
+   *
+   * @param questions begin a question that may lack its mark: "is there"
+   * @param staff only a person can help: complaints, lost property
+   * @param programme a search for events has one of these: "playing"
+   * @param also a request is added to the current one: "as well"
+   * @param same refers to the last booking: "the same"
+   * @param part some of the people or tickets: "of them"
+   * @param corrections the last of several numbers counts: "I mean"
+   * @param hold about the time for which seats are held
+   * @param keep a booking must stay: "don't cancel"
+   * @param unsupported wishes that seats cannot be chosen by: "legroom"
+   * @param past a report of an earlier visit: "last night"
+   * @param pause the user needs time: "hang on"
+   * @param elsewhere what is not sold here: "hotel"
+   * @param trade about buying and paying: "tickets", "cost"
+   */
+  public record Cues(
+      Set<String> questions,
+      Set<String> staff,
+      Set<String> programme,
+      Set<String> also,
+      Set<String> same,
+      Set<String> part,
+      Set<String> corrections,
+      Set<String> hold,
+      Set<String> keep,
+      Set<String> unsupported,
+      Set<String> past,
+      Set<String> trade,
+      Set<String> pause,
+      Set<String> elsewhere) {}
 
   /** Reads a lexicon file. Spells the phrases and collects their words. */
   static ObjectReader reader() {
@@ -237,7 +310,11 @@ public record Lexicon(
     @Override
     public String deserialize(JsonParser parser, DeserializationContext context)
         throws IOException {
-      return Words.phrase(parser.getText(), context);
+      // A collected word can't name an event by itself, and these must: "Dogs", "Dinner".
+      String section = parser.getParsingContext().pathAsPointer().getMatchingProperty();
+      return "visitors".equals(section) || "cues".equals(section)
+          ? String.join(" ", Tokenizer.words(parser.getText()))
+          : Words.phrase(parser.getText(), context);
     }
   }
 

@@ -57,6 +57,7 @@ public enum ReplyId {
   ON_THE_RIGHT,
   NEXT_TO_AISLE("seats"),
   NOT_NEXT_TO_AISLE,
+  SIDE_BY_SIDE,
 
   AVAILABILITY("event", "date", "free", "lines"),
   SEATS_FREE("event", "seats"),
@@ -88,6 +89,9 @@ public enum ReplyId {
   NOT_FURTHER_FORWARD,
   NOT_FURTHER_BACK,
   NO_AISLE_SEAT,
+  WHEELCHAIR_PLACES("seats"),
+  SAME_SEATS,
+  WISH_UNSUPPORTED,
   ACCESSIBLE_UNKNOWN("event"),
   ACCESSIBLE_TOO_FEW("event", "tickets"),
   CONFIRM_BOOKING(
@@ -107,6 +111,7 @@ public enum ReplyId {
   CONFIRMATION_OUTDATED,
   RESUME_TASK,
   NEXT_REQUEST,
+  REQUEST_QUEUED,
   NO_OTHER_SEATS,
   NOTHING_TO_CONFIRM,
   NOTHING_TO_DENY,
@@ -136,6 +141,7 @@ public enum ReplyId {
   CONFIRM_FREE_CANCELLATION("event", "date", "seats"),
   CONFIRM_CANCELLATION_AGAIN("event", "seats", "total"),
   BOOKING_CHANGED,
+  WHOLE_BOOKING_ONLY,
   CANCELLED("event", "seats", "total"),
   CANCELLED_FREE("event", "seats"),
   BOOKING_KEPT,

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 
 /**
  * Finds dates and periods, absolute ("15 March"), relative to today ("next Friday"), and by what is
@@ -36,6 +37,14 @@ final class DateGrammar {
    * @param end index of the first token after it
    */
   record ParsedDate(String value, int end) {
+    LocalDate first() {
+      return LocalDate.parse(value.split("/", -1)[0]);
+    }
+
+    LocalDate last() {
+      return LocalDate.parse(value.substring(value.indexOf('/') + 1));
+    }
+
     static ParsedDate of(Optional<LocalDate> day, int end) {
       return new ParsedDate(day.map(LocalDate::toString).orElse(""), end);
     }
@@ -93,6 +102,9 @@ final class DateGrammar {
   private final class QualifiedDates {
     private static final int DAYS_AROUND = 3;
 
+    /** The length of a period without an end. */
+    private static final int OPEN_YEARS = 10;
+
     private final Lexicon lexicon;
     private final Lexicon.DateWords dates;
 
@@ -104,7 +116,65 @@ final class DateGrammar {
     Optional<ParsedDate> parse(TokenizedMessage words, int at, LocalDate today) {
       return around(words, at, today)
           .or(() -> between(words, at, today))
-          .or(() -> except(words, at, today));
+          .or(() -> except(words, at, today))
+          .or(() -> openPeriod(words, at, today))
+          .or(() -> afterNext(words, at, today));
+    }
+
+    /** "before the 3rd", "until Sunday", "after Christmas". */
+    private Optional<ParsedDate> openPeriod(TokenizedMessage words, int at, LocalDate today) {
+      int before = words.longestPhrase(at, dates.beforeWords());
+      int after = words.longestPhrase(at, dates.afterWords());
+      int ending = Math.max(before, words.longestPhrase(at, dates.untilWords()));
+      int lead = Math.max(ending, Math.max(after, words.longestPhrase(at, dates.fromWords())));
+      if (lead == 0) {
+        return Optional.empty();
+      }
+      return end(words, at + lead, today)
+          .map(
+              date ->
+                  ending > 0
+                      ? ParsedDate.of(
+                          today, before > 0 ? date.first().minusDays(1) : date.last(), date.end())
+                      : ParsedDate.of(
+                          after > 0 ? date.last().plusDays(1) : date.first(),
+                          date.last().plusYears(OPEN_YEARS),
+                          date.end()));
+    }
+
+    /** "the week after next", "übernächstes Wochenende". */
+    private Optional<ParsedDate> afterNext(TokenizedMessage words, int from, LocalDate today) {
+      int at = words.in(from, lexicon.articles()) ? from + 1 : from;
+      boolean weekend = words.in(at, dates.weekends());
+      if ((weekend || words.in(at, dates.weekWords()))
+          && words.in(at + 1, dates.afterWords())
+          && words.in(at + 2, dates.nextWords())) {
+        var sunday = RelativeDates.sunday(today).plusWeeks(2);
+        return Optional.of(
+            ParsedDate.of(
+                weekend ? sunday.minusDays(1) : RelativeDates.monday(sunday), sunday, at + 3));
+      }
+      return words.in(at, dates.afterNextWords())
+          ? relative.parse(
+              words,
+              at,
+              words.in(at + 1, dates.monthWords()) ? today.plusMonths(1) : today.plusWeeks(1))
+          : Optional.empty();
+    }
+
+    private boolean joinsDays(TokenizedMessage words, int at) {
+      return words.in(at, lexicon.joiners()) || words.in(at, lexicon.seats().rangeWords());
+    }
+
+    /** "dem 3." */
+    private Optional<ParsedDate> bareDay(TokenizedMessage words, int at, LocalDate today) {
+      var day = words.number(at, 2);
+      return day.isPresent()
+              && words.in(at - 1, lexicon.articles())
+              && !words.isMark(at + 1)
+              && !words.in(at + 1, lexicon.quantities().ticketWords())
+          ? Optional.of(ParsedDate.of(CalendarDates.nextWithDay(day.getAsInt(), today), at + 1))
+          : Optional.empty();
     }
 
     private Optional<ParsedDate> around(TokenizedMessage words, int at, LocalDate today) {
@@ -146,21 +216,20 @@ final class DateGrammar {
         return Optional.empty();
       }
       int day = afterArticles(words, at + 1);
-      if (words.number(day, 2).isPresent() && words.in(day + 1, lexicon.joiners())) {
+      if (words.number(day, 2).isPresent() && joinsDays(words, day + 1)) {
         return end(words, day + 2, today)
             .filter(last -> last.value().indexOf('/') < 0)
             .map(last -> sinceDay(words.number(day, 2).getAsInt(), last, today));
       }
       var first = end(words, at + 1, today);
-      if (first.isEmpty() || !words.in(first.get().end(), lexicon.joiners())) {
+      if (first.isEmpty() || !joinsDays(words, first.get().end())) {
         return Optional.empty();
       }
       return end(words, first.get().end() + 1, today)
           .map(
               last -> {
-                var begin = LocalDate.parse(first.get().value().split("/", -1)[0]);
-                var value = last.value();
-                var until = LocalDate.parse(value.substring(value.indexOf('/') + 1));
+                var begin = first.get().first();
+                var until = last.last();
                 // "Between Christmas and New Year" has begun when Christmas is next year's.
                 return ParsedDate.of(begin.isAfter(until) ? today : begin, until, last.end());
               });
@@ -180,6 +249,7 @@ final class DateGrammar {
       return parseDate(words, at, today)
           .or(() -> parseDate(words, name, today))
           .or(() -> season(words, name, today))
+          .or(() -> bareDay(words, name, today))
           .filter(date -> !date.value().isEmpty());
     }
 
@@ -578,7 +648,13 @@ final class DateGrammar {
     /** "in March". Without a preposition the name is too often another word: "may". */
     private Optional<ParsedDate> month(TokenizedMessage words, int at, LocalDate today) {
       int month = TokenizedMessage.index(dates.months(), words.at(at));
-      if (month == 0 || !words.in(at - 1, lexicon.prepositions())) {
+      if (month == 0
+          || Stream.of(
+                  lexicon.prepositions(),
+                  dates.beforeWords(),
+                  dates.untilWords(),
+                  dates.afterWords())
+              .noneMatch(leads -> words.in(at - 1, leads))) {
         return Optional.empty();
       }
       var said = words.year(at + 1);

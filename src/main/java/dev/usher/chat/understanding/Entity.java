@@ -8,7 +8,8 @@ import java.util.List;
  *
  * @param values in canonical form; several when the words are ambiguous, for example the name of an
  *     event with two dates. An event is its id; a date is a day or {@code first/last}; a seat is
- *     {@code row-number} or {@code section-row-number}; a choice is its number or {@code last}
+ *     {@code row-number} or {@code section-row-number}; a choice is its number or {@code last}; a
+ *     section that is not wanted begins with {@code !}
  * @param begin offset in the message, in UTF-16 units
  * @param end exclusive
  */
@@ -16,6 +17,11 @@ public record Entity(
     SlotId slot, List<String> values, int firstToken, int tokenCount, int begin, int end) {
   public Entity {
     values = List.copyOf(values);
+  }
+
+  /** A value that follows from the conversation, and has no place in the message. */
+  public static Entity implied(SlotId slot, List<String> values) {
+    return new Entity(slot, values, 0, 0, 0, 0);
   }
 
   public String value() {

@@ -28,7 +28,7 @@ final class EntityExtractor {
   EntityExtractor(Lexicon lexicon, Set<String> domainWords, Set<String> vocabulary) {
     this.lexicon = lexicon;
     this.matcher = new NameMatcher(domainWords, vocabulary, lexicon.eventKinds());
-    this.quantityGrammar = new QuantityGrammar(lexicon.quantities());
+    this.quantityGrammar = new QuantityGrammar(lexicon);
     this.peopleGrammar = new PeopleGrammar(lexicon);
     this.seatGrammar = new SeatGrammar(lexicon);
     this.dateGrammar = new DateGrammar(lexicon);
@@ -47,13 +47,30 @@ final class EntityExtractor {
     claims.addAll(quantityGrammar.choices(words, requested.contains(SlotId.CHOICE)));
     claims.addAll(quantityGrammar.quantities(words, requested.contains(SlotId.QUANTITY)));
     if (!quantityGrammar.countsTickets(words)) {
-      claims.addAll(peopleGrammar.lists(words));
+      claims.addAll(peopleGrammar.lists(words, requested.contains(SlotId.QUANTITY)));
     }
     var found = resolveOverlaps(words, claims, requested);
     found.removeIf(
         entity ->
             entity.slot() == SlotId.QUANTITY && entity.value().equals(PeopleGrammar.UNKNOWN_COUNT));
     return found;
+  }
+
+  /** Drops "two" of "three, not two", and marks the section of "not in the balcony". */
+  List<Entity> withoutRejected(TokenizedMessage words, List<Entity> found) {
+    var wanted =
+        found.stream().filter(one -> !words.isRejected(one.firstToken(), lexicon)).toList();
+    return found.stream()
+        .filter(
+            one ->
+                wanted.contains(one)
+                    || wanted.stream().noneMatch(other -> other.slot() == one.slot()))
+        .map(
+            one ->
+                one.slot() == SlotId.SECTION && !wanted.contains(one)
+                    ? one.withValue("!" + one.value())
+                    : one)
+        .toList();
   }
 
   private List<Entity> names(
@@ -140,18 +157,29 @@ final class EntityExtractor {
 
     /** "under 40": too many for tickets. */
     private boolean isLimit(TokenizedMessage words, int at, int end) {
-      return words.number(at, MAX_DIGITS).orElse(0) >= MIN_LIMIT
-          && (words.in(at - 1, lexicon.limitWords())
-              || (at > 1 && lexicon.limitWords().contains(words.phrase(at - 2, 2))))
+      boolean range =
+          words.in(at - 1, lexicon.dates().betweenWords())
+              || words.in(at - 3, lexicon.dates().betweenWords());
+      return words
+                  .number(at, MAX_DIGITS)
+                  .orElse(lexicon.quantities().numbers().getOrDefault(words.at(at), 0))
+              >= MIN_LIMIT
+          && (range
+              || words.follows(at, lexicon.limitWords())
+              || words.in(end, lexicon.limitWords())
+              || words.longestPhrase(end, lexicon.wishes().each()) > 0)
+          && !words.in(end, lexicon.quantities().units())
           && !words.in(end, lexicon.quantities().ticketWords())
           && !words.isMark(end);
     }
 
     private Optional<Figure> figure(TokenizedMessage words, int at) {
       if (words.number(at, MAX_DIGITS).isEmpty()) {
-        var named = words.number(at, 1, lexicon.quantities().numbers());
+        var numbers = lexicon.quantities().numbers();
+        int length = Math.max(1, words.longestPhrase(at, numbers.keySet()));
+        var named = words.number(at, length, numbers);
         return named.isPresent()
-            ? Optional.of(new Figure(Integer.toString(named.getAsInt()), at + 1))
+            ? Optional.of(new Figure(Integer.toString(named.getAsInt()), at + length))
             : Optional.empty();
       }
       var value = new StringBuilder(words.at(at));
@@ -188,10 +216,12 @@ final class EntityExtractor {
   private static final class QuantityGrammar {
     private static final int MAX_PHRASE_LENGTH = 3;
 
+    private final Lexicon lexicon;
     private final Lexicon.QuantityWords quantities;
 
-    QuantityGrammar(Lexicon.QuantityWords quantities) {
-      this.quantities = quantities;
+    QuantityGrammar(Lexicon lexicon) {
+      this.lexicon = lexicon;
+      this.quantities = lexicon.quantities();
     }
 
     /**
@@ -203,7 +233,10 @@ final class EntityExtractor {
         for (int length = Math.min(MAX_PHRASE_LENGTH, words.size() - at); length > 0; length--) {
           var number = words.number(at, length, quantities.numbers());
           if (number.isPresent() && standsAlone(words, at, length)) {
-            if (number.getAsInt() > 0 && (requested || !isAmbiguous(words, at, length))) {
+            boolean article = length == 1 && words.in(at, lexicon.articles());
+            if (number.getAsInt() > 0
+                && !isMeasure(words, at)
+                && ((requested && !article) || !isAmbiguous(words, at, length))) {
               found.add(
                   words.entity(SlotId.QUANTITY, Integer.toString(number.getAsInt()), at, length));
             }
@@ -211,7 +244,42 @@ final class EntityExtractor {
           }
         }
       }
-      return found;
+      var clear =
+          found.stream()
+              .filter(one -> !isAmbiguous(words, one.firstToken(), one.tokenCount()))
+              .toList();
+      return clear.isEmpty() ? found : clear;
+    }
+
+    /** An age, a duration or a rate: "aged 7 and 9", "40 minutes". */
+    private boolean isMeasure(TokenizedMessage words, int at) {
+      int first = at;
+      while (continuesNumbers(words, first - 1, -1)) {
+        first--;
+      }
+      int last = at;
+      while (continuesNumbers(words, last + 1, 1)) {
+        last++;
+      }
+      // "50 a ticket"
+      if (words.longestPhrase(at, lexicon.wishes().each()) > 0
+          && (words.number(at - 1, 1, quantities.numbers()).isPresent()
+              || words.in(at - 1, lexicon.moneyWords()))) {
+        return true;
+      }
+      var people = lexicon.people();
+      boolean age =
+          words.in(first - 1, people.copulas())
+              && words.in(first - 2, people.counts().keySet())
+              && words.in(first - 3, people.leads());
+      return !words.in(at + 1, quantities.ticketWords())
+          && (age
+              || words.follows(first, quantities.ageLeads())
+              || words.in(last + 1, quantities.units()));
+    }
+
+    private boolean continuesNumbers(TokenizedMessage words, int at, int step) {
+      return words.number(words.in(at, lexicon.joiners()) ? at + step : at, 2).isPresent();
     }
 
     /** Whether a number of tickets or seats is said: then the people are not counted as well. */
@@ -228,27 +296,55 @@ final class EntityExtractor {
     List<Entity> choices(TokenizedMessage words, boolean requested) {
       var found = new ArrayList<Entity>();
       for (int at = 0; at < words.size(); at++) {
-        var ordinal = quantities.ordinals().get(words.at(at));
+        int ordinal =
+            words.in(at, quantities.first())
+                ? 1
+                : quantities.ordinals().getOrDefault(words.at(at), 0);
         boolean tail = words.in(at + 1, quantities.ordinalTails());
-        if (ordinal != null && (requested || tail)) {
-          found.add(words.entity(SlotId.CHOICE, Integer.toString(ordinal), at, tail ? 2 : 1));
-        } else if (words.in(at, quantities.last()) && (requested || tail)) {
-          found.add(words.entity(SlotId.CHOICE, "last", at, tail ? 2 : 1));
-        } else if (requested) {
-          var number = words.number(at, 1, quantities.numbers());
-          if (number.isPresent() && number.getAsInt() > 0 && standsAlone(words, at, 1)) {
-            found.add(words.entity(SlotId.CHOICE, Integer.toString(number.getAsInt()), at, 1));
+        int number = words.number(at, 1, quantities.numbers()).orElse(0);
+        if (ordinal > 0 || words.in(at, quantities.last())) {
+          if (requested || tail || isBareOrdinal(words, at)) {
+            found.add(
+                words.entity(
+                    SlotId.CHOICE,
+                    ordinal > 0 ? Integer.toString(ordinal) : "last",
+                    at,
+                    tail ? 2 : 1));
+          }
+        } else if (number > 0
+            && standsAlone(words, at, 1)
+            && !words.in(at + 1, quantities.ticketWords())) {
+          // "the Friday one" is no number
+          boolean pronoun = words.in(at, quantities.weakNumbers()) && words.size() > 2;
+          if (words.in(at - 1, quantities.choiceLeads())
+              || (words.size() == 2
+                  && words.number(at, 1).isPresent()
+                  && isBareOrdinal(words, at))) {
+            found.add(words.entity(SlotId.CHOICE, Integer.toString(number), at - 1, 2));
+          } else if (requested && !pronoun) {
+            found.add(words.entity(SlotId.CHOICE, Integer.toString(number), at, 1));
           }
         }
       }
       return found;
     }
 
+    /** "the second", but neither "the second half" nor "wait a second". */
+    private boolean isBareOrdinal(TokenizedMessage words, int at) {
+      return words.in(at - 1, lexicon.articles())
+          && !words.in(at - 1, quantities.weakNumbers())
+          && (at + 1 == words.size()
+              || !words.gapBefore(at + 1).isBlank()
+              || words.in(at + 1, quantities.choiceEnds()));
+    }
+
     /** "one" or "a" without a word for tickets after it. */
     private boolean isAmbiguous(TokenizedMessage words, int at, int length) {
       return quantities.weakNumbers().contains(words.phrase(at, length))
           && !words.in(at + length, quantities.ticketWords())
-          && !(words.in(at - 1, quantities.leads()) && at + length == words.size());
+          && !(words.in(at - 1, quantities.leads())
+              && (at + length == words.size() || words.in(at + length, quantities.choiceEnds()))
+              && !words.in(at, lexicon.articles()));
     }
 
     /** Not a part of a date, a time or a seat. */

@@ -209,8 +209,17 @@ final class NameMatcher {
     private static final List<Set<String>> SECTION_KINDS =
         List.of(
             Set.of(
-                "balcony", "circle", "gallery", "mezzanine", "balkon", "rang", "galerie", "empore"),
-            Set.of("stalls", "orchestra", "parterre", "parkett", "parquet"),
+                "balcony",
+                "circle",
+                "gallery",
+                "mezzanine",
+                "balkon",
+                "rang",
+                "galerie",
+                "empore",
+                "upstairs",
+                "oben"),
+            Set.of("stalls", "orchestra", "parterre", "parkett", "parquet", "downstairs", "unten"),
             Set.of("box", "boxes", "loge", "logen"));
 
     /**

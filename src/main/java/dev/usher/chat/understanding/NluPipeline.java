@@ -27,6 +27,9 @@ public final class NluPipeline {
   private static final Set<SlotId> FAREWELL_SLOTS =
       Set.of(SlotId.EVENT, SlotId.SEAT, SlotId.SECTION, SlotId.MONEY);
 
+  /** Above this, a value that was asked for is a chance find: "set an alarm for 7". */
+  private static final double MAX_OUT_OF_SCOPE_OF_ANSWER = 0.8;
+
   private final Language language;
   private final IntentModel model;
   private final SynonymNormalizer normalizer;
@@ -65,8 +68,9 @@ public final class NluPipeline {
     var found = extractor.extract(words, names, today, context.requestedSlots());
     var items = items(words, found);
     int template = template(items, context.lastAct());
+    var wanted = extractor.withoutRejected(words, found);
     var result =
-        template >= 0 ? fromTemplate(template, found) : fromClassifier(items, found, context);
+        template >= 0 ? fromTemplate(template, wanted) : fromClassifier(items, wanted, context);
     return result.withWishes(wishGrammar.wishes(words, found));
   }
 
@@ -74,7 +78,7 @@ public final class NluPipeline {
   public List<RequestSplitter.Part> parseRequests(
       String message, EventCatalog catalog, LocalDate today, DialogueContext context) {
     return new RequestSplitter(
-            language.lexicon().separators(), part -> parse(part, catalog, today, context))
+            language.lexicon(), context.lastAct(), part -> parse(part, catalog, today, context))
         .split(message);
   }
 
@@ -133,6 +137,7 @@ public final class NluPipeline {
     var decision = decide(prediction, topIntent, second);
     boolean answer =
         decision != Decision.ACCEPT
+            && prediction.probability(IntentId.OUT_OF_SCOPE) < MAX_OUT_OF_SCOPE_OF_ANSWER
             && found.stream().anyMatch(entity -> context.requestedSlots().contains(entity.slot()));
     if (answer || items.isEmpty()) {
       topIntent = answer ? IntentId.INFORM : topIntent;

@@ -2,6 +2,7 @@ package dev.usher.chat.understanding;
 
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -96,7 +97,7 @@ public record NluResult(
         wishes);
   }
 
-  NluResult withWishes(SeatWishes found) {
+  public NluResult withWishes(SeatWishes found) {
     return new NluResult(
         intent,
         topIntent,
@@ -118,5 +119,20 @@ public record NluResult(
 
   public List<Entity> entitiesOf(SlotId slot) {
     return entities.stream().filter(entity -> entity.slot() == slot).toList();
+  }
+
+  public boolean has(SlotId slot) {
+    return !entitiesOf(slot).isEmpty();
+  }
+
+  public NluResult without(SlotId slot) {
+    return withEntities(entities.stream().filter(entity -> entity.slot() != slot).toList());
+  }
+
+  /** Replaces all values of the slot by one that follows from the conversation. */
+  public NluResult with(SlotId slot, List<String> values) {
+    var all = new ArrayList<>(without(slot).entities);
+    all.add(Entity.implied(slot, values));
+    return withEntities(all);
   }
 }

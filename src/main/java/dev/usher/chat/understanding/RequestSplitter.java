@@ -1,13 +1,15 @@
 package dev.usher.chat.understanding;
 
 import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.language.Tokenizer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Finds the requests of a message that has several: "cancel Hamlet and get me two for King Lear". A
@@ -20,7 +22,9 @@ public final class RequestSplitter {
   private static final double MIN_CONFIDENCE = 0.8;
   private static final String SENTENCE_ENDS = ".!?;,";
 
-  private final Set<String> separators;
+  private final Lexicon lexicon;
+  private final boolean booking;
+  private final boolean justBooked;
   private final Function<String, NluResult> parser;
 
   /**
@@ -28,14 +32,7 @@ public final class RequestSplitter {
    *
    * @param text of this part; the offsets of its values refer to it
    */
-  public record Part(String text, NluResult message) {
-    /** "two for King Lear" is an order when it stands beside another request. */
-    Part asRequest() {
-      return kind(message) == Kind.BOOKING
-          ? new Part(text, message.withIntent(IntentId.BOOK_TICKETS))
-          : this;
-    }
-  }
+  public record Part(String text, NluResult message) {}
 
   private enum Kind {
     BOOKING,
@@ -44,8 +41,13 @@ public final class RequestSplitter {
     OTHER
   }
 
-  RequestSplitter(Set<String> separators, Function<String, NluResult> parser) {
-    this.separators = separators;
+  RequestSplitter(Lexicon lexicon, SystemAct lastAct, Function<String, NluResult> parser) {
+    this.lexicon = lexicon;
+    this.justBooked = lastAct == SystemAct.DONE;
+    this.booking =
+        lastAct == SystemAct.CONFIRMATION_REQUEST
+            || lastAct == SystemAct.BOOKING_SUGGESTION
+            || lastAct == SystemAct.QUESTION;
     this.parser = parser;
   }
 
@@ -60,33 +62,114 @@ public final class RequestSplitter {
       }
       rest = rest.substring(cut);
     }
-    parts.add(new Part(rest, parser.apply(rest)));
-    return parts.size() == 1 ? parts : parts.stream().map(Part::asRequest).toList();
+    parts.add(parse(rest));
+    return parts.size() == 1 ? byEvent(parts.getFirst()) : withSharedEvent(parts);
   }
 
-  /** Adds the part before the first possible cut, and returns where the next part begins, or 0. */
+  private Part parse(String text) {
+    var message = parser.apply(text);
+    var wording = new Wording(text, message.entities());
+    if (justBooked && !message.hasValues() && wording.beginsWith(lexicon.undoPhrases())) {
+      return new Part(
+          text, message.asExactMatch(IntentId.CANCEL_BOOKING, "undo", "undoes the booking"));
+    }
+    boolean visit =
+        wording.beginsWith(lexicon.cues().questions())
+            && wording.asksAboutVisit(lexicon)
+            && !message.wishes().exist()
+            && !message.has(SlotId.QUANTITY);
+    return new Part(
+        text,
+        visit
+            ? message
+                .asExactMatch(IntentId.EVENT_INFO, "visit", "asks about the visit")
+                .withEntities(message.entities())
+            : message);
+  }
+
+  /** "Two each for Hamlet and King Lear" is the same request for both. */
+  private List<Part> byEvent(Part whole) {
+    var message = whole.message();
+    var named = message.entitiesOf(SlotId.EVENT);
+    if (named.size() != 2
+        || named.getFirst().values().equals(named.getLast().values())
+        || kind(message) == Kind.OTHER
+        || !new Wording(
+                whole.text().substring(named.getFirst().end(), named.getLast().begin()), List.of())
+            .beginsWith(lexicon.joiners())) {
+      return List.of(whole);
+    }
+    return withSharedEvent(
+        named.stream()
+            .map(event -> new Part(whole.text(), message.with(SlotId.EVENT, event.values())))
+            .toList());
+  }
+
+  /** A part that names no event is about the one named before it, else about the first. */
+  private List<Part> withSharedEvent(List<Part> parts) {
+    var shared =
+        parts.stream()
+            .map(part -> events(part.message()))
+            .filter(ids -> !ids.isEmpty())
+            .findFirst()
+            .orElse(List.of());
+    var requests = new ArrayList<Part>();
+    for (var part : parts) {
+      var kind = kind(part.message());
+      // "two for King Lear" is an order when it stands beside another request
+      var message =
+          kind == Kind.BOOKING ? part.message().withIntent(IntentId.BOOK_TICKETS) : part.message();
+      if (message.has(SlotId.EVENT)) {
+        shared = events(message);
+      } else if (!shared.isEmpty() && kind != Kind.CANCELLATION) {
+        message = message.with(SlotId.EVENT, shared);
+      }
+      requests.add(new Part(part.text(), message));
+    }
+    return requests;
+  }
+
+  /** Adds the first request, and returns where the next begins, or 0. */
   private int cut(String text, List<Part> parts) {
     var tokens = Tokenizer.tokens(text);
+    int cut = 0;
     for (int i = 1; i < tokens.size(); i++) {
       var token = tokens.get(i);
       int end = tokens.get(i - 1).end();
-      boolean separator = separators.contains(token.text());
+      boolean separator = lexicon.separators().contains(token.text());
       boolean sentence = end < text.length() && SENTENCE_ENDS.indexOf(text.charAt(end)) >= 0;
       if (!separator && !sentence) {
         continue;
       }
       int next = separator ? token.end() : token.begin();
-      var first = parser.apply(text.substring(0, end));
-      var second = parser.apply(text.substring(next));
-      if (areSeparate(first, second)) {
-        parts.add(new Part(text.substring(0, end), first));
-        return next;
+      var first = parse(text.substring(0, end));
+      var second = parse(text.substring(next));
+      if (!areSeparate(first.message(), second.message())) {
+        continue;
       }
+      if (cut > 0) {
+        if (!addsDetails(parts.getLast().message(), first.message())) {
+          break;
+        }
+        parts.removeLast();
+      }
+      parts.add(first);
+      cut = next;
     }
-    return 0;
+    return cut;
   }
 
-  private static boolean areSeparate(NluResult first, NluResult second) {
+  /** "Two for Hamlet, cheap ones, and how long is it?" is cut after the wish. */
+  private boolean addsDetails(NluResult shorter, NluResult longer) {
+    return kind(shorter) == Kind.BOOKING
+        && kind(longer) == Kind.BOOKING
+        && longer.entitiesOf(SlotId.QUANTITY).size() <= 1
+        && events(longer).size() <= Math.max(1, events(shorter).size())
+        && (longer.entities().size() > shorter.entities().size()
+            || !longer.wishes().equals(shorter.wishes()));
+  }
+
+  private boolean areSeparate(NluResult first, NluResult second) {
     var one = kind(first);
     var other = kind(second);
     if (one == Kind.OTHER || other == Kind.OTHER) {
@@ -95,27 +178,45 @@ public final class RequestSplitter {
     if (one != other) {
       return true;
     }
+    if (first.has(SlotId.EVENT)
+        && second.has(SlotId.EVENT)
+        && Collections.disjoint(events(first), events(second))) {
+      return true;
+    }
     return one == Kind.QUESTION
         ? first.intent() != second.intent()
-        : !events(first).isEmpty()
-            && !events(second).isEmpty()
-            && Collections.disjoint(events(first), events(second));
+        : Stream.of(first, second).allMatch(part -> part.has(SlotId.QUANTITY))
+            && Stream.of(SlotId.DATE, SlotId.SECTION)
+                .anyMatch(slot -> first.has(slot) && second.has(slot));
   }
 
   private static List<String> events(NluResult message) {
     return message.entitiesOf(SlotId.EVENT).stream().flatMap(e -> e.values().stream()).toList();
   }
 
-  private static Kind kind(NluResult message) {
+  private Kind kind(NluResult message) {
     boolean quantity = !message.entitiesOf(SlotId.QUANTITY).isEmpty();
     boolean clear =
         message.decision() == NluResult.Decision.ACCEPT && message.confidence() >= MIN_CONFIDENCE;
     var kind = clear ? kind(message.intent()) : Kind.OTHER;
     return switch (kind) {
-      case CANCELLATION, QUESTION -> kind;
+      case CANCELLATION -> kind;
+      // "do you have aisle seats?" belongs to the order beside it
+      case QUESTION ->
+          (message.wishes().exist()
+                      || (message.intent() == IntentId.CHECK_AVAILABILITY && message.hasValues()))
+                  && !message.has(SlotId.EVENT)
+              ? Kind.OTHER
+              : kind;
       case BOOKING -> quantity || !events(message).isEmpty() ? kind : Kind.OTHER;
       // "two for King Lear instead"
-      case OTHER -> quantity && !events(message).isEmpty() ? Kind.BOOKING : kind;
+      case OTHER ->
+          quantity
+                  && (message.has(SlotId.EVENT)
+                      || (message.intent() != IntentId.OUT_OF_SCOPE
+                          && (booking || message.has(SlotId.DATE) || message.has(SlotId.SECTION))))
+              ? Kind.BOOKING
+              : kind;
     };
   }
 

@@ -42,6 +42,9 @@ final class SeatGrammar {
       if (found.size() == before) {
         seatThenRow(words, at, found);
       }
+      if (found.size() == before) {
+        ordinalRow(words, at, found);
+      }
       at = found.size() == before ? at + 1 : found.getLast().endToken();
     }
     return found;
@@ -102,6 +105,19 @@ final class SeatGrammar {
       }
       found.add(seat(words, row, words.at(next), next, 1));
       at = next;
+    }
+  }
+
+  /** "third row". The first row is a wish, which the nearest free row can meet. */
+  private void ordinalRow(TokenizedMessage words, int at, List<Entity> found) {
+    int number =
+        quantities
+            .ordinals()
+            .getOrDefault(
+                words.at(at),
+                words.gapBefore(at + 1).startsWith(".") ? words.number(at, 2).orElse(0) : 0);
+    if (number > 1 && words.in(at + 1, seats.rowWords())) {
+      found.add(words.entity(SlotId.SECTION, words.at(at + 1) + " " + number, at, 2));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.usher.chat.understanding;
 
+import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.Tokenizer;
 import java.util.List;
@@ -152,5 +153,37 @@ final class TokenizedMessage {
         length,
         tokens.get(first).begin(),
         tokens.get(first + length - 1).end());
+  }
+
+  /** The text between a token and the one before; empty at either end of the message. */
+  String gapBefore(int index) {
+    return index <= 0 || index >= size()
+        ? ""
+        : message.substring(tokens.get(index - 1).end(), tokens.get(index).begin());
+  }
+
+  /** Whether one of the phrases ends right before this token. */
+  boolean follows(int index, Set<String> leads) {
+    for (int length = Math.min(MAX_PHRASE_LENGTH, index); length > 0; length--) {
+      if (leads.contains(phrase(index - length, length))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether what begins here is not wanted: "not in the front", "instead of Friday". */
+  boolean isRejected(int index, Lexicon lexicon) {
+    for (int at = index; at > 0 && gapBefore(at).isBlank(); at--) {
+      if (follows(at, lexicon.rejections())) {
+        return true;
+      }
+      if (!in(at - 1, lexicon.rejectionFillers())
+          && !in(at - 1, lexicon.articles())
+          && !in(at - 1, lexicon.prepositions())) {
+        return false;
+      }
+    }
+    return false;
   }
 }

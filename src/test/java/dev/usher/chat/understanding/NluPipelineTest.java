@@ -89,10 +89,10 @@ class NluPipelineTest {
 
   @Test
   void requestedSlotsWin() {
-    var free = parse("the second");
+    var free = parse("second");
     var asked =
         PIPELINE.parse(
-            "the second",
+            "second",
             EventCatalogFixture.CATALOG,
             TODAY,
             DialogueContext.requesting(SlotId.CHOICE));
