@@ -64,3 +64,7 @@ only wishes about the seats change them:
 
 a need after a comma belongs to the order:
   - { accessible_event: true, say: "can I book Macbeth for me and my wife, she needs wheelchair access", hear: ["B-1 and B-2"] }
+
+rejecting a place does not drop the booking:
+  - { say: "Zwei Karten für The Tempest", hear: ["A-3 und A-4"] }
+  - { say: "nicht ganz vorne, am Gang", hear: ["B-1 und B-2"] }

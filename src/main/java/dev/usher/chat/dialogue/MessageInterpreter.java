@@ -463,7 +463,9 @@ final class MessageInterpreter {
           !question
               || message.outOfScopeProbability() < SURELY_OUT_OF_SCOPE
               || !message.wishes().has(SeatWishes.Wish.BEST);
-      case HUMAN_AGENT, CANCEL_BOOKING, ABORT -> false;
+      case HUMAN_AGENT, CANCEL_BOOKING -> false;
+      // "Too expensive, forget it" gives up; naming a place does not.
+      case ABORT -> VisitorQuestions.PLACES.stream().anyMatch(message.wishes()::has);
       case GOODBYE, THANK -> message.has(SlotId.MONEY);
       case CHANGE_BOOKING -> true;
       default -> !question || changesBooking(message.intent());

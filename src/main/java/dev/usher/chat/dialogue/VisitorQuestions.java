@@ -37,7 +37,7 @@ final class VisitorQuestions {
     OTHER
   }
 
-  private static final Set<Wish> PLACES = Set.of(Wish.FRONT, Wish.MIDDLE, Wish.BACK, Wish.AISLE);
+  static final Set<Wish> PLACES = Set.of(Wish.FRONT, Wish.MIDDLE, Wish.BACK, Wish.AISLE);
 
   private final ReplyFormatter formatter;
   private final Lexicon lexicon;
