@@ -108,7 +108,7 @@ prepositions: [in, of, on, for, during]
 joiners: [and, ","]
 limit_words: [under, over, below, above, max, maximum, at most, up to, less than, more than, not over, within, budget, budget is, budget of, spend, limit is, around, about]
 separators: [and, then, also, plus, but]
-undo_phrases: [cancel it, cancel that, cancel them, cancel this, undo, undo it, undo that, take it back, wrong day, wrong date, wrong show, wrong event, wrong tickets, i meant, by mistake, by accident]
+undo_phrases: [cancel it, cancel that, cancel them, cancel this, undo, undo it, undo that, take it back, scrap that, scratch that, wrong night, wrong evening, wrong day, wrong date, wrong show, wrong event, wrong tickets, i meant, by mistake, by accident]
 money_words: [dollar, dollars, bucks, pound, pounds, euro, euros, quid, eur]
 # these words may also be part of an event's name
 event_kinds: [jazz, rock, pop, blues, country, electronica, baseball, basketball, soccer, football, comedy, drama, horror, fantasy, adventure, romance, action, opera, musical, festival, sports, hip, hop, family, classical, theater]

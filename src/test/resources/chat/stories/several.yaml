@@ -43,3 +43,9 @@ undoing a booking and ordering another:
   - { say: "yes", hear: ["Done"] }
   - { say: "cancel that and book three for the Tempest", hear: ["Cancel Hamlet"] }
   - { say: "yes", hear: ["is cancelled", "3 tickets for The Tempest"] }
+
+undoing a booking and ordering another number:
+  - { say: "two tickets for the Tempest" }
+  - { say: "yes", hear: ["Done"] }
+  - { say: "cancel that and book three instead", hear: ["Cancel The Tempest"] }
+  - { say: "yes", hear: ["is cancelled", "3 tickets for The Tempest"] }

@@ -214,7 +214,10 @@ public final class RequestSplitter {
           quantity
                   && (message.has(SlotId.EVENT)
                       || (message.intent() != IntentId.OUT_OF_SCOPE
-                          && (booking || message.has(SlotId.DATE) || message.has(SlotId.SECTION))))
+                          && (booking
+                              || justBooked
+                              || message.has(SlotId.DATE)
+                              || message.has(SlotId.SECTION))))
               ? Kind.BOOKING
               : kind;
     };
