@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.NodeChannels;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
@@ -13,7 +12,6 @@ import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Organizer;
-import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,22 +92,13 @@ class TracedNodeTest {
     return NodeSettings.load(file);
   }
 
-  /** Empty until the node has created the account. */
-  private static Optional<UsherClient> operator(UsherClient anonymous, ClusterLayout layout) {
-    try {
-      return Optional.of(Buyer.logIn(anonymous, layout.operatorEmail(), layout.operatorPassword()));
-    } catch (CallFailedException e) {
-      return Optional.empty();
-    }
-  }
-
   private static void book(ClusterLayout layout) throws IOException {
     try (var channels = new NodeChannels(layout.clientAddresses().subList(0, 1))) {
       var anonymous = UsherClient.of(channels, Duration.ofMinutes(1));
       var buyer = Buyer.create(anonymous, EMAIL, "Ada", TestCard.OK.card());
       var organizer =
           new Organizer(
-              Poll.until(Duration.ofMinutes(1), () -> operator(anonymous, layout)).orElseThrow());
+              Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword()));
       var venue =
           organizer.importVenue(
               "playhouse", Files.readAllBytes(Path.of("conf/venues/playhouse.json")));

@@ -77,7 +77,8 @@ public final class AotTrainingRun {
 
   private BenchReport runBench(UsherClient anonymous) {
     var organizer =
-        new Organizer(Buyer.logIn(anonymous, layout.operatorEmail(), layout.operatorPassword()));
+        new Organizer(
+            Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword()));
     try (var bench =
         BookingBench.open(
             BENCH, anonymous, layout.clientAddresses(), organizer, Optional.empty())) {

@@ -166,7 +166,8 @@ public final class BenchCommand implements Callable<Integer> {
       var layout = cluster.layout();
       try (var channels = new NodeChannels(layout.clientAddresses())) {
         var operator =
-            Buyer.logIn(client(channels), layout.operatorEmail(), layout.operatorPassword());
+            Buyer.logInOnceCreated(
+                client(channels), layout.operatorEmail(), layout.operatorPassword());
         var report =
             measure(settings, channels, operator, Optional.of(() -> cpu(cluster)), progress);
         temporary.markSucceeded();

@@ -182,7 +182,8 @@ public final class FailoverBenchCommand implements Callable<Integer> {
       var layout = cluster.layout();
       channels = new NodeChannels(layout.clientAddresses());
       var anonymous = UsherClient.of(channels, CALL_TIMEOUT).withAttemptTimeout(ATTEMPT_TIMEOUT);
-      operator = Buyer.logIn(anonymous, layout.operatorEmail(), layout.operatorPassword());
+      operator =
+          Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword());
       seats = SeatSupply.open(new Organizer(operator), Amounts.parse("10", "EUR"), FREE_SEATS);
       nodeChannels =
           layout.clientAddresses().stream().map(node -> new NodeChannels(List.of(node))).toList();

@@ -115,7 +115,8 @@ public final class LoadCommand implements Callable<Integer> {
       var layout = temporary.cluster().layout();
       try (var channels = new NodeChannels(layout.clientAddresses())) {
         var anonymous = UsherClient.of(channels, CALL_TIMEOUT);
-        var operator = Buyer.logIn(anonymous, layout.operatorEmail(), layout.operatorPassword());
+        var operator =
+            Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword());
         var report =
             new LoadRun(settings, temporary.cluster(), anonymous, operator, progress)
                 .run(Amounts.parse("10", "EUR"), TestCard.OK.card(), TestCard.DECLINED.card());

@@ -69,6 +69,20 @@ public record Buyer(String email, UsherClient client, String paymentMethod) {
     return client.withToken(session.getToken());
   }
 
+  /** As {@link #logIn}, for the operator of a new cluster, whose account may not exist yet. */
+  public static UsherClient logInOnceCreated(UsherClient client, String email, String password) {
+    return Poll.until(
+            java.time.Duration.ofMinutes(1),
+            () -> {
+              try {
+                return Optional.of(logIn(client, email, password));
+              } catch (CallFailedException notYet) {
+                return Optional.<UsherClient>empty();
+              }
+            })
+        .orElseGet(() -> logIn(client, email, password));
+  }
+
   /** The same buyer with a new card. */
   public Buyer withCard(Card card) {
     var method =

@@ -50,7 +50,8 @@ public record SaleScenario(
     var channels =
         new NodeChannels(layout.nodes().stream().map(ProcessSpec::clientAddress).toList());
     var anonymous = UsherClient.of(channels, CALL_TIMEOUT);
-    var operator = Buyer.logIn(anonymous, layout.operatorEmail(), layout.operatorPassword());
+    var operator =
+        Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword());
     var organizer = new Organizer(operator);
     var venue = organizer.importVenue(venueId, seatingPlan);
     var event =
