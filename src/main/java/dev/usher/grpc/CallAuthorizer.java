@@ -171,6 +171,18 @@ public final class CallAuthorizer {
         });
   }
 
+  private <T> CompletionStage<T> counted(CallContext call, CompletionStage<T> work) {
+    if (!call.client().isLimited()) {
+      return work;
+    }
+    return work.whenComplete(
+        (response, failure) -> {
+          if (response instanceof Message message) {
+            limits.countResponse(call.client(), message.getSerializedSize());
+          }
+        });
+  }
+
   private <T> CompletionStage<T> unary(
       String method,
       Metadata metadata,
@@ -186,7 +198,8 @@ public final class CallAuthorizer {
           CallAuthorizer::errorType,
           () ->
               authorize(method, metadata, deadline)
-                  .thenCompose(call -> withDeadline(body.apply(call), deadline, lateError)));
+                  .thenCompose(
+                      call -> withDeadline(counted(call, body.apply(call)), deadline, lateError)));
     } catch (ApiErrors.CallException e) {
       return CompletableFuture.failedFuture(e);
     }

@@ -122,7 +122,24 @@ public final class RequestRouter {
     } catch (ApiErrors.CallException invalidTimeout) {
       return reject(request, invalidTimeout);
     }
-    return drainControl.admit(service, limited, handler, this::reject);
+    return drainControl.admit(
+        service, limited, client.isLimited() ? counted(client, handler) : handler, this::reject);
+  }
+
+  /** Counts calls while they are in progress. */
+  private Handler counted(ClientAddress client, Handler handler) {
+    return request -> {
+      var refusal = limits.startCall(client);
+      if (refusal.isPresent()) {
+        return reject(request, ApiErrors.rateLimited(refusal.get()));
+      }
+      try {
+        return handler.apply(request).whenComplete((response, failure) -> limits.endCall(client));
+      } catch (Exception e) {
+        limits.endCall(client);
+        throw e;
+      }
+    };
   }
 
   /**
@@ -134,12 +151,12 @@ public final class RequestRouter {
       return request;
     }
     if (method.startsWith(REFLECTION)) {
-      return request.transformEntityDataBytes(withinSizeLimit(method));
+      return request.transformEntityDataBytes(withinSizeLimit(request));
     }
     var header = request.getHeader(CallContext.CallDeadline.HEADER).map(HttpHeader::value);
     return request.transformEntityDataBytes(
         withinLimits(
-            method,
+            request,
             CallContext.CallDeadline.parseTimeout(header, CallContext.CallDeadline.MAX_TIMEOUT)));
   }
 
@@ -152,7 +169,7 @@ public final class RequestRouter {
     return request
         .entity()
         .getDataBytes()
-        .via(withinLimits(method, CallContext.CallDeadline.MAX_TIMEOUT))
+        .via(withinLimits(request, CallContext.CallDeadline.MAX_TIMEOUT))
         .runFold(ByteString.emptyByteString(), (body, chunk) -> body.concat(chunk), system);
   }
 
@@ -165,14 +182,15 @@ public final class RequestRouter {
     return (CallLimits.maxMessageBytes(method) + FRAME_HEADER_BYTES) * 4L / 3 + 4;
   }
 
-  private Flow<ByteString, ByteString, NotUsed> withinSizeLimit(String method) {
+  private Flow<ByteString, ByteString, NotUsed> withinSizeLimit(HttpRequest request) {
     return Flow.of(ByteString.class)
         .mapError(Throwable.class, RequestRouter::toCancelled)
-        .via(new SizeLimit(method, limits));
+        .via(new SizeLimit(methodOf(request), limits.clientOf(request), limits));
   }
 
-  private Flow<ByteString, ByteString, NotUsed> withinLimits(String method, Duration timeout) {
-    return withinSizeLimit(method)
+  private Flow<ByteString, ByteString, NotUsed> withinLimits(
+      HttpRequest request, Duration timeout) {
+    return withinSizeLimit(request)
         .completionTimeout(timeout)
         .mapError(TimeoutException.class, late -> ApiErrors.deadlineExceeded());
   }
@@ -209,7 +227,7 @@ public final class RequestRouter {
    * Passes a request's bytes up to a limit. Above it they are discarded, and the stream fails when
    * the request is complete: failing at once would reset the HTTP/2 stream, and the caller would
    * see CANCELLED instead of the reason. Above {@link #DISCARD_FACTOR} times the limit it does fail
-   * at once, as when all callers together have sent too much.
+   * at once, as when too many bytes are in memory.
    */
   private static final class SizeLimit extends GraphStage<FlowShape<ByteString, ByteString>> {
     private static final int DISCARD_FACTOR = 8;
@@ -217,10 +235,12 @@ public final class RequestRouter {
     private final Inlet<ByteString> in = Inlet.create("SizeLimit.in");
     private final Outlet<ByteString> out = Outlet.create("SizeLimit.out");
     private final String method;
+    private final ClientAddress client;
     private final CallLimits limits;
 
-    SizeLimit(String method, CallLimits limits) {
+    SizeLimit(String method, ClientAddress client, CallLimits limits) {
       this.method = method;
+      this.client = client;
       this.limits = limits;
     }
 
@@ -271,7 +291,7 @@ public final class RequestRouter {
       private void receive(ByteString chunk) {
         bytes += chunk.size();
         if (bytes <= maxBytes) {
-          if (limits.holdBytes(chunk.size())) {
+          if (limits.holdBytes(client, chunk.size())) {
             heldBytes += chunk.size();
             push(out, chunk);
           } else {
@@ -290,7 +310,7 @@ public final class RequestRouter {
 
       @Override
       public void postStop() {
-        limits.releaseBytes(heldBytes);
+        limits.releaseBytes(client, heldBytes);
       }
     }
   }

@@ -51,6 +51,8 @@ class FloodTest {
                 """
                 trusted-networks = ["127.0.0.1"]
                 requests-per-address = { per-minute = 600, burst = 50 }
+                # Not blocked, so that the floods go on.
+                points-per-address.burst = 1000000000
                 streams-per-account = 5
                 connections-per-address = 20
                 """)

@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.typesafe.config.ConfigFactory;
 import dev.usher.api.booking.v1.BookingService;
@@ -103,6 +104,41 @@ class LimitsTest {
       try (var third = connect(server.address())) {
         assertThat(isServed(third)).isFalse();
       }
+    }
+  }
+
+  @Test
+  void anAddressThatFloodsLosesItsConnectionsAndGetsNoNewOnes() throws Exception {
+    var server =
+        edge.bind(
+            limits("points-per-address = { per-minute = 1, burst = 50 }, trusted-networks = []"));
+    try (var idle = connect(server.address());
+        var busy = connect(server.address())) {
+      assertThat(isServed(idle)).isTrue();
+      // No other limit counts these.
+      var request = "OPTIONS / HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      busy.getOutputStream().write(request.repeat(10).getBytes(UTF_8));
+
+      idle.setSoTimeout((int) EdgeFixture.TIMEOUT.toMillis());
+      assertThatCode(idle.getInputStream()::readAllBytes)
+          .as("the connection ends")
+          .doesNotThrowAnyException();
+      try (var next = connect(server.address())) {
+        assertThat(isServed(next)).isFalse();
+      }
+    }
+  }
+
+  @Test
+  void aLargeResponseCountsAsSeveralCalls() {
+    edge.publish("arena", 20, 50);
+    var arena = ListSeatsRequest.newBuilder().setParent("events/arena").build();
+    var server = edge.bind(limits("requests-per-address = { per-minute = 1, burst = 2 }"));
+    try (var client = new GrpcTestClient(server.address())) {
+      client.call(LIST, arena, ListSeatsResponse.getDefaultInstance(), from("203.0.113.7", ""));
+
+      assertThat(client.callExpectingError(LIST, HAMLET, from("203.0.113.7", "")).reason())
+          .isEqualTo("RATE_LIMITED");
     }
   }
 

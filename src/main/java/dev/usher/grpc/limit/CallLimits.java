@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.io.Inet;
 
@@ -56,6 +57,14 @@ public final class CallLimits {
   /** How long an idle conversation is kept. */
   private static final Duration CONVERSATION_LIFETIME = Duration.ofHours(1);
 
+  /** A response counts as one more request for each part of this size. */
+  private static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
+
+  /** One address may hold this part of the memory for incomplete requests. */
+  private static final int REQUEST_MEMORY_SHARES = 4;
+
+  private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
+
   private final LimitSettings settings;
   private final TrustedNetworks trusted;
   private final RateLimiter requestsByAddress;
@@ -65,7 +74,11 @@ public final class CallLimits {
   private final RateLimiter messages;
   private final RateLimiter conversations;
   private final Cache<String, Boolean> knownConversations;
-  private final Map<String, Integer> streams = new ConcurrentHashMap<>();
+  private final ConnectionLimit connections;
+  private final FloodGuard floods;
+  private final InUse calls = new InUse();
+  private final InUse streams = new InUse();
+  private final InUse requestBytesByAddress = new InUse();
   private final AtomicLong requestBytes = new AtomicLong();
 
   /**
@@ -80,6 +93,9 @@ public final class CallLimits {
     this.payments = new RateLimiter(settings.paymentsPerAccount(), nanoTime);
     this.messages = new RateLimiter(settings.messagesPerAccount(), nanoTime);
     this.conversations = new RateLimiter(settings.conversationsPerAccount(), nanoTime);
+    this.connections =
+        new ConnectionLimit(trusted, settings.connectionsPerAddress(), this::countConnection);
+    this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
     this.knownConversations =
         Caffeine.newBuilder()
             .maximumSize(RateLimiter.MAX_CALLERS)
@@ -96,7 +112,23 @@ public final class CallLimits {
 
   /** To be set on the client port. */
   public Inet.SocketOption connectionLimit() {
-    return new ConnectionLimit(trusted, settings.connectionsPerAddress());
+    return connections;
+  }
+
+  private boolean countConnection(String network) {
+    floods.count(network, FloodGuard.CONNECTION_POINTS);
+    return floods.remainingBlock(network).isZero();
+  }
+
+  /** Counts a request of any kind towards a {@linkplain FloodGuard block} of its address. */
+  public void received(HttpRequest request) {
+    var client = clientOf(request);
+    if (client.isLimited()) {
+      // Other bodies are counted as they arrive.
+      long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
+      floods.count(
+          client.network(), FloodGuard.REQUEST_POINTS + bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
+    }
   }
 
   /** Counts a call by the address that it comes from. Empty if it may be made. */
@@ -104,11 +136,30 @@ public final class CallLimits {
     if (!client.isLimited()) {
       return Optional.empty();
     }
-    var wait = requestsByAddress.count(client.network());
+    var network = client.network();
+    // Behind a proxy, a blocked address has no connection that could be closed.
+    var block = floods.remainingBlock(network);
+    var wait = block.isZero() ? requestsByAddress.count(network) : block;
     if (wait.isZero() && LOGINS.contains(method)) {
-      return refusal(logins.count(client.network()), "logins and new accounts from your network");
+      return refusal(network, logins.count(network), "logins and new accounts");
     }
-    return refusal(wait, "requests from your network");
+    return refusal(network, wait, "requests");
+  }
+
+  /** Empty if a limited client may start a call. It is in progress until {@link #endCall}. */
+  public Optional<Refusal> startCall(ClientAddress client) {
+    return calls.take(client.network(), 1, settings.callsPerAddress())
+        ? Optional.empty()
+        : refusal(client.network(), BUSY_RETRY_DELAY, "calls at once");
+  }
+
+  public void endCall(ClientAddress client) {
+    calls.release(client.network(), 1);
+  }
+
+  /** Counts a response to a limited client, by its size before compression. */
+  public void countResponse(ClientAddress client, long responseBytes) {
+    requestsByAddress.charge(client.network(), responseBytes / RESPONSE_BYTES_PER_REQUEST);
   }
 
   /** Counts a call by its account. Empty if it may be made. */
@@ -139,6 +190,14 @@ public final class CallLimits {
     return refusal;
   }
 
+  private Optional<Refusal> refusal(String network, Duration wait, String what) {
+    if (wait.isZero()) {
+      return Optional.empty();
+    }
+    floods.count(network, FloodGuard.REFUSAL_POINTS);
+    return refusal(wait, what + " from your network");
+  }
+
   private static Optional<Refusal> refusal(Duration wait, String what) {
     if (wait.isZero()) {
       return Optional.empty();
@@ -155,15 +214,11 @@ public final class CallLimits {
    * @param caller from {@link #streamCaller}
    */
   public boolean openStream(StreamCaller caller) {
-    if (streams.merge(caller.name(), 1, Integer::sum) <= caller.maxStreams()) {
-      return true;
-    }
-    closeStream(caller);
-    return false;
+    return streams.take(caller.name(), 1, caller.maxStreams());
   }
 
   public void closeStream(StreamCaller caller) {
-    streams.computeIfPresent(caller.name(), (name, open) -> open == 1 ? null : open - 1);
+    streams.release(caller.name(), 1);
   }
 
   /** Whose streams are counted together. */
@@ -185,15 +240,42 @@ public final class CallLimits {
   }
 
   /** Counts bytes of a request that has not arrived completely. False if there are too many. */
-  public boolean holdBytes(long bytes) {
+  public boolean holdBytes(ClientAddress client, long bytes) {
+    if (client.isLimited()) {
+      floods.count(client.network(), bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
+      long share = settings.requestBytes() / REQUEST_MEMORY_SHARES;
+      if (!requestBytesByAddress.take(client.network(), bytes, share)) {
+        return false;
+      }
+    }
     if (requestBytes.addAndGet(bytes) <= settings.requestBytes()) {
       return true;
     }
-    releaseBytes(bytes);
+    releaseBytes(client, bytes);
     return false;
   }
 
-  public void releaseBytes(long bytes) {
+  public void releaseBytes(ClientAddress client, long bytes) {
+    if (client.isLimited()) {
+      requestBytesByAddress.release(client.network(), bytes);
+    }
     requestBytes.addAndGet(-bytes);
+  }
+
+  /** How much of something each caller has. Callers that have nothing are forgotten. */
+  private static final class InUse {
+    private final Map<String, Long> amounts = new ConcurrentHashMap<>();
+
+    boolean take(String caller, long amount, long max) {
+      if (amounts.merge(caller, amount, Long::sum) <= max) {
+        return true;
+      }
+      release(caller, amount);
+      return false;
+    }
+
+    void release(String caller, long amount) {
+      amounts.computeIfPresent(caller, (name, has) -> has == amount ? null : has - amount);
+    }
   }
 }

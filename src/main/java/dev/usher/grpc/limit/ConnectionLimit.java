@@ -1,18 +1,18 @@
 package dev.usher.grpc.limit;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.apache.pekko.io.Inet;
 
 /**
- * Closes connections of an address that has too many. Pekko offers no other place for this on a
- * port that serves HTTP/2: it applies socket options to each connection as soon as it is accepted.
- * Thread-safe.
+ * Closes connections of an address that has too many or is blocked. Pekko offers no other place for
+ * this on a port that serves HTTP/2: it applies socket options to each connection as soon as it is
+ * accepted. Thread-safe.
  */
 final class ConnectionLimit extends Inet.AbstractSocketOptionV2 {
   /** Closed connections are forgotten when their address connects again, or above this number. */
@@ -20,12 +20,17 @@ final class ConnectionLimit extends Inet.AbstractSocketOptionV2 {
 
   private final TrustedNetworks trusted;
   private final int maxPerAddress;
+  private final Predicate<String> mayConnect;
   private final Map<String, List<Socket>> open = new HashMap<>();
   private int remembered;
 
-  ConnectionLimit(TrustedNetworks trusted, int maxPerAddress) {
+  /**
+   * @param mayConnect asked with the network of each new connection
+   */
+  ConnectionLimit(TrustedNetworks trusted, int maxPerAddress, Predicate<String> mayConnect) {
     this.trusted = trusted;
     this.maxPerAddress = maxPerAddress;
+    this.mayConnect = mayConnect;
   }
 
   @Override
@@ -34,13 +39,23 @@ final class ConnectionLimit extends Inet.AbstractSocketOptionV2 {
     if (address == null || trusted.contains(address)) {
       return;
     }
-    if (!admit(new ClientAddress(address.getHostAddress(), true).network(), socket)) {
-      try {
-        // Pekko reads the end of the stream and closes the connection.
-        socket.shutdownInput();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+    var network = new ClientAddress(address.getHostAddress(), true).network();
+    if (!mayConnect.test(network) || !admit(network, socket)) {
+      close(socket);
+    }
+  }
+
+  synchronized void closeAll(String network) {
+    open.getOrDefault(network, List.of()).forEach(ConnectionLimit::close);
+  }
+
+  /** Pekko reads the end of the stream, before any handshake, and closes the socket. */
+  private static void close(Socket socket) {
+    try {
+      socket.shutdownInput();
+      socket.shutdownOutput();
+    } catch (IOException e) {
+      // It is closed already.
     }
   }
 

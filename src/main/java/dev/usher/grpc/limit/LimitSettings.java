@@ -10,6 +10,8 @@ import java.util.List;
  * @param loginsPerAddress logins and new accounts
  * @param paymentsPerAccount calls that need the payment provider
  * @param messagesPerAccount to the assistant
+ * @param pointsPerAddress see {@link FloodGuard}
+ * @param callsPerAddress in progress at once
  * @param requestBytes of all callers together, in requests that have not arrived completely
  */
 public record LimitSettings(
@@ -20,6 +22,8 @@ public record LimitSettings(
     Rate paymentsPerAccount,
     Rate messagesPerAccount,
     Rate conversationsPerAccount,
+    Rate pointsPerAddress,
+    int callsPerAddress,
     int streamsPerAddress,
     int streamsPerAccount,
     int connectionsPerAddress,
@@ -46,6 +50,8 @@ public record LimitSettings(
         rate(limits, "payments-per-account"),
         rate(limits, "messages-per-account"),
         rate(limits, "conversations-per-account"),
+        rate(limits, "points-per-address"),
+        positive(limits, "calls-per-address"),
         positive(limits, "streams-per-address"),
         positive(limits, "streams-per-account"),
         positive(limits, "connections-per-address"),

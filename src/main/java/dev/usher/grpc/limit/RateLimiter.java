@@ -43,8 +43,19 @@ final class RateLimiter {
 
   /** Counts a call. Zero if it may be made; otherwise how long the caller has to wait. */
   Duration count(String caller) {
-    var result = buckets.get(caller).tryConsumeAndReturnRemaining(1);
+    return count(caller, 1);
+  }
+
+  Duration count(String caller, long tokens) {
+    var result = buckets.get(caller).tryConsumeAndReturnRemaining(tokens);
     return result.isConsumed() ? Duration.ZERO : Duration.ofNanos(result.getNanosToWaitForRefill());
+  }
+
+  /** Counts work that is done already, also if the bucket has too few tokens for it. */
+  void charge(String caller, long tokens) {
+    if (tokens > 0) {
+      buckets.get(caller).consumeIgnoringRateLimits(tokens);
+    }
   }
 
   private record NanoClock(LongSupplier nanoTime) implements TimeMeter {

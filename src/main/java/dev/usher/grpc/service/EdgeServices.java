@@ -198,9 +198,14 @@ public final class EdgeServices {
             edge.exceptionMapper,
             deps.web(),
             system);
+    RequestRouter.Handler counted =
+        request -> {
+          edge.limits.received(request);
+          return router.handle(request);
+        };
     var settings = ServerSettings.create(system.classicSystem());
     return port.withSettings(settings.withSocketOptions(List.of(edge.limits.connectionLimit())))
-        .bind(router::handle)
+        .bind(counted::apply)
         .thenApply(binding -> new EdgeServer(binding, edge.drainControl, system));
   }
 

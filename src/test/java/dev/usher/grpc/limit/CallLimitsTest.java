@@ -33,6 +33,8 @@ class CallLimitsTest {
             payments-per-account = { per-minute = 6, burst = 3 }
             messages-per-account = { per-minute = 6, burst = 3 }
             conversations-per-account = { per-minute = 1, burst = 2 }
+            points-per-address = { per-minute = 60, burst = 100 }
+            calls-per-address = 1
             streams-per-address = 3
             streams-per-account = 2
             connections-per-address = 1
@@ -109,10 +111,41 @@ class CallLimitsTest {
 
   @Test
   void allCallersTogetherMaySendSoManyBytes() {
-    assertThat(limits.holdBytes(60)).isTrue();
-    assertThat(limits.holdBytes(60)).isFalse();
-    limits.releaseBytes(60);
-    assertThat(limits.holdBytes(100)).isTrue();
+    assertThat(limits.holdBytes(LOCAL, 60)).isTrue();
+    assertThat(limits.holdBytes(LOCAL, 60)).isFalse();
+    limits.releaseBytes(LOCAL, 60);
+    assertThat(limits.holdBytes(LOCAL, 100)).isTrue();
+  }
+
+  @Test
+  void oneAddressCannotHoldTheBytesOfAll() {
+    assertThat(limits.holdBytes(FLOODER, 25)).isTrue();
+    assertThat(limits.holdBytes(FLOODER, 1)).isFalse();
+    assertThat(limits.holdBytes(BUYER, 25)).isTrue();
+    limits.releaseBytes(FLOODER, 25);
+    assertThat(limits.holdBytes(FLOODER, 25)).isTrue();
+  }
+
+  @Test
+  void anAddressThatIgnoresRefusalsIsBlockedForAFixedTime() {
+    IntStream.range(0, 21).forEach(i -> limits.countCall(LIST, FLOODER));
+    nanos += FloodGuard.BLOCK_TIME.minusSeconds(5).toNanos();
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(limits.countCall(LIST, FLOODER).orElseThrow().retryAfter()).hasSeconds(5);
+    }
+    assertThat(limits.countCall(LIST, BUYER)).isEmpty();
+    nanos += Duration.ofSeconds(5).toNanos();
+    assertThat(limits.countCall(LIST, FLOODER)).isEmpty();
+  }
+
+  @Test
+  void callsAreCountedWhileTheyAreInProgress() {
+    assertThat(limits.startCall(FLOODER)).isEmpty();
+    assertThat(limits.startCall(FLOODER)).isPresent();
+    assertThat(limits.startCall(BUYER)).isEmpty();
+    limits.endCall(FLOODER);
+    assertThat(limits.startCall(FLOODER)).isEmpty();
   }
 
   @Test
