@@ -30,6 +30,7 @@ final class ConfigurationTracker {
   private Configuration current;
   private List<NodeId> others = List.of();
   private List<NodeId> otherVoters = List.of();
+  private boolean selfVoter;
 
   /** Reported by members whose directory id is not in the configuration yet. */
   private final Map<NodeId, DirectoryId> reportedDirectories = new HashMap<>();
@@ -69,7 +70,7 @@ final class ConfigurationTracker {
 
   /** False on a node whose disk was wiped, even if its node id is still a voter's. */
   boolean isSelfVoter() {
-    return current.isVoter(self) && current.recognizes(self, directory);
+    return selfVoter;
   }
 
   /** True if the node is a member and still has the disk that it had as a member. */
@@ -132,6 +133,7 @@ final class ConfigurationTracker {
     others.remove(self);
     reportedDirectories.keySet().removeIf(node -> !lacksDirectory(node));
     otherVoters = others.stream().filter(current::isVoter).toList();
+    selfVoter = current.isVoter(self) && current.recognizes(self, directory);
   }
 
   private boolean lacksDirectory(NodeId node) {
