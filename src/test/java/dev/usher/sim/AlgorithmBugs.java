@@ -192,6 +192,14 @@ final class AlgorithmBugs {
     return memory.core.step(now, input);
   }
 
+  static List<Output> stepsDownForSlowDisks(
+      Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
+    if (input instanceof Input.Tick && memory.core.status().role() == RaftStatus.Role.LEADER) {
+      RaftInternals.stepDownIfDiskIsStuck(memory.core);
+    }
+    return memory.core.step(now, input);
+  }
+
   static List<Output> trustsItsOwnClock(
       Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
     return memory.core.step(

@@ -2,17 +2,19 @@ package dev.usher.sim;
 
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
-import java.util.Arrays;
 
 /**
  * The second phase of a run. At first one disk may still be full, or all may be slow: clients must
  * be served and the log compacted within 15 s. Then these faults end too, and within 15 s all
- * members must reach the same state and all holds end. A group that still makes progress gets up to
- * a minute, since some seeds replicate only one small entry at a time.
+ * members must reach the same state and all holds end. Both limits are longer by the time that the
+ * slowest follower needs to fetch the log with the limits and disks of this run.
  */
 final class Convergence {
-  private static final long PROGRESS_TIMEOUT_US = 15_000_000;
-  private static final long MAX_DURATION_US = 60_000_000;
+  private static final long TIMEOUT_US = 15_000_000;
+
+  /** Two messages and a write, when the faults have ended: each takes up to 1 ms on average. */
+  private static final long ROUND_TRIP_US = 10_000;
+
   private static final int WRITES = 5;
 
   /** A snapshot is overdue when the log after the last one has grown to this many intervals. */
@@ -21,29 +23,42 @@ final class Convergence {
   private final SimulatedNode[] nodes;
   private final SimulatedClients clients;
   private final DiskFaults disks;
-  private final long snapshotIntervalBytes;
+  private final SimulationParameters parameters;
   private boolean isHealed;
   private long deadlineUs;
-  private long endUs;
-  private long appliedBefore;
   private long writesBefore;
 
   Convergence(
       SimulatedNode[] nodes,
       SimulatedClients clients,
       DiskFaults disks,
-      long snapshotIntervalBytes) {
+      SimulationParameters parameters) {
     this.nodes = nodes;
     this.clients = clients;
     this.disks = disks;
-    this.snapshotIntervalBytes = snapshotIntervalBytes;
+    this.parameters = parameters;
   }
 
   void begin(long nowUs) {
-    deadlineUs = nowUs + PROGRESS_TIMEOUT_US;
-    endUs = nowUs + MAX_DURATION_US;
+    deadlineUs = nowUs + TIMEOUT_US + catchUpUs();
     writesBefore = clients.writes;
-    appliedBefore = applied();
+  }
+
+  /**
+   * A quorum may need the follower that is furthest behind. The network reorders, so only one
+   * request of a window is sure to fit its log, and that may wait for two forces. With one entry
+   * per request and slow disks this takes minutes.
+   */
+  private long catchUpUs() {
+    long entries = 0;
+    for (SimulatedNode node : nodes) {
+      for (NodeId member : node.engine.configuration().members().keySet()) {
+        long applied = nodes[Simulation.numberOf(member)].machine.index;
+        entries = Math.max(entries, node.view.lastIndex() - applied);
+      }
+    }
+    long requests = Math.ceilDiv(entries, parameters.limits().entriesPerRequest());
+    return requests * (ROUND_TRIP_US + 2 * nodes[0].disk.slowForceUs);
   }
 
   boolean isReached(long nowUs) {
@@ -54,12 +69,8 @@ final class Convergence {
       begin(nowUs);
       return false;
     }
-    if (missing != null && nowUs >= deadlineUs) {
-      SimulationFailure.check(
-          nowUs < endUs && hasProgressed(),
-          "a healed cluster " + missing + " within 15 s",
-          clients);
-      deadlineUs = nowUs + PROGRESS_TIMEOUT_US;
+    if (nowUs >= deadlineUs) {
+      SimulationFailure.check(missing == null, "a healed cluster " + missing + " in time", clients);
     }
     return missing == null;
   }
@@ -94,18 +105,8 @@ final class Convergence {
 
   private boolean isSnapshotOverdue(SimulatedNode leader) {
     long entries = leader.machine.index - leader.view.snapshotIndex();
-    return entries * RegisterStateMachine.ENTRY_BYTES / MAX_INTERVALS > snapshotIntervalBytes;
-  }
-
-  /** True if entries were applied since the last call. */
-  private boolean hasProgressed() {
-    long before = appliedBefore;
-    appliedBefore = applied();
-    return appliedBefore > before;
-  }
-
-  private long applied() {
-    return Arrays.stream(nodes).mapToLong(node -> node.machine.index).sum();
+    return entries * RegisterStateMachine.ENTRY_BYTES / MAX_INTERVALS
+        > parameters.snapshots().intervalBytes();
   }
 
   /** True if every member has applied the leader's whole log. */

@@ -91,6 +91,8 @@ public enum Mutant {
   /** Gives its voters no time to write their votes. Safe, but not live with slow disks. */
   HURRIES_ELECTIONS(AlgorithmBugs::hurriesElections, FaultKind.SLOW_DISKS),
 
+  /** Steps down for a slow disk although no other is faster. */
+  STEPS_DOWN_FOR_SLOW_DISKS(AlgorithmBugs::stepsDownForSlowDisks, FaultKind.SLOW_DISKS),
   /** Takes log time from its own clock instead of a majority's. */
   TRUSTS_ITS_OWN_CLOCK(AlgorithmBugs::trustsItsOwnClock, FaultKind.CLOCK_JUMP),
 
@@ -120,6 +122,8 @@ public enum Mutant {
   /** Takes no snapshot while a follower receives one, even if that one never finishes. */
   WAITS_FOR_EVERY_TRANSFER(SnapshotBugs::waitsForEveryTransfer, FaultKind.DISK_FULL),
 
+  /** Takes no new snapshot when the file of its latest is damaged. Safe, but not live. */
+  KEEPS_A_DAMAGED_SNAPSHOT(SnapshotBugs::keepsADamagedSnapshot, FaultKind.DAMAGE_SNAPSHOT),
   /** Snapshots lack the last request of each client (thesis §6.3). */
   FORGETS_REQUESTS_IN_SNAPSHOTS(Mutant::unchanged);
 

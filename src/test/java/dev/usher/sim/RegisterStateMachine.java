@@ -15,9 +15,10 @@ import java.util.zip.CRC32C;
 final class RegisterStateMachine {
   static final int SEATS = 4;
   static final int CLIENTS = 8;
+  static final int SWAP_BYTES = 40;
 
   /** The size of an entry with a swap, as {@code SnapshotSettings} counts it. */
-  static final int ENTRY_BYTES = 40 + 64;
+  static final int ENTRY_BYTES = SWAP_BYTES + 64;
 
   private static final long HOLD_MS = 300;
   private static final long NEVER = Long.MAX_VALUE;
@@ -29,7 +30,7 @@ final class RegisterStateMachine {
   record Swap(long attempt, int client, long sequence, int seat, long value) {
     Bytes encode() {
       return Bytes.wrap(
-          ByteBuffer.allocate(40)
+          ByteBuffer.allocate(SWAP_BYTES)
               .putLong(attempt)
               .putLong(client)
               .putLong(sequence)

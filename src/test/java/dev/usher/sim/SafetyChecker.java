@@ -3,6 +3,8 @@ package dev.usher.sim;
 import static dev.usher.sim.SimulationFailure.check;
 
 import dev.usher.raft.Configuration;
+import dev.usher.raft.DirectoryId;
+import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeId;
@@ -299,6 +301,54 @@ final class SafetyChecker {
 
   int elections() {
     return leaders.size();
+  }
+
+  /** A leader that all voters respond to steps down for its disk only if another is faster. */
+  static final class StepDownRule {
+    private static final long RECENT_US = 100_000;
+
+    private record Response(DirectoryId directory, long timeUs) {}
+
+    private final SimulatedNode node;
+    private final Map<NodeId, Response> responses = new HashMap<>();
+    private long highestMatch;
+    private boolean leads;
+
+    StepDownRule(SimulatedNode node) {
+      this.node = node;
+    }
+
+    void stepped(Input input, RaftStatus status, long nowUs) {
+      boolean led = leads;
+      leads = status.role() == RaftStatus.Role.LEADER;
+      if (leads
+          && input instanceof Input.Received received
+          && received.message() instanceof Message.AppendSucceeded response
+          && response.term() == status.term()) {
+        responses.put(received.from(), new Response(received.directory(), nowUs));
+        highestMatch = Math.max(highestMatch, response.matchIndex());
+      } else if (led && !leads) {
+        if (input instanceof Input.Tick && !node.disk.failed && haveAllResponded(nowUs)) {
+          check(
+              highestMatch > RaftInternals.durableIndex(node.engine.core()),
+              "a leader steps down for its disk only if another is faster",
+              node.id);
+        }
+        responses.clear();
+        highestMatch = 0;
+      }
+    }
+
+    private boolean haveAllResponded(long nowUs) {
+      Configuration members = node.engine.configuration();
+      return members.members().keySet().stream()
+          .filter(member -> members.isVoter(member) && !member.equals(node.id))
+          .allMatch(
+              voter ->
+                  responses.get(voter) instanceof Response(DirectoryId directory, long timeUs)
+                      && members.recognizes(voter, directory)
+                      && nowUs - timeUs < RECENT_US);
+    }
   }
 
   /** What a repaired log must have. */

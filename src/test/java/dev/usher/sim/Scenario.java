@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.random.RandomGeneratorFactory;
 import java.util.stream.Collectors;
 
 /**
@@ -61,6 +62,10 @@ record Scenario(
 
   Scenario specified() {
     return new Scenario(seed, nodes, plenty, without, true, mutant);
+  }
+
+  RandomGenerator newRandom() {
+    return RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
   }
 
   SimulationParameters draw(RandomGenerator random) {

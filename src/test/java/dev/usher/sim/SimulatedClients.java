@@ -166,7 +166,8 @@ final class SimulatedClients {
     Attempt attempt = read.attempt();
     SimulationFailure.check(
         node.machine.index >= attempt.minIndex(),
-        "a read sees everything acknowledged before it (applied " + node.machine.index + ")",
+        "a read sees everything acknowledged before it",
+        node.machine.index,
         read);
     acknowledgedIndex = Math.max(acknowledgedIndex, node.machine.index);
     reads++;

@@ -88,6 +88,8 @@ final class SimulatedNode {
   /** The checks of the cluster that this node belongs to. */
   SafetyChecker safety;
 
+  SafetyChecker.StepDownRule stepDownRule = new SafetyChecker.StepDownRule(this);
+
   final DiskModel disk;
   boolean up = true;
   long pausedUntilUs;
@@ -216,6 +218,7 @@ final class SimulatedNode {
             ? new RegisterStateMachine()
             : decode(disk.files.get(disk.log.snapshot));
     seenCommit = 0;
+    stepDownRule = new SafetyChecker.StepDownRule(this);
     wasDiskFull = false;
     seenTerm = disk.state.term();
     engine = boot(timeUs);

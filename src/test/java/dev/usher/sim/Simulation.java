@@ -9,12 +9,12 @@ import dev.usher.raft.NodeId;
 import dev.usher.raft.Output;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.SnapshotMeta;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import java.util.random.RandomGeneratorFactory;
 
 /**
  * Runs a Raft group in one thread, from one seed. In the first phase, faults are injected and
@@ -101,7 +101,7 @@ final class Simulation {
     this.scenario = scenario;
     this.observer = observer;
     this.trace = trace;
-    random = RandomGeneratorFactory.of("L64X128MixRandom").create(scenario.seed());
+    random = scenario.newRandom();
     parameters = scenario.draw(random);
     nodes = new SimulatedNode[parameters.all()];
     SortedSet<NodeId> voters = new TreeSet<>();
@@ -118,8 +118,7 @@ final class Simulation {
     network = new SimulatedNetwork(parameters, random, coverage);
     faults = new SimulatedFaults(this, random, parameters.faultWeights(), coverage);
     clients = new SimulatedClients(this, random, parameters.load());
-    convergence =
-        new Convergence(nodes, clients, faults.disks, parameters.snapshots().intervalBytes());
+    convergence = new Convergence(nodes, clients, faults.disks, parameters);
     safety = new SafetyChecker(nodes);
     for (SimulatedNode node : nodes) {
       node.safety = safety;
@@ -315,6 +314,7 @@ final class Simulation {
     RaftStatus status = node.engine.status();
     observer.stepped(node.id, input, outputs, status);
     node.safety.status(node, status);
+    node.stepDownRule.stepped(input, status, nowUs);
     for (Output output : outputs) {
       outputHandler.carryOut(node, output);
     }
@@ -372,11 +372,18 @@ final class Simulation {
     }
 
     private final PriorityQueue<Scheduled> queue = new PriorityQueue<>();
+
+    /**
+     * Most waiting events are clients' timeouts. They are equally long, so they need no sorting.
+     */
+    private final ArrayDeque<Scheduled> timeouts = new ArrayDeque<>();
+
     private long order;
     private long nowUs;
 
     void add(long timeUs, SimulationEvent event) {
-      queue.add(new Scheduled(timeUs, order++, event));
+      (event instanceof SimulationEvent.GiveUp ? timeouts : queue)
+          .add(new Scheduled(timeUs, order++, event));
     }
 
     void dropMessages() {
@@ -385,7 +392,8 @@ final class Simulation {
 
     /** Removes the next event and advances the time to it. */
     SimulationEvent next() {
-      Scheduled next = queue.remove();
+      boolean isTimeout = !timeouts.isEmpty() && timeouts.getFirst().compareTo(queue.element()) < 0;
+      Scheduled next = isTimeout ? timeouts.remove() : queue.remove();
       nowUs = next.timeUs();
       return next.event();
     }

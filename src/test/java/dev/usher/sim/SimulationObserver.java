@@ -30,6 +30,12 @@ public interface SimulationObserver {
   /** A node restarted with this durable state. */
   void restarted(NodeId node, RecoveredState.HardState hardState, List<LogEntry> log);
 
+  /** The number of nodes that {@link #observe} runs for this seed. */
+  static int nodesOf(long seed) {
+    Scenario scenario = Scenario.of(seed).specified();
+    return scenario.draw(scenario.newRandom()).all();
+  }
+
   /**
    * Runs a seed with only the features that the specification has (see {@link
    * SimulationParameters#asSpecified}).

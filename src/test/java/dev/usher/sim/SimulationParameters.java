@@ -35,7 +35,11 @@ record SimulationParameters(
   record Load(int clients, long thinkMeanUs, double readShare) {}
 
   record Limits(
-      int maxInFlightProposals, int maxAppendEntries, int maxAppendBytes, int maxInFlightAppends) {}
+      int maxInFlightProposals, int maxAppendEntries, int maxAppendBytes, int maxInFlightAppends) {
+    int entriesPerRequest() {
+      return Math.clamp(maxAppendBytes / RegisterStateMachine.SWAP_BYTES, 1, maxAppendEntries);
+    }
+  }
 
   static SimulationParameters draw(RandomGenerator random) {
     int[] sizes = {1, 2, 3, 3, 3, 3, 3, 4, 5, 5, 6, 7};

@@ -28,6 +28,15 @@ class SimulationTest {
     }
   }
 
+  /**
+   * One disk is full, so the quorum needs a follower that is 800 entries behind. It gets at most
+   * two entries per force of 197 ms.
+   */
+  @Test
+  void aFollowerHasTheTimeThatItsWindowAndDiskNeed() {
+    assertThat(run(60_005_416).committed()).isPositive();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {3, 17, 8_160, 5_000_730})
   void theSameSeedGivesTheSameTrace(long seed) {

@@ -59,6 +59,14 @@ final class SnapshotBugs {
     return outputs;
   }
 
+  static List<Output> keepsADamagedSnapshot(
+      Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
+    boolean isLatestDamaged =
+        input instanceof Input.ChunkUnreadable chunk
+            && memory.core.snapshot().orElseThrow().equals(chunk.snapshot());
+    return isLatestDamaged ? List.of() : memory.core.step(now, input);
+  }
+
   static List<Output> takesASnapshotWhileInstalling(
       Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
     List<Output> outputs = new ArrayList<>(memory.core.step(now, input));

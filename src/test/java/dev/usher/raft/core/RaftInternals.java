@@ -75,4 +75,10 @@ public final class RaftInternals {
   public static Configuration configuration(LogEntry entry) {
     return Configuration.decode(entry.payload());
   }
+
+  public static void stepDownIfDiskIsStuck(RaftCore core) {
+    if (core.state.isDiskStuck()) {
+      core.state.becomeFollower();
+    }
+  }
 }

@@ -29,6 +29,7 @@ record RecordedRun(long seed, int steps, List<TraceEvent> events) {
   /** The first seeds with this number of nodes and an interesting trace. */
   static Stream<RecordedRun> troubled(long firstSeed, int nodes) {
     return LongStream.range(firstSeed, firstSeed + MAX_SEEDS)
+        .filter(seed -> SimulationObserver.nodesOf(seed) == nodes)
         .mapToObj(RecordedRun::of)
         .filter(recording -> recording.nodes() == nodes && recording.isTroubled());
   }
