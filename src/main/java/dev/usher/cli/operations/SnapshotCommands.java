@@ -200,8 +200,8 @@ public final class SnapshotCommands {
             uncertain <= 0 ? "all" : "up to " + group.committedIndex());
         if (uncertain > 0) {
           doubts.append(
-              "- %s: the last %d entries are included, but a majority may not have had them. Their%n"
-                      .formatted(group.group(), uncertain)
+              "- %s: entries after %d are included, but a majority may not have had them. Their%n"
+                      .formatted(group.group(), group.committedIndex())
                   + "  clients may have got an error.\n");
         }
         if (group.lostUntil() > group.index()) {
