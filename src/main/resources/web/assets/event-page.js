@@ -4,13 +4,13 @@
  */
 import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
 import { findSeats } from './best-seats.js';
-import { openSale } from './early.js';
 import { HallView } from './hall-view.js';
 import { newRequestId } from './ids.js';
 import { WHEELCHAIR } from './plan.js';
 import { Note, Refusal, Title, Waiting, announce } from './parts.js';
 import { navigate } from './router.js';
 import { call } from './rpc.js';
+import { Sale } from './sale.js';
 import { SeatList } from './seat-list.js';
 import { SessionDeclined, withSession } from './session.js';
 import { useLoaded } from './store.js';
@@ -22,7 +22,7 @@ export function useSale(name) {
   const saleRef = useRef(null);
   const loaded = useLoaded(() => {
     saleRef.current?.close();
-    saleRef.current = openSale(name);
+    saleRef.current = new Sale(name);
     return saleRef.current.ready;
   }, [name]);
   useEffect(() => () => saleRef.current?.close(), []);

@@ -22,10 +22,8 @@
  */
 import { listenToGestures } from './gestures.js';
 import { placeRowNames, placeSectionNames } from './names.js';
-import { BOOKED, FREE, HELD, Plan, changeStates, seatStates } from './plan.js';
+import { Plan, changeStates, seatStates } from './plan.js';
 import { FONT, KINDS, LETTERS_FROM, NUMBERS_FROM, SeatLayer } from './seat-layer.js';
-
-export { BOOKED, FREE, HELD };
 
 const FRAME_BUDGET_MS = 8;
 const GLIDE_MS = 180;
@@ -68,7 +66,6 @@ export class HallMap {
     this.#context = canvas.getContext('2d');
     this.#options = options;
     this.#layer = new SeatLayer(this.plan);
-    this.#rowNames = placeRowNames(this.plan);
     canvas.tabIndex = 0;
     canvas.setAttribute('role', 'application');
     canvas.setAttribute('aria-label', options.label ?? 'Map');
@@ -168,7 +165,8 @@ export class HallMap {
 
   #resize() {
     const { clientWidth: width, clientHeight: height } = this.#canvas;
-    if (width === 0 || height === 0) return;
+    // Setting a canvas's size erases it, also if the size is the same.
+    if (width === 0 || height === 0 || (width === this.#width && height === this.#height)) return;
     const wasFit = this.#view.scale <= this.#fit.scale;
     this.#width = width;
     this.#height = height;
@@ -258,7 +256,8 @@ export class HallMap {
     if (this.#glide) this.#stepGlide(now);
     const isMoving = now - this.#movedAt < SETTLE_MS;
     const canPaint = !isMoving || this.#layer.paintMs < FRAME_BUDGET_MS;
-    if (this.#layer.paintMs === 0) performance.mark('hall');
+    // For measurements: the timer runs when the browser has rendered the first frame.
+    if (this.#layer.paintMs === 0) setTimeout(() => performance.mark('hall'));
     if (!this.#layer.isPainted || (this.#isStale && canPaint)) {
       const { stage } = this.#options;
       this.#layer.paint(this.#view, { states: this.states, floor: this.#floor, colours: this.#colours, stage });
@@ -295,7 +294,7 @@ export class HallMap {
       }
     };
     if (!isFar) {
-      const rows = this.#rowNames.filter(({ floor }) => floor === this.#floor);
+      const rows = this.#rowNamesOfFloor();
       write(rows, `500 ${Math.round(Math.min(14 * this.#em, distance * 0.6))}`, this.#colours.soft, 0);
     }
     if (floors[this.#floor].length < 2) return;
@@ -304,6 +303,11 @@ export class HallMap {
     // From near a name over its section would hide seats.
     const names = this.#sectionNames.get(this.#floor).filter(({ isOver }) => isFar || !isOver);
     write(names, font, this.#colours.ink, 5);
+  }
+
+  #rowNamesOfFloor() {
+    this.#rowNames ??= placeRowNames(this.plan);
+    return this.#rowNames.filter(({ floor }) => floor === this.#floor);
   }
 
   /** Of a section's name: larger on large screens, and where seats are large. */
@@ -319,7 +323,7 @@ export class HallMap {
       left: -x / scale,
       right: (this.#width - x) / scale,
       stage: this.#options.stage && this.#layer.stageSize(scale),
-      rowNames: this.plan.pitch * scale < LETTERS_FROM ? [] : this.#rowNames.filter(({ floor }) => floor === this.#floor),
+      rowNames: this.plan.pitch * scale < LETTERS_FROM ? [] : this.#rowNamesOfFloor(),
       sizeOf: (name) => ({ width: context.measureText(name).width / scale, height: height / scale }),
     };
     this.#sectionNames.set(this.#floor, placeSectionNames(this.plan, this.#floor, space));

@@ -26,11 +26,11 @@ export class Plan {
       number,
       category,
     }));
-    this.x = Float64Array.from(seats, (seat) => seat.x ?? 0);
-    this.y = Float64Array.from(seats, (seat) => seat.y ?? 0);
-    this.access = Uint8Array.from(seats, (seat) => ACCESS[seat.access] ?? 0);
+    this.x = new Float64Array(seats.map((seat) => seat.x ?? 0));
+    this.y = new Float64Array(seats.map((seat) => seat.y ?? 0));
+    this.access = new Uint8Array(seats.map((seat) => ACCESS[seat.access] ?? 0));
     this.categories = [...new Set([...categories, ...this.seats.map((seat) => seat.category)])];
-    this.category = Uint8Array.from(this.seats, (seat) => this.categories.indexOf(seat.category));
+    this.category = new Uint8Array(this.seats.map((seat) => this.categories.indexOf(seat.category)));
     /** Whom all seats of a category are for, as in `access`; 0 also if they differ. */
     this.categoryAccess = this.categories.map((_, i) => {
       const kinds = new Set(this.access.filter((__, seat) => this.category[seat] === i));
@@ -46,7 +46,8 @@ export class Plan {
     this.bounds = this.#readBounds();
     /** Sections that lie above each other on the plan are on different floors: lists of their names. */
     this.floors = this.#readFloors();
-    this.floor = Uint8Array.from(this.seats, (seat) => this.floors.findIndex((names) => names.includes(seat.section)));
+    const floorOf = new Map(this.floors.flatMap((names, floor) => names.map((name) => [name, floor])));
+    this.floor = new Uint8Array(this.seats.map((seat) => floorOf.get(seat.section)));
     this.stage = this.#findStage();
   }
 
@@ -122,6 +123,10 @@ export class Plan {
   }
 }
 
+const COLUMN = 2 ** 16;
+/** From the number of a cell to itself and its eight neighbours. */
+const AROUND = [-COLUMN, 0, COLUMN].flatMap((step) => [step - 1, step, step + 1]);
+
 /** Finds out whether a place is already taken, without comparing it with all others. */
 export class Places {
   #cells = new Set();
@@ -135,13 +140,12 @@ export class Places {
   }
 
   isTaken(x, y) {
-    return [-1, 0, 1].some((dx) =>
-      [-1, 0, 1].some((dy) => this.#cells.has(this.#cell(x + dx * this.size, y + dy * this.size))),
-    );
+    const cell = this.#cell(x, y);
+    return AROUND.some((step) => this.#cells.has(cell + step));
   }
 
   #cell(x, y) {
-    return Math.floor(x / this.size) * 2 ** 20 + Math.floor(y / this.size);
+    return Math.floor(x / this.size) * COLUMN + Math.floor(y / this.size);
   }
 }
 
@@ -175,5 +179,5 @@ export function changeStates(states, { free = [], held = [], booked = [] }) {
 }
 
 function median(values) {
-  return [...values].sort((a, b) => a - b)[(values.length - 1) >> 1] ?? 0;
+  return new Float64Array(values).sort()[(values.length - 1) >> 1] ?? 0;
 }

@@ -7,11 +7,14 @@
  *   sale.close();
  */
 import { lastPart } from './ids.js';
-import { BOOKED, FREE, HELD, Plan, changeStates, seatStates } from './plan.js';
+import { FREE, Plan, changeStates, seatStates } from './plan.js';
 import { call, stream } from './rpc.js';
 import { nanos } from './words.js';
 
-const PLAN_CACHE = 'usher-plans';
+/** Storing a large plan would delay the first frame. */
+const KEEP_PLAN_AFTER_MS = 1_000;
+/** Opened at once, because it takes as long as a call. Missing on pages without TLS. */
+const planCache = globalThis.caches?.open('usher-plans').catch(() => undefined);
 
 export class Sale {
   event = null;
@@ -26,11 +29,12 @@ export class Sale {
     this.name = name;
     const event = call('catalog.CatalogService', 'GetEvent', { name });
     const snapshot = new Promise((resolve, reject) => this.#watch(resolve, reject));
-    this.ready = Promise.all([event, snapshot]).then(async ([found, map]) => {
+    const plan = snapshot.then((map) => loadPlan(map.seatingPlan));
+    this.ready = Promise.all([event, snapshot, plan]).then(([found, map, seats]) => {
       this.event = found;
       this.event.prices = [...(found.prices ?? [])].sort((a, b) => nanos(b.price) - nanos(a.price));
       this.plan = new Plan(
-        await loadPlan(map.seatingPlan),
+        seats,
         this.event.prices.map(({ category }) => category),
       );
       this.states = seatStates(map, this.plan.seats.length);
@@ -103,8 +107,6 @@ export class Sale {
   }
 }
 
-export { BOOKED, FREE, HELD };
-
 /** The seats of an event by their ids, without their states: `{ section, row, number, category }`. */
 export async function loadSeats(name) {
   const { map } = await call('booking.BookingService', 'ListSeats', { parent: name, mapOnly: true, allowStale: true });
@@ -114,10 +116,10 @@ export async function loadSeats(name) {
 
 /** A plan never changes, so this device keeps it. */
 async function loadPlan(name) {
-  const cache = await globalThis.caches?.open(PLAN_CACHE).catch(() => undefined);
+  const cache = await planCache;
   const kept = await cache?.match(`/${name}`);
   if (kept) return kept.json();
   const plan = await call('catalog.CatalogService', 'GetSeatingPlan', { name });
-  await cache?.put(`/${name}`, new Response(JSON.stringify(plan))).catch(() => {});
+  setTimeout(() => cache?.put(`/${name}`, Response.json(plan)).catch(() => {}), KEEP_PLAN_AFTER_MS);
   return plan;
 }

@@ -29,6 +29,8 @@ export const SIGNS = [
 ];
 /** In device pixels. */
 const SMALLEST_SIGN = 8;
+/** Smaller seats are squares without gaps, which are faster to paint and show no moiré. */
+const SMALLEST_SHAPE = 4;
 
 /** How many categories have a colour and a shape of their own; further ones begin again. */
 export const KINDS = SHAPES.length;
@@ -140,6 +142,8 @@ export class SeatLayer {
     const size = Math.max(1, Math.round(pitch * scale * 0.8 * this.#ratio));
     const hasNumbers = pitch * scale >= NUMBERS_FROM;
     this.#writeIn(context, size * 0.42);
+    const square = Math.ceil(pitch * scale * this.#ratio);
+    let lastColour;
     return (seat) => {
       if (floor[seat] !== shownFloor) return;
       const left = Math.round((x[seat] * scale + shiftX) * this.#ratio - size / 2);
@@ -147,12 +151,24 @@ export class SeatLayer {
       if (left < -size || top < -size || left > width || top > height) return;
       const kind = category[seat] % KINDS;
       if (over) context.clearRect(left, top, size, size);
-      context.drawImage(this.#sprite(size, states[seat], kind, access[seat]), left, top);
-      if (hasNumbers && states[seat] === FREE && !access[seat]) {
+      const state = states[seat];
+      if (size < SMALLEST_SHAPE) {
+        const colour = this.#colourOf(state, kind);
+        if (colour !== lastColour) context.fillStyle = lastColour = colour;
+        context.fillRect(left, top, square, square);
+        return;
+      }
+      context.drawImage(this.#sprite(size, state, kind, access[seat]), left, top);
+      if (hasNumbers && state === FREE && !access[seat]) {
         context.fillStyle = colours.onCategories[kind];
         context.fillText(seats[seat].number, left + size / 2, top + size * 0.53);
       }
     };
+  }
+
+  #colourOf(state, kind) {
+    const { categories, held, booked } = this.#look.colours;
+    return [categories[kind], held, booked][state];
   }
 
   /** The picture of one kind of seat, made once for each size. */
@@ -181,13 +197,13 @@ export class SeatLayer {
   }
 
   #paintSprite(context, size, state, kind, access) {
-    const { categories, onCategories, held, booked } = this.#look.colours;
+    const { onCategories } = this.#look.colours;
     const distance = this.#plan.pitch * this.#view.scale;
     // Taken seats are smaller and faint, so that free ones are seen first.
     const inset = state === FREE ? 0 : size * 0.16;
     const side = size - 2 * inset;
     const corners = (state === FREE ? SHAPES[kind] : [0.24]).map((part) => part * size);
-    context.fillStyle = [categories[kind], held, booked][state];
+    context.fillStyle = this.#colourOf(state, kind);
     context.beginPath();
     context.roundRect(inset, inset, side, side, corners);
     context.fill();

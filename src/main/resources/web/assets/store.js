@@ -5,7 +5,7 @@
  *   user.set({ name: 'Ada' });
  *   const shown = useStore(user); // in a component: renders it again after each change
  */
-import { useEffect, useState } from './vendor/htm-preact.js';
+import { useLayoutEffect, useState } from './vendor/htm-preact.js';
 
 export class Store {
   #listeners = new Set();
@@ -27,7 +27,8 @@ export class Store {
 
 export function useStore(store) {
   const [, render] = useState(0);
-  useEffect(() => store.subscribe(() => render((count) => count + 1)), [store]);
+  // At once: useEffect waits for the next frame, and would miss a change before it.
+  useLayoutEffect(() => store.subscribe(() => render((count) => count + 1)), [store]);
   return store.value;
 }
 
@@ -38,7 +39,7 @@ export function useStore(store) {
 export function useLoaded(load, inputs) {
   const [state, setState] = useState({});
   const [attempt, setAttempt] = useState(0);
-  useEffect(() => {
+  useLayoutEffect(() => {
     let isCurrent = true;
     const show = (next) => isCurrent && setState(next);
     setState({});

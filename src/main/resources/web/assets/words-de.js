@@ -2,7 +2,7 @@
 const rules = new Intl.PluralRules('de');
 const count = (n, one, other) => `${n} ${rules.select(n) === 'one' ? one : other}`;
 
-export default {
+export const de = {
   languageName: 'Deutsch',
   siteName: 'Usher',
   menu: 'Menü',

@@ -2,7 +2,7 @@
 const rules = new Intl.PluralRules('en');
 const count = (n, one, other) => `${n} ${rules.select(n) === 'one' ? one : other}`;
 
-export default {
+export const en = {
   languageName: 'English',
   siteName: 'Usher',
   menu: 'Menu',

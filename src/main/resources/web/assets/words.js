@@ -5,18 +5,18 @@
  *
  * `w` has the texts of the current language. A language is a file like words-en.js.
  */
-import de from './words-de.js';
-import en from './words-en.js';
+import { de } from './words-de.js';
+import { en } from './words-en.js';
 import { Store } from './store.js';
 
 export const LANGUAGES = { en, de };
 const KEY = 'usher.language';
 
 export const language = new Store('');
-export let w = en;
+export const w = {};
 
 export function setLanguage(code) {
-  w = LANGUAGES[code];
+  Object.assign(w, LANGUAGES[code]);
   localStorage.setItem(KEY, code);
   document.documentElement.lang = code;
   language.set(code);
@@ -31,6 +31,15 @@ setLanguage(
 /** The reader's own locale if it is of the current language: de-AT writes amounts unlike de-DE. */
 const locale = () => navigator.languages.find((tag) => tag.split('-')[0] === language.value) ?? language.value;
 
+const formats = new Map();
+
+/** A formatter of Intl for the reader's locale. Making one takes a phone milliseconds, so it is kept. */
+function formatter(kind, options) {
+  const key = JSON.stringify([kind, locale(), options]);
+  if (!formats.has(key)) formats.set(key, new Intl[kind](locale(), options));
+  return formats.get(key);
+}
+
 /** A google.type.Money as a number of billionths, for sums and comparisons. */
 export const nanos = ({ units = '0', nanos: rest = 0 } = {}) => Number(units) * 1e9 + rest;
 
@@ -40,18 +49,19 @@ export function sum(amounts) {
 }
 
 export const money = (amount) =>
-  new Intl.NumberFormat(locale(), {
+  formatter('NumberFormat', {
     style: 'currency',
     currency: amount.currencyCode || 'EUR',
     trailingZeroDisplay: 'stripIfInteger',
   }).format(nanos(amount) / 1e9);
 
+const CLOCK = { hour: '2-digit', minute: '2-digit' };
 let timeZone;
 
 /** Events are announced in the time of their venue, wherever the reader is. */
 export function setTimeZone(name) {
   try {
-    new Intl.DateTimeFormat('en', { timeZone: name });
+    formatter('DateTimeFormat', { timeZone: name, ...CLOCK });
     timeZone = name;
     language.set(language.value);
   } catch {
@@ -59,12 +69,11 @@ export function setTimeZone(name) {
   }
 }
 
-const date = (options) => (time) =>
-  new Intl.DateTimeFormat(locale(), { timeZone, ...options }).format(new Date(time));
+const date = (options) => (time) => formatter('DateTimeFormat', { timeZone, ...options }).format(new Date(time));
 
 export const longDate = date({ weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
 export const shortDate = date({ weekday: 'short', day: 'numeric', month: 'short' });
-export const clock = date({ hour: '2-digit', minute: '2-digit' });
+export const clock = date(CLOCK);
 export const dayOfMonth = date({ day: 'numeric' });
 /** With the year, unless it is this one. */
 export const monthName = (time) =>
@@ -74,8 +83,8 @@ export const monthName = (time) =>
       : { month: 'short', year: 'numeric' },
   )(time);
 export const weekday = date({ weekday: 'short' });
-export const number = (value) => new Intl.NumberFormat(locale()).format(value);
-export const list = (items) => new Intl.ListFormat(locale(), { type: 'conjunction' }).format(items);
+export const number = (value) => formatter('NumberFormat').format(value);
+export const list = (items) => formatter('ListFormat', { type: 'conjunction' }).format(items);
 
 /** For example "4:05". */
 export function duration(ms) {

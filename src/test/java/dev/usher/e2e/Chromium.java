@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
@@ -84,6 +85,11 @@ final class Chromium implements AutoCloseable {
     page.setDefaultTimeout(TIMEOUT_MS);
     page.navigate(address);
     return page;
+  }
+
+  /** Closes all windows. An open one goes on drawing whatever other tests buy. */
+  void closeWindows() {
+    browser.contexts().forEach(BrowserContext::close);
   }
 
   /** What axe-core finds on the page that keeps people out, one text for each kind of fault. */

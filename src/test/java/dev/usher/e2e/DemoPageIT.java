@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -58,10 +59,10 @@ class DemoPageIT {
     var event =
         organizer.publish(
             id,
-            "Opening night",
+            "The Magic Flute",
             organizer.importVenue(id, plan),
             sale.price(),
-            Instant.now().plus(Duration.ofDays(90)));
+            Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(90).plusHours(19)));
     return new SaleScenario(
         sale.cluster(),
         sale.channels(),

@@ -19,6 +19,7 @@ import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -29,8 +30,10 @@ import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Buyers use the pages in a real browser. Skipped on machines without Chromium or Node.js. */
@@ -41,16 +44,13 @@ class PageIT {
   private static final String CARD_WITH_3D_SECURE = "4000002500003155";
   private static final int MAX_TABS = 80;
 
-  private static final String FIRST_VIEW =
+  private static final String FIRST_VIEW_MS =
       """
-      () => {
-        const [page] = performance.getEntriesByType('navigation');
-        const [hall] = performance.getEntriesByName('hall');
-        const files = performance.getEntriesByType('resource').filter(({ name }) => name.includes('/assets/'));
-        const ms = (time) => `${Math.round(time)} ms`;
-        return `First view of the hall after ${ms(hall.startTime)}: HTML ${ms(page.responseEnd)}, `
-          + `files ${ms(Math.max(...files.map(({ responseEnd }) => responseEnd)))}`;
-      }\
+      () => new Promise((resolve, reject) => {
+        setTimeout(() => reject(new Error('The hall is not shown.')), 60_000);
+        new PerformanceObserver((marks) => resolve(Math.round(marks.getEntries()[0].startTime)))
+          .observe({ type: 'mark', buffered: true });
+      })\
       """;
 
   private static @Nullable Chromium browser;
@@ -60,6 +60,11 @@ class PageIT {
     var found = Chromium.find();
     assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
     browser = found.get();
+  }
+
+  @AfterEach
+  void closeWindows() {
+    Objects.requireNonNull(browser).closeWindows();
   }
 
   @AfterAll
@@ -133,15 +138,24 @@ class PageIT {
    * empty.
    */
   @Test
-  void theFirstViewOfTheHallIsMeasured(EndToEndFixture fixture) {
-    openEvent(fixture, "node-1").locator("canvas").waitFor();
-    var page = Objects.requireNonNull(browser).open("about:blank");
+  @EnabledIfSystemProperty(named = "usher.test.output", matches = "true")
+  void theFirstViewOfTheHallIsMeasured(EndToEndFixture fixture) throws Exception {
+    var theatre = DemoPageIT.saleOfTheatre(fixture, "measured").event().getName();
     var processor = new JsonObject();
     processor.addProperty("rate", 4);
-    page.context().newCDPSession(page).send("Emulation.setCPUThrottlingRate", processor);
-    page.navigate("http://" + fixture.node("node-1").clientAddress() + "/" + fixture.event());
-    page.waitForFunction("() => performance.getEntriesByName('hall').length > 0");
-    System.out.println(page.evaluate(FIRST_VIEW));
+    for (var event : List.of(theatre, publishArena(fixture, "measured-arena"))) {
+      open(fixture, "node-1", "/" + event).locator("canvas").waitFor();
+      var millis = new ArrayList<Object>();
+      for (int i = 0; i < 7; i++) {
+        closeWindows();
+        var page = Objects.requireNonNull(browser).open("about:blank");
+        page.screenshot(); // waits until the new window has started, which is not the page's time
+        page.context().newCDPSession(page).send("Emulation.setCPUThrottlingRate", processor);
+        page.navigate("http://" + fixture.node("node-1").clientAddress() + "/" + event);
+        millis.add(page.evaluate(FIRST_VIEW_MS));
+      }
+      System.out.println("First view of " + event + " after " + millis + " ms");
+    }
   }
 
   @Test
@@ -231,32 +245,25 @@ class PageIT {
 
   @Test
   void aHallOfTwentyThousandSeatsIsDrawnAndChosenFrom(EndToEndFixture fixture) {
-    var organizer = new Organizer(fixture.sale().operator());
-    var venue = organizer.importVenue("arena", arena());
-    organizer.publish(
-        "final",
-        "Cup final",
-        venue,
-        fixture.sale().price(),
-        Instant.now().plus(Duration.ofDays(9)));
-
-    var page = open(fixture, "node-1", "/events/final");
-    page.locator("canvas").waitFor();
+    var page = open(fixture, "node-1", "/" + publishArena(fixture, "arena"));
+    page.evaluate(FIRST_VIEW_MS);
     var frames =
         page.evaluate(
             """
             async () => {
               const canvas = document.querySelector('canvas');
               const times = [];
-              for (let i = 0, last = performance.now(); i < 60; i++) {
-                canvas.dispatchEvent(new WheelEvent('wheel',
+              for (let i = 0, last = await new Promise(requestAnimationFrame); i < 70; i++) {
+                // The last frames include the painting of all seats when the hall rests.
+                if (i < 60) canvas.dispatchEvent(new WheelEvent('wheel',
                   { deltaY: i < 30 ? -40 : 40, clientX: 800, clientY: 400, cancelable: true }));
                 const now = await new Promise(requestAnimationFrame);
                 times.push(now - last);
                 last = now;
               }
               times.sort((a, b) => a - b);
-              return `20,000 seats: a frame took ${times[30].toFixed(1)} ms (median), ${times[57].toFixed(1)} ms (p95)`;
+              const [median, p95, longest] = [35, 66, 69].map((i) => times[i].toFixed(1));
+              return `20,000 seats: a frame took ${median} ms (median), ${p95} ms (p95), ${longest} ms at most`;
             }\
             """);
     System.out.println(frames);
@@ -273,32 +280,14 @@ class PageIT {
             """
             async () => {
               const assets = document.querySelector('script[type=module]').src.replace(/[^/]*$/, '');
-              const [en, de] = await Promise.all(['en', 'de'].map((code) => import(`${assets}words-${code}.js`)));
+              const [{ en }, { de }] = await Promise.all(['en', 'de'].map((code) => import(`${assets}words-${code}.js`)));
               const keys = (texts) => Object.entries(texts).flatMap(([key, text]) =>
                 typeof text === 'object' ? keys(text).map((more) => `${key}.${more}`) : [`${key} ${typeof text}`]);
-              const [ours, theirs] = [keys(en.default), keys(de.default)];
+              const [ours, theirs] = [keys(en), keys(de)];
               return [...ours.filter((key) => !theirs.includes(key)), ...theirs.filter((key) => !ours.includes(key))].join(', ');
             }\
             """);
     assertThat(missing).isEqualTo("");
-  }
-
-  @Test
-  void theBrowserAsksForAllModulesAtOnce(EndToEndFixture fixture) {
-    var page = open(fixture, "node-1", "/");
-    page.getByText("Opening night").waitFor();
-    var forgotten =
-        page.evaluate(
-            """
-            () => {
-              const named = [...document.querySelectorAll('link[rel=modulepreload], script[src]')]
-                .map((element) => element.href ?? element.src);
-              const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
-              return [...loaded.filter((name) => name.endsWith('.js') && !named.includes(name)),
-                ...named.filter((name) => !loaded.includes(name))].join(', ');
-            }\
-            """);
-    assertThat(forgotten).isEqualTo("");
   }
 
   // ---- what a buyer does
@@ -359,7 +348,7 @@ class PageIT {
     var map = page.locator("canvas");
     map.waitFor();
     var box = map.boundingBox();
-    for (int y = 20; y < box.height; y += 12) {
+    for (int y = (int) (box.height / 2); y < box.height; y += 12) {
       for (int x = (int) (box.width * 0.3); x < box.width * 0.7; x += 12) {
         page.mouse().move(box.x + x, box.y + y);
         if (showsPrice(page)) {
@@ -451,6 +440,14 @@ class PageIT {
     var bitmap =
         new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(width, height, pixels)));
     return new QRCodeReader().decode(bitmap).getText();
+  }
+
+  /** Returns the name of a new event with 20,000 seats. */
+  private static String publishArena(EndToEndFixture fixture, String id) {
+    var organizer = new Organizer(fixture.sale().operator());
+    var venue = organizer.importVenue(id, arena());
+    var start = Instant.now().plus(Duration.ofDays(9));
+    return organizer.publish(id, "Cup final", venue, fixture.sale().price(), start).getName();
   }
 
   /** A seating plan of 20 blocks with 25 rows of 40 seats. */

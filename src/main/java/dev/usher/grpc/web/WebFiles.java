@@ -23,7 +23,8 @@ import org.apache.pekko.util.ByteString;
 /**
  * The files of the pages, from {@code src/main/resources/web}. Those in {@code assets} have
  * addresses with a hash over all of them, {@code /assets/HASH/…}, so browsers can keep them for
- * ever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}.
+ * ever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. The packaged {@code main.js}
+ * includes the modules that it imports ({@link ModuleBundler}).
  */
 public final class WebFiles {
   /**
@@ -39,11 +40,12 @@ public final class WebFiles {
   private static final String ROOT = "web/";
   private static final String INDEX = "index.html";
   private static final String ASSETS = "assets/";
+  private static final String MAIN = "main.js";
   private static final int HASH_LENGTH = 16;
 
   /** Read when the first page is requested, which does not delay the start of a node. */
   private static final class Packaged {
-    static final Map<String, byte[]> FILES = read();
+    static final Map<String, byte[]> FILES = withBundle(read());
     static final String HASH = hash(FILES);
     static final Map<String, ByteString> GZIPPED = new ConcurrentHashMap<>();
   }
@@ -135,6 +137,15 @@ public final class WebFiles {
       case "txt" -> "text/plain; charset=UTF-8";
       default -> "application/octet-stream";
     };
+  }
+
+  private static Map<String, byte[]> withBundle(Map<String, byte[]> files) {
+    var bundle =
+        ModuleBundler.bundle(
+            MAIN,
+            name -> new String(Objects.requireNonNull(files.get(ASSETS + name), name), StandardCharsets.UTF_8));
+    files.put(ASSETS + MAIN, bundle.getBytes(StandardCharsets.UTF_8));
+    return files;
   }
 
   private static Map<String, byte[]> read() {

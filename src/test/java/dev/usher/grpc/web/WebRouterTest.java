@@ -85,6 +85,21 @@ class WebRouterTest {
   }
 
   @Test
+  void theBuyersScriptIsTwoFilesOfLessThanSixtyKilobytesTogether() {
+    var files = new WebFiles(Optional.empty());
+    var library = libraryIn(text(files, "/"));
+    var main = library.replace("vendor/htm-preact.js", "main.js");
+
+    assertThat(text(files, main).lines().filter(line -> line.startsWith("import ")))
+        .singleElement().asString().contains("vendor/htm-preact.js");
+    assertThat(gzippedBytes(files, main) + gzippedBytes(files, library)).isLessThan(60_000);
+  }
+
+  private static int gzippedBytes(WebFiles files, String path) {
+    return files.find(path).flatMap(WebFiles.WebFile::gzipped).orElseThrow().size();
+  }
+
+  @Test
   void largeResponsesAreCompressed() throws Exception {
     var library = libraryIn(browser.get("/").body());
     var response = browser.send(browser.request(library, "accept-encoding", "gzip, br").build());
