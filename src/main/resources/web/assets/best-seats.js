@@ -9,11 +9,12 @@ import { nanos } from './words.js';
 /**
  * @param wish count; upTo: the highest price of a seat; together: side by side in one row;
  *   accessible: one for a wheelchair, and the others beside it; near: a place on the plan `{ x, y }`, by
- *   default the stage
+ *   default the stage; except: seats not to offer
  */
-export function findSeats(sale, { count, upTo, together = true, accessible = false, near }) {
+export function findSeats(sale, { count, upTo, together = true, accessible = false, near, except = [] }) {
   const { plan } = sale;
-  const isAllowed = (seat) => sale.isFree(seat) && (!upTo || nanos(sale.price(seat)) <= nanos(upTo));
+  const isAllowed = (seat) =>
+    sale.isFree(seat) && !except.includes(seat) && (!upTo || nanos(sale.price(seat)) <= nanos(upTo));
   const goal = near ?? plan.stage;
   const distance = (seat) => Math.hypot(plan.x[seat] - goal.x, plan.y[seat] - goal.y);
   const runsOf = (isMeant) =>

@@ -8,7 +8,7 @@
  */
 import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
 import { loadConfig } from './config.js';
-import { Refusal, Waiting } from './parts.js';
+import { Note, Refusal, Waiting } from './parts.js';
 import { language, w } from './words.js';
 import { useLoaded } from './store.js';
 
@@ -61,6 +61,8 @@ function SandboxForm({ url, handle, onEnter }) {
 
 function StripeForm({ publishableKey, handle }) {
   const place = useRef(null);
+  // Stripe's element only turns red; the page has to say what is wrong.
+  const [problem, setProblem] = useState('');
   const { error, reload } = useLoaded(async () => {
     await loadStripe();
     const stripe = globalThis.Stripe(publishableKey, { locale: language.value });
@@ -68,10 +70,12 @@ function StripeForm({ publishableKey, handle }) {
     const card = stripe.elements().create('card', {
       style: { base: { color: style.color, fontFamily: style.fontFamily, fontSize: '17px' } },
     });
+    card.on('change', (change) => setProblem(change.error?.message));
     card.mount(place.current);
     handle.current = {
       submit: async () => {
         const { paymentMethod, error: fault } = await stripe.createPaymentMethod({ type: 'card', card });
+        setProblem(fault?.message);
         if (fault) throw new CardProblem(fault.message);
         return paymentMethod.id;
       },
@@ -79,6 +83,7 @@ function StripeForm({ publishableKey, handle }) {
   }, [publishableKey]);
   return html`
     <div class="card-form stripe" ref=${place}></div>
+    ${problem && html`<${Note}>${problem}<//>`}
     ${error && html`<${Refusal} error=${error} retry=${reload} />`}`;
 }
 

@@ -7,7 +7,7 @@ import { findSeats } from './best-seats.js';
 import { HallView } from './hall-view.js';
 import { newRequestId } from './ids.js';
 import { WHEELCHAIR } from './plan.js';
-import { Note, Refusal, Title, Waiting, announce } from './parts.js';
+import { Note, Receipt, Refusal, Title, Waiting, announce } from './parts.js';
 import { navigate } from './router.js';
 import { call } from './rpc.js';
 import { Sale } from './sale.js';
@@ -35,16 +35,24 @@ export function EventPage({ id }) {
   return sale ? html`<${Choosing} sale=${sale} />` : html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
 }
 
-export const EventFacts = ({ event }) => html`
+export const EventFacts = ({ event, children }) => html`
   <p class="facts">
     <time datetime=${event.startTime}>${longDate(event.startTime)}, ${clock(event.startTime)}</time>
     <span>${[event.venueDisplayName, event.city].filter(Boolean).join(', ')}</span>
+    ${children}
   </p>`;
+
+/** Leaves out seats that cost nothing, which are usually those of companions. */
+function priceRange({ prices }) {
+  const paid = prices.map(({ price }) => price).filter((price) => nanos(price) > 0);
+  return paid.length > 0 && w.priceRange([...new Set([paid.at(-1), paid[0]].map(money))]);
+}
 
 function Choosing({ sale }) {
   const [chosen, setChosen] = useState([]);
   const [problem, setProblem] = useState(null);
   const [isList, setIsList] = useState(false);
+  const [onlyAccessible, setOnlyAccessible] = useState(false);
   const [focus, setFocus] = useState([]);
   // Reserved seats are not free either, and the stream may say so before the answer arrives.
   const isReserving = useRef(false);
@@ -72,17 +80,19 @@ function Choosing({ sale }) {
     else if (chosen.length >= limit) setProblem({ title: w.limit(limit), text: w.limitNext });
     else choose([...chosen, seat]);
   };
-  const lose = (lost) => {
+  const lose = (lost, receipt) => {
     const { plan } = sale;
     const near = { x: plan.x[lost[0]], y: plan.y[lost[0]] };
     const rest = chosen.filter((seat) => !lost.includes(seat));
     const accessible = lost.some((seat) => plan.access[seat]);
-    const offer = findSeats(sale, { count: chosen.length, near, accessible });
+    // A refusal can arrive before the stream says that these seats are taken.
+    const offer = findSeats(sale, { count: chosen.length, near, accessible, except: lost });
     setChosen(rest);
     setProblem({
       title: w.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))),
       text: w.nothingCharged,
       offer,
+      receipt,
     });
   };
 
@@ -90,7 +100,7 @@ function Choosing({ sale }) {
     <div class="choosing">
       <section class="panel">
         <${Title}>${sale.event.displayName}<//>
-        <${EventFacts} event=${sale.event} />
+        <${EventFacts} event=${sale.event}><b>${priceRange(sale.event)}</b><//>
         <${Wish} sale=${sale} limit=${limit} isQuiet=${chosen.length > 0} onFound=${(seats) => choose(seats, seats)} />
         ${problem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
         <${Choice} sale=${sale} chosen=${chosen} isReserving=${isReserving} onRemove=${toggle} onLost=${lose} />
@@ -100,12 +110,21 @@ function Choosing({ sale }) {
           <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${w.map}</button>
           <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${w.list}</button>
         </div>
-        <${isList ? SeatList : HallView} sale=${sale} chosen=${chosen} focus=${focus} onToggle=${toggle} />
+        <${isList ? SeatList : HallView} sale=${sale} chosen=${chosen} focus=${focus} onlyAccessible=${onlyAccessible}
+          onToggle=${toggle} />
+        ${
+          sale.plan.access.includes(WHEELCHAIR) &&
+          html`
+          <label class="check filter">
+            <input type="checkbox" checked=${onlyAccessible} onChange=${() => setOnlyAccessible(!onlyAccessible)} />
+            ${w.onlyAccessible}
+          </label>`
+        }
       </section>
     </div>`;
 }
 
-function Problem({ sale, problem: { title, text, offer = [] }, onTake }) {
+function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }) {
   return html`
     <${Note} title=${title}>
       <p>${text} ${offer.length > 0 && w.offer(describeSeats(offer.map((seat) => sale.plan.seats[seat])))}</p>
@@ -113,6 +132,7 @@ function Problem({ sale, problem: { title, text, offer = [] }, onTake }) {
         offer.length > 0 &&
         html`<button class="quiet" onClick=${() => onTake(offer)}>${w.takeThem(offer.length)}</button>`
       }
+      <${Receipt} ...${receipt} />
     <//>`;
 }
 
@@ -206,7 +226,7 @@ function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
       navigate(`/${hold.name}`);
     } catch (refusal) {
       const taken = sale.indexesOf((refusal.metadata?.seats ?? '').split(/,\s*/));
-      if (refusal.reason === 'SEAT_UNAVAILABLE' && taken.length > 0) onLost(taken);
+      if (refusal.reason === 'SEAT_UNAVAILABLE' && taken.length > 0) onLost(taken, refusal.metadata);
       else if (!(refusal instanceof SessionDeclined)) setError(refusal);
       isReserving.current = false;
       setBusy(false);

@@ -6,7 +6,7 @@ import { COMPANION, WHEELCHAIR } from './plan.js';
 import { SIGNS, letterOf } from './seat-layer.js';
 import { describeSeats, money, w } from './words.js';
 
-export function HallView({ sale, chosen, focus, onToggle }) {
+export function HallView({ sale, chosen, focus, onlyAccessible, onToggle }) {
   const canvas = useRef(null);
   const hall = useRef(null);
   const choose = useRef(onToggle);
@@ -31,11 +31,14 @@ export function HallView({ sale, chosen, focus, onToggle }) {
       map.destroy();
     };
   }, [sale]);
-  useEffect(() => hall.current.select(chosen), [chosen]);
+  useLayoutEffect(() => hall.current.select(chosen), [chosen]);
+  useLayoutEffect(() => hall.current.showOnlyAccessible(onlyAccessible), [onlyAccessible]);
+  useLayoutEffect(() => hall.current.setTexts({ label: w.mapLabel, stage: w.stage }), [w.mapLabel]);
   useEffect(() => {
     if (focus.length === 0) return;
     setFloor(plan.floor[focus[0]]);
     hall.current.show(focus);
+    canvas.current.scrollIntoView({ block: 'nearest' });
   }, [focus]);
 
   const showFloor = (index) => {
@@ -81,7 +84,7 @@ function SeatFacts({ sale, pointed: { seat, place }, isMine }) {
   useEffect(() => announce(`${text}, ${state}, ${view}`), [seat, state]);
   const facts = useRef(null);
   // Set here, because style attributes are forbidden by the page's security policy.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const { offsetWidth: width, offsetHeight: height, parentElement: map, style } = facts.current;
     const above = place.y - place.size / 2 - height - 8;
     style.left = `${Math.max(0, Math.min(place.x - width / 2, map.clientWidth - width))}px`;

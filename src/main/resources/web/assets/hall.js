@@ -55,6 +55,7 @@ export class HallMap {
   #sectionNames = new Map();
   #frame = 0;
   #floor = 0;
+  #onlyAccessible = false;
   #pointed = -1;
   #selected = new Set();
   #end = new AbortController();
@@ -88,6 +89,19 @@ export class HallMap {
   select(seats) {
     this.#selected = new Set(seats);
     this.redraw();
+  }
+
+  /** Fades all seats but those for wheelchair users and companions. */
+  showOnlyAccessible(isOn) {
+    this.#onlyAccessible = isOn;
+    this.#repaint();
+  }
+
+  /** For another language. */
+  setTexts({ label, stage }) {
+    this.#options = { ...this.#options, stage };
+    this.#canvas.setAttribute('aria-label', label);
+    this.#repaint();
   }
 
   showFloor(floor) {
@@ -168,6 +182,8 @@ export class HallMap {
     // Setting a canvas's size erases it, also if the size is the same.
     if (width === 0 || height === 0 || (width === this.#width && height === this.#height)) return;
     const wasFit = this.#view.scale <= this.#fit.scale;
+    const { x, y } = this.#view;
+    const sameMiddle = { ...this.#view, x: x + (width - this.#width) / 2, y: y + (height - this.#height) / 2 };
     this.#width = width;
     this.#height = height;
     this.#ratio = Math.min(2, globalThis.devicePixelRatio || 1);
@@ -182,7 +198,7 @@ export class HallMap {
       (0.75 * LARGEST * this.#em) / this.plan.pitch,
     );
     this.#fit = { scale, x: (width - (left + right) * scale) / 2, y: (height - (top + bottom) * scale) / 2 };
-    this.#view = wasFit ? this.#fit : this.#bounded(this.#view);
+    this.#view = wasFit ? this.#fit : this.#bounded(sameMiddle);
     this.#sectionNames.clear();
     this.#repaint();
   }
@@ -259,8 +275,13 @@ export class HallMap {
     // For measurements: the timer runs when the browser has rendered the first frame.
     if (this.#layer.paintMs === 0) setTimeout(() => performance.mark('hall'));
     if (!this.#layer.isPainted || (this.#isStale && canPaint)) {
-      const { stage } = this.#options;
-      this.#layer.paint(this.#view, { states: this.states, floor: this.#floor, colours: this.#colours, stage });
+      this.#layer.paint(this.#view, {
+        states: this.states,
+        floor: this.#floor,
+        onlyAccessible: this.#onlyAccessible,
+        colours: this.#colours,
+        stage: this.#options.stage,
+      });
       this.#isStale = false;
     }
     const context = this.#context;
@@ -312,7 +333,8 @@ export class HallMap {
 
   /** Of a section's name: larger on large screens, and where seats are large. */
   #nameSize(scale) {
-    return Math.round(Math.max(15 * this.#em, Math.min(this.plan.pitch * scale * 0.42, LARGEST_NAME)));
+    const least = Math.max(11, Math.min(15 * this.#em, this.#width / 40));
+    return Math.round(Math.max(least, Math.min(this.plan.pitch * scale * 0.42, LARGEST_NAME)));
   }
 
   #placeSectionNames(context) {

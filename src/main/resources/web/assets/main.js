@@ -12,7 +12,7 @@ import { EventPage } from './event-page.js';
 import { EventsPage } from './events-page.js';
 import { LoginDialog } from './login-dialog.js';
 import { Announcer, Title } from './parts.js';
-import { path } from './router.js';
+import { navigate, path } from './router.js';
 import { onConnection, setNodes } from './rpc.js';
 import { askForLogin, loadUser, logOut, user } from './session.js';
 import { useStore } from './store.js';
@@ -28,6 +28,7 @@ const PAGES = [
 
 /** A short interruption is not worth a word. */
 const QUIET_MS = 700;
+const MOVED_MS = 8_000;
 
 function App() {
   const address = useStore(path);
@@ -48,6 +49,8 @@ function App() {
 
 function Header({ onAssistant, isAssistantOpen }) {
   const person = useStore(user);
+  // Tickets must not stay on the screen of a shared device.
+  const leave = () => logOut().then(() => navigate('/'));
   const other = Object.keys(LANGUAGES).find((code) => code !== language.value);
   return html`
     <header class="site">
@@ -57,7 +60,7 @@ function Header({ onAssistant, isAssistantOpen }) {
         <a href="/bookings">${w.myTickets}</a>
         ${
           person
-            ? html`<button class="link" title=${person.email} onClick=${logOut}>${w.logOut}</button>`
+            ? html`<button class="link" title=${person.email} onClick=${leave}>${w.logOut}</button>`
             : html`<button class="link" onClick=${askForLogin}>${w.logIn}</button>`
         }
         <button class="link" lang=${other} aria-label=${LANGUAGES[other].languageName} onClick=${() => setLanguage(other)}>
@@ -67,17 +70,24 @@ function Header({ onAssistant, isAssistantOpen }) {
     </header>`;
 }
 
-/** One quiet line while the page looks for a node that answers. */
+/** One quiet line while the page looks for a node that answers, and when it has moved to another. */
 function Connection() {
-  const [isLost, setLost] = useState(false);
+  const [word, setWord] = useState('');
   useEffect(() => {
     let timer;
-    return onConnection(({ lost }) => {
+    let lastNode = location.origin;
+    return onConnection(({ lost, node }) => {
       clearTimeout(timer);
-      timer = setTimeout(() => setLost(lost), lost ? QUIET_MS : 0);
+      if (lost) {
+        timer = setTimeout(() => setWord('connectionLost'), QUIET_MS);
+        return;
+      }
+      setWord(node === lastNode ? '' : 'connectionMoved');
+      lastNode = node;
+      timer = setTimeout(() => setWord(''), MOVED_MS);
     });
   }, []);
-  return html`<p class="connection" role="status">${isLost ? w.connectionLost : ''}</p>`;
+  return html`<p class="connection" role="status">${w[word]}</p>`;
 }
 
 const NotFound = () => html`

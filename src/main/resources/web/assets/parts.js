@@ -2,7 +2,7 @@
 import { html, useEffect, useState } from './vendor/htm-preact.js';
 import { explain } from './refusals.js';
 import { Store, useStore } from './store.js';
-import { w } from './words.js';
+import { number, timeSpan, w } from './words.js';
 
 const announcement = new Store('');
 
@@ -14,16 +14,29 @@ export function announce(text) {
 
 export const Announcer = () => html`<p class="unseen" role="status">${useStore(announcement)}</p>`;
 
+/** On a phone, a new note is often outside the screen. */
+const reveal = (note) => note && requestAnimationFrame(() => note.scrollIntoView({ block: 'nearest' }));
+
 /** Something to know, with what can be done about it as children. */
 export const Note = ({ title, children }) => html`
-  <div class="note" role="alert">${title && html`<strong>${title}</strong>`} ${children}</div>`;
+  <div class="note" role="alert" ref=${reveal}>${title && html`<strong>${title}</strong>`} ${children}</div>`;
 
 /** What went wrong, in the words of `refusals.js`. */
 export const Refusal = ({ error, retry }) => html`
   <${Note} title=${explain(error).title}>
     <p>${explain(error).text}</p>
     ${retry && html`<button class="quiet" onClick=${retry}>${w.tryAgain}</button>`}
+    <${Receipt} ...${error.metadata} />
   <//>`;
+
+/** Who was first, from the metadata of SEAT_UNAVAILABLE. A request refused by the preflight check has no entry. */
+export const Receipt = ({ winnerRevision, revision, laterMillis, preflight }) =>
+  winnerRevision &&
+  html`
+  <details class="receipt">
+    <summary>${w.whyNotMe}</summary>
+    <p>${w.receipt(number(winnerRevision), !preflight && number(revision), timeSpan(laterMillis))}</p>
+  </details>`;
 
 /** Empty space of the size of what is loading; says so only if it takes long. */
 export function Waiting({ lines = 3 }) {

@@ -111,15 +111,16 @@ export class Plan {
   #findStage() {
     const { left, right, top, bottom } = this.bounds;
     const centre = { x: (left + right) / 2, y: (top + bottom) / 2 };
+    const above = { x: centre.x, y: top - Math.max(this.pitch * 2.8, (right - left) / 20) };
     const sides = [0, 0, 0, 0];
     for (let i = 0; i < this.seats.length; i++) {
       const dx = (this.x[i] - centre.x) / (right - left);
       const dy = (this.y[i] - centre.y) / (bottom - top);
-      if (Math.hypot(dx, dy) < 0.2) return { x: centre.x, y: top - this.pitch * 2.8 };
+      if (Math.hypot(dx, dy) < 0.2) return above;
       if (Math.abs(dx) < 0.1) sides[dy < 0 ? 0 : 1]++;
       if (Math.abs(dy) < 0.1) sides[dx < 0 ? 2 : 3]++;
     }
-    return sides.every((count) => count > 0) ? centre : { x: centre.x, y: top - this.pitch * 2.8 };
+    return sides.every((count) => count > 0) ? centre : above;
   }
 }
 

@@ -3,6 +3,7 @@
  *
  *   const { title, text } = explain(error);
  */
+import { SessionDeclined } from './session.js';
 import { w } from './words.js';
 
 export function explain(error) {
@@ -10,7 +11,6 @@ export function explain(error) {
   if (reason === 'PAYMENT_DECLINED') {
     return { title: w.declined.title, text: [w.declined[metadata.declineCode], w.declined.next].filter(Boolean).join(' ') };
   }
-  const known = w.refusals[reason] ?? w.refusals[code];
-  const text = typeof known?.text === 'function' ? known.text(metadata) : known?.text;
-  return known ? { title: known.title, text } : { title: w.refusals.other.title, text: error.message };
+  if (error instanceof SessionDeclined) return w.refusals.unauthenticated;
+  return w.refusals[reason] ?? w.refusals[code] ?? { title: w.refusals.other.title, text: error.message };
 }

@@ -2,7 +2,7 @@
  * The seats of a hall, painted on a canvas of their own. While the hall moves, HallMap can show the last
  * picture at another place and size instead of painting 20,000 seats again.
  */
-import { FREE } from './plan.js';
+import { BOOKED, FREE } from './plan.js';
 
 export const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif';
 /** Distances between seats in CSS pixels from which on they have letters, and then numbers. */
@@ -72,7 +72,7 @@ export class SeatLayer {
     this.#spriteSize = 0;
   }
 
-  /** @param look `{ states, floor, colours, stage }`, kept for `update` */
+  /** @param look `{ states, floor, onlyAccessible, colours, stage }`, kept for `update` */
   paint(view, look) {
     const startMs = performance.now();
     this.#view = view;
@@ -101,10 +101,11 @@ export class SeatLayer {
     );
   }
 
-  /** In units of the plan. At least as high as its text. */
+  /** In units of the plan. At least as large as its text. */
   stageSize(scale) {
     const { pitch, bounds } = this.#plan;
-    return { width: Math.min(bounds.right - bounds.left, 24 * pitch) * 0.5, height: Math.max(18 / scale, pitch) };
+    const width = Math.min(bounds.right - bounds.left, 24 * pitch) * 0.5;
+    return { width: Math.max(64 / scale, width), height: Math.max(18 / scale, pitch) };
   }
 
   #paintStage() {
@@ -135,7 +136,7 @@ export class SeatLayer {
   /** A function that paints one seat; `over` an earlier picture of it. */
   #painter({ over = false } = {}) {
     const { x, y, category, access, floor, pitch, seats } = this.#plan;
-    const { states, colours, floor: shownFloor } = this.#look;
+    const { states, colours, onlyAccessible, floor: shownFloor } = this.#look;
     const { scale, x: shiftX, y: shiftY } = this.#view;
     const context = this.#context;
     const { width, height } = this.#canvas;
@@ -151,7 +152,7 @@ export class SeatLayer {
       if (left < -size || top < -size || left > width || top > height) return;
       const kind = category[seat] % KINDS;
       if (over) context.clearRect(left, top, size, size);
-      const state = states[seat];
+      const state = onlyAccessible && !access[seat] ? BOOKED : states[seat];
       if (size < SMALLEST_SHAPE) {
         const colour = this.#colourOf(state, kind);
         if (colour !== lastColour) context.fillStyle = lastColour = colour;

@@ -5,15 +5,16 @@ import { html, useEffect, useState } from './vendor/htm-preact.js';
 import { WHEELCHAIR } from './plan.js';
 import { money, w } from './words.js';
 
-export function SeatList({ sale, chosen, onToggle }) {
+export function SeatList({ sale, chosen, onlyAccessible, onToggle }) {
   const [section, setSection] = useState(sale.plan.sections.length === 1 ? sale.plan.sections[0].name : null);
   const [row, setRow] = useState(null);
   const [, render] = useState(0);
   useEffect(() => sale.subscribe(() => render((count) => count + 1)), [sale]);
+  const sections = onlyAccessible ? accessibleSections(sale.plan) : sale.plan.sections;
 
   return html`
     <ul class="seat-list">
-      ${sale.plan.sections.map(
+      ${sections.map(
         ({ name, rows }) => html`
         <li key=${name}>
           <${Opener} name=${name} sale=${sale} seats=${rows.flatMap(({ seats }) => seats)} isOpen=${name === section}
@@ -41,6 +42,14 @@ export function SeatList({ sale, chosen, onToggle }) {
         </li>`,
       )}
     </ul>`;
+}
+
+/** The sections and rows that have seats for wheelchair users or companions, with these seats only. */
+function accessibleSections({ sections, access }) {
+  const narrow = (row) => ({ ...row, seats: row.seats.filter((seat) => access[seat]) });
+  return sections
+    .map(({ name, rows }) => ({ name, rows: rows.map(narrow).filter(({ seats }) => seats.length > 0) }))
+    .filter(({ rows }) => rows.length > 0);
 }
 
 function Opener({ name, sale, seats, isOpen, onOpen }) {

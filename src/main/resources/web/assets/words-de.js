@@ -13,12 +13,14 @@ export const de = {
   tryAgain: 'Noch einmal versuchen',
   notFound: 'Diese Seite gibt es nicht',
   connectionLost: 'Die Verbindung ist unterbrochen. Wir suchen eine andere; Ihre Auswahl bleibt erhalten.',
+  connectionMoved: 'Ein anderer Server hat übernommen. Nichts ging verloren.',
 
   onSale: 'Spielplan',
   nothingOnSale: 'Zurzeit ist nichts im Verkauf. Neue Termine stehen hier.',
   seeWhatIsOn: 'Zum Spielplan',
   soldOut: 'Ausverkauft',
   from: (price) => `ab ${price}`,
+  priceRange: (prices) => `${prices.join(' bis ')} pro Platz`,
   fewLeft: (n) => `noch ${n}`,
 
   hall: 'Der Saal',
@@ -30,6 +32,7 @@ export const de = {
     'verkleinern. Dieselben Plätze stehen in der Liste.',
   stage: 'Bühne',
   floor: 'Ebene',
+  onlyAccessible: 'Nur Rollstuhl- und Begleitplätze',
   zoomIn: 'Vergrößern',
   zoomOut: 'Verkleinern',
   wholeHall: 'Ganzer Saal',
@@ -78,6 +81,10 @@ export const de = {
   chooseAnother: 'Bitte wählen Sie einen anderen Platz.',
   justTaken: (seats) => `${seats.join('; ')}: gerade von jemand anderem genommen.`,
   nothingCharged: 'Es wurde nichts abgebucht.',
+  whyNotMe: 'Warum nicht ich?',
+  receipt: (winner, own, later) =>
+    `Alle Anfragen kommen in eine Reihenfolge, und die erste gewinnt. Eintrag ${winner} bekam den Platz. ` +
+    `Ihre Anfrage ${own ? `ist Eintrag ${own} und ` : ''}kam ${later} später.`,
   offer: (seats) => `Noch frei: ${seats.join('; ')}.`,
   takeThem: (n) => (n === 1 ? 'Diesen Platz nehmen' : 'Diese Plätze nehmen'),
   limit: (n) => `Sie können bis zu ${count(n, 'Platz', 'Plätze')} auf einmal buchen.`,
@@ -166,14 +173,14 @@ export const de = {
   },
   refusals: {
     other: { title: 'Das hat nicht geklappt' },
+    unauthenticated: { title: 'Bitte melden Sie sich an', text: 'Ihre Reservierungen und Karten sehen nur Sie.' },
     unavailable: {
       title: 'Die Theaterkasse antwortet nicht',
       text: 'Es wurde nichts abgebucht, und Ihre Auswahl ist noch da. Bitte versuchen Sie es gleich noch einmal.',
     },
     SEAT_UNAVAILABLE: {
       title: 'Diese Plätze wurden gerade vergeben',
-      text: ({ laterMillis }) =>
-        `${laterMillis < 10_000 ? `Jemand war ${laterMillis} ms schneller. ` : ''}Es wurde nichts abgebucht. Bitte wählen Sie andere Plätze.`,
+      text: 'Es wurde nichts abgebucht. Bitte wählen Sie andere Plätze.',
     },
     HOLD_EXPIRED: {
       title: 'Ihre Reservierung ist abgelaufen',

@@ -13,12 +13,14 @@ export const en = {
   tryAgain: 'Try again',
   notFound: 'There is no such page',
   connectionLost: 'The connection is interrupted. We are looking for another one; nothing you have chosen is lost.',
+  connectionMoved: 'Another server has taken over. Nothing was lost.',
 
   onSale: 'What’s on',
   nothingOnSale: 'Nothing is on sale at the moment. New dates appear here.',
   seeWhatIsOn: 'See what’s on',
   soldOut: 'Sold out',
   from: (price) => `from ${price}`,
+  priceRange: (prices) => `${prices.join(' to ')} a seat`,
   fewLeft: (n) => `${n} left`,
 
   hall: 'The hall',
@@ -30,6 +32,7 @@ export const en = {
     'The same seats are in the list.',
   stage: 'Stage',
   floor: 'Floor',
+  onlyAccessible: 'Only wheelchair and companion seats',
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
   wholeHall: 'Whole hall',
@@ -78,6 +81,10 @@ export const en = {
   chooseAnother: 'Please choose another one.',
   justTaken: (seats) => `${seats.join('; ')}: taken by someone else a moment ago.`,
   nothingCharged: 'Nothing was charged.',
+  whyNotMe: 'Why not me?',
+  receipt: (winner, own, later) =>
+    `All requests are put in one order, and the first one wins. Entry ${winner} took the seat. ` +
+    `Yours ${own ? `is entry ${own} and ` : ''}came ${later} later.`,
   offer: (seats) => `Still free: ${seats.join('; ')}.`,
   takeThem: (n) => (n === 1 ? 'Take this seat' : 'Take these seats'),
   limit: (n) => `You can book up to ${count(n, 'seat', 'seats')} at once.`,
@@ -163,14 +170,14 @@ export const en = {
   },
   refusals: {
     other: { title: 'That did not work' },
+    unauthenticated: { title: 'Please log in', text: 'Only you can see your reservations and tickets.' },
     unavailable: {
       title: 'The box office does not answer',
       text: 'Nothing was charged, and what you have chosen is still here. Please try again in a moment.',
     },
     SEAT_UNAVAILABLE: {
       title: 'These seats were taken a moment ago',
-      text: ({ laterMillis }) =>
-        `${laterMillis < 10_000 ? `Someone was ${laterMillis} ms faster. ` : ''}Nothing was charged. Please choose other seats.`,
+      text: 'Nothing was charged. Please choose other seats.',
     },
     HOLD_EXPIRED: { title: 'Your reservation has ended', text: 'Nothing was charged. Please choose your seats again.' },
     PRICE_CHANGED: {

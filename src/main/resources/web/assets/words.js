@@ -86,6 +86,13 @@ export const weekday = date({ weekday: 'short' });
 export const number = (value) => formatter('NumberFormat').format(value);
 export const list = (items) => formatter('ListFormat', { type: 'conjunction' }).format(items);
 
+/** For example "12 milliseconds" or "3 minutes". */
+export function timeSpan(ms) {
+  const units = [['day', 86_400_000], ['hour', 3_600_000], ['minute', 60_000], ['second', 1_000]];
+  const [unit, size] = units.find(([, each]) => ms >= 2 * each) ?? ['millisecond', 1];
+  return formatter('NumberFormat', { style: 'unit', unit, unitDisplay: 'long' }).format(Math.round(ms / size));
+}
+
 /** For example "4:05". */
 export function duration(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));

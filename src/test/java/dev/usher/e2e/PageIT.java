@@ -11,6 +11,7 @@ import com.google.zxing.qrcode.QRCodeReader;
 import com.microsoft.playwright.FrameLocator;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.booking.v1.Seat;
@@ -87,6 +88,12 @@ class PageIT {
     var booking = bookingOf(page);
     assertThat(fixture.stateOf(booking.seat())).isEqualTo(Seat.State.STATE_BOOKED);
     assertThat(readQrCode(page.locator(".qr"))).isEqualTo(booking.code());
+
+    click(page, "Log out");
+    tickets.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+    page.goBack();
+    click(page, "Close");
+    page.getByText("Please log in").waitFor();
   }
 
   @Test
@@ -127,6 +134,8 @@ class PageIT {
             seat -> assertThat(seat).contains("wheelchair space"),
             seat -> assertThat(seat).contains("companion seat"));
     click(page, "List");
+    page.getByLabel("Only wheelchair and companion seats").check();
+    assertThat(page.locator(".opener").count()).isEqualTo(1);
     page.locator(".opener", new Page.LocatorOptions().setHasText("wheelchair space")).click();
     page.locator(".opener").getByText("Row K").click();
     page.locator(".seats").getByText("companion seat").first().waitFor();
@@ -167,17 +176,23 @@ class PageIT {
       click(page, "One seat less");
       click(page, "Find the best seats");
     }
-    pages.forEach(
-        page ->
-            page.evaluate(
-                "setTimeout(() => document.querySelector('.choice .primary')?.click(), 300)"));
+    // Both requests are under way before either browser hears of the other's.
+    var requests = new ArrayList<Route>();
+    for (var page : pages) {
+      page.route("**/CreateHold", requests::add);
+      click(page, "Reserve 1 seat");
+    }
+    pages.getLast().waitForCondition(() -> requests.size() >= 2);
+    pages.forEach(page -> page.route("**/CreateHold", Route::resume));
+    List.copyOf(requests).forEach(Route::resume);
 
     pages.forEach(page -> page.locator(".countdown, [role=alert]").first().waitFor());
     var losers = pages.stream().filter(page -> !page.url().contains("/holds/")).toList();
     assertThat(losers).hasSize(1);
     var loser = losers.getFirst();
     assertThat(loser.getByRole(AriaRole.ALERT).textContent())
-        .contains("taken by someone else", "Nothing was charged", "Still free");
+        .contains("taken by someone else", "Nothing was charged", "Still free")
+.containsPattern("Entry [0-9,]+ took the seat. Yours .*came [0-9,]+ \\w+ later");
     click(loser, "Take this seat");
     click(loser, "Reserve 1 seat");
     loser.waitForURL("**/holds/*");
@@ -192,6 +207,7 @@ class PageIT {
     page.getByText("Your seats are reserved").first().waitFor();
     fixture.cluster().kill(fixture.node("node-3"));
 
+    page.getByText("Another server has taken over").waitFor();
     pay(page, GOOD_CARD);
 
     page.locator(".ticket").first().waitFor();
@@ -200,7 +216,7 @@ class PageIT {
 
   @Test
   void afterADeclinedCardTheSeatsWaitForAnother(EndToEndFixture fixture) {
-    var page = reserveBest(fixture);
+    var page = reserveBest(openEvent(fixture, "node-1"));
     pay(page, CARD_WITHOUT_MONEY);
     page.getByRole(AriaRole.ALERT).getByText("your seats are still reserved").waitFor();
     pay(page, GOOD_CARD);
@@ -209,7 +225,7 @@ class PageIT {
 
   @Test
   void threeDSecureComesBackToThePage(EndToEndFixture fixture) {
-    var page = reserveBest(fixture);
+    var page = reserveBest(openEvent(fixture, "node-1"));
     pay(page, CARD_WITH_3D_SECURE);
     page.frameLocator(".bank").getByText("Approve").click();
     page.locator(".ticket").first().waitFor();
@@ -241,6 +257,42 @@ class PageIT {
     page.locator(".programme a").waitFor();
     click(page, "Assistant");
     assertOpenToAll(page);
+  }
+
+  @Test
+  void aPhoneShowsThePriceAndThenWhereTheBestSeatsAre(EndToEndFixture fixture) {
+    var page = openEvent(fixture, "node-1");
+    page.setViewportSize(360, 640);
+    page.getByText("€45 a seat").waitFor();
+    click(page, "Find the best seats");
+
+    page.waitForCondition(
+        () -> {
+          var map = page.locator("canvas").boundingBox();
+          return map.y + map.height <= page.locator(".choice").boundingBox().y;
+        });
+  }
+
+  @Test
+  void thePageSaysWhatStripesFormFindsWrong(EndToEndFixture fixture) {
+    var page = Objects.requireNonNull(browser).open("about:blank");
+    var config = "{\"nodes\":[],\"cardForm\":{\"kind\":\"stripe\"}}";
+    page.route("**/config.json", route -> route.fulfill(new Route.FulfillOptions().setBody(config)));
+    page.addInitScript(
+        """
+        globalThis.Stripe = () => ({
+          elements: () => ({ create: () => ({ on() {}, mount: (place) => place.append('Card number') }) }),
+          createPaymentMethod: async () => ({ error: { message: 'Your card number is incomplete.' } }),
+        });
+        """);
+    page.navigate("http://" + fixture.node("node-1").clientAddress() + "/" + fixture.event());
+    reserveBest(page);
+    page.getByText("Card number").waitFor();
+    click(page, "Pay ");
+
+    page.getByRole(AriaRole.ALERT).getByText("Your card number is incomplete.").waitFor();
+    click(page, "Give the seats back");
+    page.locator("canvas").waitFor();
   }
 
   @Test
@@ -301,8 +353,7 @@ class PageIT {
     return open(fixture, node, "/" + fixture.event());
   }
 
-  private static Page reserveBest(EndToEndFixture fixture) {
-    var page = openEvent(fixture, "node-1");
+  private static Page reserveBest(Page page) {
     click(page, "Find the best seats");
     click(page, "Reserve 2 seats");
     signUp(page);
