@@ -6,12 +6,13 @@ import { changePassword, logIn, pendingLogin, signUp } from './session.js';
 import { useStore } from './store.js';
 import { w } from './words.js';
 
-export function LoginDialog() {
+/** @param isForStaff leaves out the sign-up, which makes buyers' accounts only */
+export function LoginDialog({ isForStaff = false }) {
   const pending = useStore(pendingLogin);
-  return pending && html`<${Login} done=${pending.done} />`;
+  return pending && html`<${Login} done=${pending.done} isForStaff=${isForStaff} />`;
 }
 
-function Login({ done }) {
+function Login({ done, isForStaff }) {
   const dialog = useRef(null);
   const [isNew, setNew] = useState(false);
   const [isBusy, setBusy] = useState(false);
@@ -49,7 +50,7 @@ function Login({ done }) {
     <dialog ref=${dialog} class="login" aria-labelledby="login-title" onClose=${() => done(false)}>
       <form onSubmit=${submit}>
         <h2 id="login-title">${isNew ? w.signUp : w.logIn}</h2>
-        <p class="hint">${w.loginWhy}</p>
+        <p class="hint" hidden=${isForStaff}>${w.loginWhy}</p>
         ${error && html`<${Refusal} error=${error} />`}
         ${isNew && html`<${Field} name="name" label=${w.yourName} autocomplete="name" />`}
         <${Field} name="email" type="email" label=${w.email} autocomplete="username" />
@@ -62,7 +63,7 @@ function Login({ done }) {
         }
         ${needs.code && html`<${Field} name="totpCode" label=${w.code} autocomplete="one-time-code" />`}
         <button class="primary" disabled=${isBusy}>${isNew ? w.signUp : w.logIn}</button>
-        <button type="button" class="link" onClick=${() => {
+        <button type="button" class="link" hidden=${isForStaff} onClick=${() => {
           setNew(!isNew);
           setError(null);
         }}>

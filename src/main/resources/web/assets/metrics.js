@@ -3,6 +3,8 @@
  * `{ bookings, refusals, latencyMillis, diskMillis, logBytes }`.
  */
 const BOOKING = /method="[^"]*CreateBooking"/;
+/** Buyers on the pages lose a seat when they try to hold it. */
+const HOLD_OR_BOOKING = /method="[^"]*Create(Hold|Booking)"/;
 
 export function readRates(before, now) {
   const seconds = Math.max(0.001, (now.atMs - before.atMs) / 1_000);
@@ -12,7 +14,7 @@ export function readRates(before, now) {
   const forces = grown('usher_disk_force_seconds_count');
   return {
     bookings: grown('usher_grpc_requests_seconds_count', BOOKING, /status="OK"/) / seconds,
-    refusals: grown('usher_grpc_requests_seconds_count', BOOKING, /status="FAILED_PRECONDITION"/) / seconds,
+    refusals: grown('usher_grpc_requests_seconds_count', HOLD_OR_BOOKING, /status="FAILED_PRECONDITION"/) / seconds,
     latencyMillis: quantileMillis(newer, older, 0.95),
     diskMillis: forces > 0 ? (1_000 * grown('usher_disk_force_seconds_sum')) / forces : 0,
     logBytes: sum(newer, 'usher_log_bytes', []),

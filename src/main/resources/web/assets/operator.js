@@ -22,6 +22,9 @@ const duration = (seconds) =>
     .slice(0, 1)
     .map(([size, word]) => plural(Math.floor(seconds / size), word))[0] ?? '0 seconds';
 
+const inWords = (constant = '') => constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' ');
+const callAt = (address, method) => callNode(`${location.protocol}//${address}`, 'cluster.ClusterService', method);
+
 /** What a group holds, in words. */
 const groupName = (group) => (id(group) === 'system' ? 'Accounts' : `Seats ${id(group).replace('seats-', '')}`);
 
@@ -128,7 +131,7 @@ function Confirmation({ action, close }) {
         ${error && html`<p class="note" role="alert">${error}</p>`}
         <div class="actions">
           <button class="primary" disabled=${isBusy}>${isBusy ? 'Under way…' : action.button}</button>
-          <button type="button" class="quiet" onClick=${() => dialog.current.close()}>Cancel</button>
+          <button type="button" class="quiet" autofocus onClick=${() => dialog.current.close()}>Cancel</button>
         </div>
       </form>
     </dialog>`;
@@ -146,7 +149,7 @@ function summary({ nodes = [], groups = [] }) {
       + (silent.length > 0 ? `Start ${list.format(silent)}.` : 'A new one is usually there within a second.') };
   }
   if (silent.length > 0) {
-    return { isGood: false, text: `${list.format(silent)} ${silent.length === 1 ? 'does' : 'do'} not answer. The others sell on. Start it again.` };
+    return { isGood: false, text: `${list.format(silent)} ${silent.length === 1 ? 'does' : 'do'} not answer. The others sell on. Check process and network.` };
   }
   return { isGood: true, text: `All ${nodes.length} nodes are up, and every group has a leader.` };
 }
@@ -154,13 +157,13 @@ function summary({ nodes = [], groups = [] }) {
 function Node({ node, groups, rates, ask }) {
   const isVoter = groups.every(({ voters = [] }) => voters.includes(node.name));
   const isMember = groups.some(({ voters = [], learners = [] }) => voters.includes(node.name) || learners.includes(node.name));
-  const state = !node.reachable ? 'No answer' : node.draining ? 'Drained' : node.membership === 'UP' ? 'Up' : node.membership;
+  const state = !node.reachable ? 'No answer' : node.draining ? 'Drained' : inWords(node.membership);
   const role = ({ name }) => {
     const group = node.groups?.find((each) => each.group === name);
-    if (!group) return html`<td>–</td>`;
+    if (!group) return html`<td data-label=${groupName(name)}>–</td>`;
     const word = { ROLE_LEADER: 'Leader', ROLE_FOLLOWER: isVoter ? 'Follower' : 'Learner' }[group.role] ?? 'Candidate';
     const lag = Number(group.lag ?? 0);
-    return html`<td class=${word === 'Leader' ? 'leader' : ''}>${word}
+    return html`<td data-label=${groupName(name)} class=${word === 'Leader' ? 'leader' : ''}>${word}
       <small>term ${group.term}${lag > 0 && `, ${plural(lag, 'entry').replace('entrys', 'entries')} behind`}</small></td>`;
   };
   return html`
@@ -168,7 +171,7 @@ function Node({ node, groups, rates, ask }) {
       <th scope="row">${id(node.name)}<small>${node.clientAddress}</small></th>
       <td>${state}<small>${node.reachable && `for ${duration(Number(node.uptimeSeconds ?? 0))}`}</small></td>
       ${groups.map(role)}
-      <td>${rates ? `${number.format(rates.diskMillis)} ms` : '–'}<small>${rates && `${number.format(rates.logBytes / 2 ** 20)} MiB of log`}</small></td>
+      <td data-label="Disk write">${rates?.diskMillis ? `${number.format(rates.diskMillis)} ms` : '–'}<small>${rates && `${number.format(rates.logBytes / 2 ** 20)} MiB of log`}</small></td>
       <td class="actions">
         ${node.draining
           ? html`<button class="quiet" onClick=${() => ask('undrain', node)}>End drain</button>`
@@ -189,8 +192,8 @@ function Figures({ rates, settlements }) {
     <section class="figures" aria-label="Now">
       <${Figure} value=${number.format(sum('bookings'))} label="bookings a second" />
       <${Figure} value=${number.format(sum('refusals'))} label="refusals a second" />
-      <${Figure} value=${slowest === 0 ? '–' : `${slowest} ms`} label="19 of 20 bookings are answered within" />
-      <${Figure} value=${pending >= 500 ? 'over 500' : pending} label="captures, voids and refunds under way" />
+      <${Figure} value=${slowest === 0 ? '–' : `${slowest} ms`} label="booking latency (p95)" />
+      <${Figure} value=${pending >= 500 ? 'over 500' : pending} label="pending settlements" />
     </section>`;
 }
 
@@ -224,7 +227,7 @@ function useRates(nodes) {
       const found = await Promise.all(addresses.split(',').filter(Boolean).map(async (text) => {
         const [name, address] = text.split(' ');
         try {
-          const { text: metrics } = await callNode(`${location.protocol}//${address}`, 'cluster.ClusterService', 'GetMetrics');
+          const { text: metrics } = await callAt(address, 'GetMetrics');
           const now = { atMs: performance.now(), metrics };
           const read = before[name] && readRates(before[name], now);
           before[name] = now;
@@ -242,7 +245,31 @@ function useRates(nodes) {
   return rates;
 }
 
-function Cluster({ status }) {
+const reached = ({ nodes = [] }) => nodes.filter((node) => node.reachable).length;
+
+/** A node that is cut off reports that all others are gone. Then they are asked, and one that reaches more counts. */
+function useWidestView(status) {
+  const [other, setOther] = useState(null);
+  const { nodes = [] } = status;
+  const isMinority = 2 * reached(status) <= nodes.length;
+  useEffect(() => {
+    setOther(null);
+    if (!isMinority) return undefined;
+    const ask = async ({ clientAddress }) => {
+      const view = await callAt(clientAddress, 'GetClusterStatus');
+      if (reached(view) <= reached(status)) throw new Error('It knows no more.');
+      return view;
+    };
+    const read = () => Promise.any(nodes.filter((node) => !node.reachable).map(ask)).then(setOther, () => setOther(null));
+    read();
+    const timer = setInterval(read, RATES_MS);
+    return () => clearInterval(timer);
+  }, [isMinority]);
+  return isMinority && other ? other : status;
+}
+
+function Cluster({ status: reported }) {
+  const status = useWidestView(reported);
   const [action, setAction] = useState(null);
   const [settlements, setSettlements] = useState([]);
   const { nodes = [], groups = [] } = status;
@@ -314,7 +341,7 @@ function App() {
         : refusal ? html`<p class="note" role="alert">${refusal}</p>`
           : status ? html`<${Cluster} status=${status} />` : html`<p class="hint" role="status">One moment…</p>`}
     </main>
-    <${LoginDialog} />`;
+    <${LoginDialog} isForStaff />`;
 }
 
 setNodes((await loadConfig()).nodes);

@@ -5,28 +5,83 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An operator uses {@code /operator.html} in a real browser. */
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 class OperatorPageIT {
-  @Test
-  void anOperatorIsToldWhatADrainDoesAndDrainsANode(EndToEndFixture fixture) {
+  /** Reads the metrics of a node that has refused six holds in two seconds. */
+  private static final String REFUSALS_A_SECOND =
+      """
+      async () => {
+        const { readRates } = await import(new URL('metrics.js', document.querySelector('script').src));
+        const metrics = 'usher_grpc_requests_seconds_count{method="CreateHold",status="FAILED_PRECONDITION"} 6';
+        return readRates({ atMs: 0, metrics: '' }, { atMs: 2000, metrics }).refusals;
+      }\
+      """;
+
+  private static @Nullable Chromium browser;
+
+  @BeforeAll
+  static void findBrowser() {
     var found = Chromium.find();
     assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
-    try (var browser = found.get()) {
-      var page =
-          browser.open("http://" + fixture.node("node-1").clientAddress() + "/operator.html");
+    browser = found.get();
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    Optional.ofNullable(browser).ifPresent(Chromium::close);
+  }
+
+  @Test
+  void aNodeThatIsCutOffDoesNotMakeTheOthersLookDead(EndToEndFixture fixture) {
+    var status =
+        """
+        {"status":{"nodes":[{"name":"nodes/node-1","reachable":true},{"name":"nodes/node-2","clientAddress":"%s"}]}}
+        """
+            .formatted(fixture.node("node-2").clientAddress())
+            .getBytes(StandardCharsets.UTF_8);
+    var frame = ByteBuffer.allocate(5 + status.length).put((byte) 0).putInt(status.length).put(status);
+    try (var page = open(fixture)) {
+      page.route("**/WatchCluster", route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(frame.array())));
+      logIn(page, fixture);
+
+      page.getByText("All 3 nodes are up").waitFor();
+    }
+  }
+
+  @Test
+  void refusedHoldsCountAsRefusals(EndToEndFixture fixture) {
+    try (var page = open(fixture)) {
+      assertThat(page.evaluate(REFUSALS_A_SECOND)).isEqualTo(3);
+    }
+  }
+
+  @Test
+  void anOperatorIsToldWhatADrainDoesAndDrainsANode(EndToEndFixture fixture) {
+    try (var page = open(fixture)) {
       logIn(page, fixture);
       page.getByText("All 3 nodes are up").waitFor();
       assertThat(Chromium.barriers(page)).isEmpty();
 
       var node = page.locator("tbody tr", new Page.LocatorOptions().setHasText("node-3"));
+      page.setViewportSize(360, 740);
+      assertThat(node.boundingBox().width).isLessThan(360);
       button(node, "Drain").click();
       var dialog = page.getByRole(AriaRole.DIALOG);
       assertThat(dialog.textContent()).contains("refuses new ones", "serves again after a restart");
+      assertThat(dialog.locator(":focus").textContent()).isEqualTo("Cancel");
       button(dialog, "Drain it").click();
       node.getByText("Drained").waitFor();
 
@@ -34,6 +89,10 @@ class OperatorPageIT {
       button(page.getByRole(AriaRole.DIALOG), "End the drain").click();
       button(node, "Drain").waitFor();
     }
+  }
+
+  private static Page open(EndToEndFixture fixture) {
+    return Objects.requireNonNull(browser).open("http://" + fixture.node("node-1").clientAddress() + "/operator.html");
   }
 
   private static void logIn(Page page, EndToEndFixture fixture) {
