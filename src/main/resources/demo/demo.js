@@ -132,7 +132,7 @@ function News({ news }) {
     ${news.length === 0
       ? html`<p class="hint">Nothing yet. Kill the node that leads the sale.</p>`
       : html`<ol>${news.slice(-5).reverse().map(({ at, text }) => html`
-          <li key=${at + text}><time>${time.format(at)}</time> ${text}</li>`)}</ol>`}`;
+          <li key=${at + text}><time>${time.format(at)}</time> <span>${text}</span></li>`)}</ol>`}`;
 }
 
 function RaceButton({ race }) {
@@ -157,7 +157,7 @@ function Race({ race }) {
   const losers = race.results.filter((result) => !result.won);
   return html`
     <h2>${race.runners} buyers, one seat</h2>
-    <p><b>${winner ? winner.name : 'Nobody'}</b> got ${race.seat}. ${losers.length} were refused and not charged
+    <p><b>${winner ? winner.name : 'Nobody'}</b> got ${race.seat}. The other ${losers.length} were refused and not charged
       ${race.notCharged < losers.length
         ? html`<span class="quiet"> (reading their payments: ${race.notCharged} of ${losers.length})</span>`
         : html`<span class="quiet"> (checked at the payment provider)</span>`}.</p>
@@ -317,9 +317,9 @@ states.onmessage = ({ data, lastEventId }) => {
   state = JSON.parse(data);
   clockOffset = Number(lastEventId) - Date.now();
   showSeats(state);
-  document.body.classList.remove('ended');
+  $('ended').hidden = true;
   draw();
 };
-states.onerror = () => document.body.classList.add('ended');
+states.onerror = () => { $('ended').hidden = false; };
 setInterval(draw, 200);
 addEventListener('resize', draw);
