@@ -57,6 +57,8 @@ class Buyers {
       dot.mark.textContent = MARKS[buyer.phase] ?? '';
       const waitMillis = buyer.phase === 'WAITING' ? now() - buyer.since : buyer.waitMillis;
       const isAlone = crowd.get(buyer.seat)?.length < 3;
+      // Thirty names around one seat cannot be read.
+      dot.label.hidden = buyer.seat >= 0 && !isAlone && buyer.phase !== 'BOOKED';
       dot.label.textContent = waitMillis > 400 && isAlone ? `${buyer.name} ${(waitMillis / 1000).toFixed(1)} s` : buyer.name;
     });
   }

@@ -49,7 +49,7 @@ function Booking({ booking: loaded, event, seats }) {
     return html`<${Over} event=${event} title=${w.paymentFailed} text=${w.paymentFailedText} />`;
   return html`
     <${Title}>${w.enjoy(event.displayName)}<//>
-    <${EventFacts} event=${event} />
+    <${EventFacts} event=${event}><b>${w.tickets(booking.seats.length)} · ${money(booking.total)}</b><//>
     <p class="actions no-print">
       <button class="quiet" onClick=${() => print()}>${w.print}</button>
       <a class="button quiet" download="${lastPart(event.name)}.ics" href=${calendarFile(event, booking)}>

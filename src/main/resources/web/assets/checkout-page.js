@@ -28,7 +28,7 @@ export function CheckoutPage({ id, hold: holdId }) {
     }} /></div>`;
   }
   return html`
-    <div class="narrow">
+    <div class="narrow checkout">
       ${
         sale && hold
           ? html`<${Checkout} key=${hold.name} sale=${sale} hold=${hold} onHold=${setRenewed} />`
@@ -134,7 +134,7 @@ function Payment({ hold, onPaying }) {
   const saved = cards.value?.paymentMethods ?? [];
   const selected = method ?? saved[0]?.name ?? '';
 
-  const finish = async (order) => {
+  const finish = async (order, isNewCard = false) => {
     setStep({});
     try {
       const booking = await pay(order, setStep);
@@ -142,6 +142,7 @@ function Payment({ hold, onPaying }) {
     } catch (refusal) {
       setStep(null);
       onPaying(false);
+      if (isNewCard && refusal.reason === 'PAYMENT_DECLINED') forgetCard(order.paymentMethod);
       if (!(refusal instanceof SessionDeclined)) setError(refusal);
     }
   };
@@ -157,7 +158,7 @@ function Payment({ hold, onPaying }) {
     onPaying(true);
     try {
       const id = selected || (await saveCard(await form.current.submit()));
-      await finish(newOrder(hold, id));
+      await finish(newOrder(hold, id), !selected);
     } catch (problem) {
       setStep(null);
       onPaying(false);
@@ -186,6 +187,9 @@ async function saveCard(providerPaymentMethod) {
   );
   return saved.name;
 }
+
+/** A card that has never worked is not offered next time. If this fails, it merely stays in the list. */
+const forgetCard = (name) => call('payment.PaymentService', 'DeletePaymentMethod', { name }).catch(() => {});
 
 function SavedCards({ cards, selected, onSelect }) {
   const option = (name, text) => html`

@@ -23,7 +23,10 @@ const duration = (seconds) =>
     .map(([size, word]) => plural(Math.floor(seconds / size), word))[0] ?? '0 seconds';
 
 const inWords = (constant = '') => constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' ');
-const callAt = (address, method) => callNode(`${location.protocol}//${address}`, 'cluster.ClusterService', method);
+/** To a browser, localhost and 127.0.0.1 are different sites with their own sessions. */
+const originOf = (address = '') =>
+  `${location.protocol}//${location.hostname === 'localhost' ? address.replace('127.0.0.1:', 'localhost:') : address}`;
+const callAt = (address, method) => callNode(originOf(address), 'cluster.ClusterService', method);
 
 /** What a group holds, in words. */
 const groupName = (group) => (id(group) === 'system' ? 'Accounts' : `Seats ${id(group).replace('seats-', '')}`);
@@ -40,6 +43,18 @@ function survival(voters) {
   return survives(voters) === 0
     ? `${remaining} If one of them fails then, nothing is sold until it is back.`
     : `${remaining} The sale goes on if ${survives(voters)} of them ${survives(voters) === 1 ? 'fails' : 'fail'}.`;
+}
+
+/** Nodes answer only the pages of members, so this page would stop working with the removal of its own node. */
+function leaveFirst(node, { nodes }) {
+  const other = nodes.find((each) => each !== node && each.reachable);
+  if (!other || originOf(node.clientAddress) !== location.origin) return undefined;
+  return {
+    title: `This page comes from ${shown(node)}`,
+    text: ['To remove that node, use the page of another one.'],
+    button: `Go to ${shown(other)}`,
+    link: originOf(other.clientAddress) + location.pathname,
+  };
 }
 
 const ACTIONS = {
@@ -70,7 +85,7 @@ const ACTIONS = {
     method: 'PromoteMember',
     message: { name: node.name },
   }),
-  remove: (node, status) => ({
+  remove: (node, status) => leaveFirst(node, status) ?? ({
     title: `Remove ${shown(node)} from the cluster?`,
     text: [
       node.reachable ? 'It is drained first, then it leaves all groups. Stop its process afterwards.' : 'It leaves all groups.',
@@ -108,7 +123,11 @@ function Confirmation({ action, close }) {
   const [error, setError] = useState('');
   const [isBusy, setBusy] = useState(false);
   const requestId = useRef(newRequestId());
-  useEffect(() => dialog.current.showModal(), []);
+  const closed = useRef(new AbortController());
+  useEffect(() => {
+    dialog.current.showModal();
+    return () => closed.current.abort();
+  }, []);
   const confirm = async (event) => {
     event.preventDefault();
     setBusy(true);
@@ -116,7 +135,12 @@ function Confirmation({ action, close }) {
     try {
       // A change waits until it is complete, so one attempt may take as long as all.
       const message = { ...action.message, requestId: requestId.current };
-      await call('cluster.ClusterService', action.method, message, { timeoutMs: CHANGE_MS, attemptMs: CHANGE_MS });
+      await call('cluster.ClusterService', action.method, message, {
+        timeoutMs: CHANGE_MS,
+        attemptMs: CHANGE_MS,
+        signal: closed.current.signal,
+        onRetry: (failure) => setError(`Still trying: ${failure.message}`),
+      });
       close();
     } catch (refusal) {
       setError(refusal.message);
@@ -130,8 +154,10 @@ function Confirmation({ action, close }) {
         ${action.text.filter(Boolean).map((text) => html`<p>${text}</p>`)}
         ${error && html`<p class="note" role="alert">${error}</p>`}
         <div class="actions">
-          <button class="primary" disabled=${isBusy}>${isBusy ? 'Under way…' : action.button}</button>
-          <button type="button" class="quiet" autofocus onClick=${() => dialog.current.close()}>Cancel</button>
+          ${action.link
+            ? html`<a class="primary" href=${action.link}>${action.button}</a>`
+            : html`<button class="primary" disabled=${isBusy}>${isBusy ? 'Under way…' : action.button}</button>`}
+          <button type="button" class="quiet" autofocus onClick=${() => dialog.current.close()}>${isBusy ? 'Stop waiting' : 'Cancel'}</button>
         </div>
       </form>
     </dialog>`;

@@ -70,7 +70,7 @@ function Seats({ sale, seats, chosen, onToggle }) {
         (seat) => html`
         <li key=${seat}>
           <button aria-pressed=${chosen.includes(seat)} onClick=${() => onToggle(seat)}>
-            <b><span class="unseen">${w.seat} </span>${sale.plan.seats[seat].number}</b> ${money(sale.price(seat))}
+            <b>${w.seat} ${sale.plan.seats[seat].number}</b> ${money(sale.price(seat))}
             ${sale.plan.access[seat] > 0 && ` · ${w.access[sale.plan.access[seat]]}`}
           </button>
         </li>`,

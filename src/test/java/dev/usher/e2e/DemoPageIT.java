@@ -27,31 +27,31 @@ class DemoPageIT {
     var found = Chromium.find();
     assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
     try (var browser = found.get()) {
- Page page;
- try (var demo = WebDemo.start(saleOfTheatre(fixture, "page"), 0)) {
-      page = browser.open(demo.address());
-      awaitSold(page, 1);
-      assertThat(Chromium.barriers(page)).isEmpty();
+      Page page;
+      try (var demo = WebDemo.start(saleOfTheatre(fixture, "page"), 0)) {
+        page = browser.open(demo.address());
+        awaitSold(page, 1);
+        assertThat(Chromium.barriers(page)).isEmpty();
 
-      button(page.locator("#you"), "Take the best free seat").click();
-      page.getByText("is held for you").waitFor();
+        button(page.locator("#you"), "Take the best free seat").click();
+        page.getByText("is held for you").waitFor();
 
-      var leader = page.locator(".node.leads");
-      String name = leader.locator("h3").textContent();
-      button(leader, "Kill").click();
-      page.locator(".node.dead", new Page.LocatorOptions().setHasText(name)).waitFor();
+        var leader = page.locator(".node.leads");
+        String name = leader.locator("h3").textContent();
+        button(leader, "Kill").click();
+        page.locator(".node.dead", new Page.LocatorOptions().setHasText(name)).waitFor();
 
-      assertThat(fixture.cluster().running(fixture.node(name))).isEmpty();
-      awaitSold(page, sold(page) + 3);
-      assertThat(page.locator(".errors b").textContent()).isEqualTo("0");
-      button(page.locator("#you"), "Buy for").click();
-      page.getByText("is yours").waitFor();
+        assertThat(fixture.cluster().running(fixture.node(name))).isEmpty();
+        awaitSold(page, sold(page) + 3);
+        assertThat(page.locator(".errors b").textContent()).isEqualTo("0");
+        button(page.locator("#you"), "Buy for").click();
+        page.getByText("is yours").waitFor();
 
-      page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Check the books"))
-          .click();
-      page.getByText("no difference").waitFor();
-}
-page.getByText("The demo has ended").waitFor();
+        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Check the books"))
+            .click();
+        page.getByText("no difference").waitFor();
+      }
+      page.getByText("The demo has ended").waitFor();
     }
   }
 

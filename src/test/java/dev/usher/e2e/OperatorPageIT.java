@@ -52,12 +52,44 @@ class OperatorPageIT {
         """
             .formatted(fixture.node("node-2").clientAddress())
             .getBytes(StandardCharsets.UTF_8);
-    var frame = ByteBuffer.allocate(5 + status.length).put((byte) 0).putInt(status.length).put(status);
+    var frame =
+        ByteBuffer.allocate(5 + status.length).put((byte) 0).putInt(status.length).put(status);
     try (var page = open(fixture)) {
-      page.route("**/WatchCluster", route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(frame.array())));
+      page.route(
+          "**/WatchCluster",
+          route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(frame.array())));
       logIn(page, fixture);
 
       page.getByText("All 3 nodes are up").waitFor();
+    }
+  }
+
+  @Test
+  void theNodeThatServesThePageIsRemovedOnThePageOfAnother(EndToEndFixture fixture) {
+    try (var page = open(fixture)) {
+      page.navigate(page.url().replace("127.0.0.1", "localhost"));
+      logIn(page, fixture);
+      page.getByText("All 3 nodes are up").waitFor();
+      button(page.locator("tbody tr").first(), "Remove").click();
+
+      assertThat(page.getByRole(AriaRole.DIALOG).getByRole(AriaRole.LINK).getAttribute("href"))
+          .startsWith("http://localhost:")
+          .isNotEqualTo(page.url());
+    }
+  }
+
+  @Test
+  void anOperatorIsToldWhyANodeCannotBeAdded(EndToEndFixture fixture) {
+    try (var page = open(fixture)) {
+      logIn(page, fixture);
+      page.getByText("Add a node").click();
+      page.getByLabel("Name").fill("node-9");
+      page.getByLabel("Host and peer port").fill("127.0.0.1:9");
+      page.keyboard().press("Enter");
+      button(page.getByRole(AriaRole.DIALOG), "Add it").click();
+
+      assertThat(page.getByRole(AriaRole.ALERT).textContent())
+          .contains("Still trying", "127.0.0.1:9");
     }
   }
 
@@ -92,7 +124,8 @@ class OperatorPageIT {
   }
 
   private static Page open(EndToEndFixture fixture) {
-    return Objects.requireNonNull(browser).open("http://" + fixture.node("node-1").clientAddress() + "/operator.html");
+    return Objects.requireNonNull(browser)
+        .open("http://" + fixture.node("node-1").clientAddress() + "/operator.html");
   }
 
   private static void logIn(Page page, EndToEndFixture fixture) {

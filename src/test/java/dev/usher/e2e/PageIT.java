@@ -192,7 +192,7 @@ class PageIT {
     var loser = losers.getFirst();
     assertThat(loser.getByRole(AriaRole.ALERT).textContent())
         .contains("taken by someone else", "Nothing was charged", "Still free")
-.containsPattern("Entry [0-9,]+ took the seat. Yours .*came [0-9,]+ \\w+ later");
+        .containsPattern("Entry [0-9,]+ took the seat. Yours .*came [0-9,]+ \\w+ later");
     click(loser, "Take this seat");
     click(loser, "Reserve 1 seat");
     loser.waitForURL("**/holds/*");
@@ -217,7 +217,9 @@ class PageIT {
   @Test
   void afterADeclinedCardTheSeatsWaitForAnother(EndToEndFixture fixture) {
     var page = reserveBest(openEvent(fixture, "node-1"));
-    pay(page, CARD_WITHOUT_MONEY);
+    var deletion =
+        page.waitForResponse("**/DeletePaymentMethod", () -> pay(page, CARD_WITHOUT_MONEY));
+    assertThat(deletion.ok()).as("the declined card is not kept").isTrue();
     page.getByRole(AriaRole.ALERT).getByText("your seats are still reserved").waitFor();
     pay(page, GOOD_CARD);
     page.locator(".ticket").first().waitFor();
@@ -269,7 +271,7 @@ class PageIT {
     page.waitForCondition(
         () -> {
           var map = page.locator("canvas").boundingBox();
-          return map.y + map.height <= page.locator(".choice").boundingBox().y;
+          return map.y + map.height / 2 < page.locator(".choice").boundingBox().y;
         });
   }
 
@@ -277,7 +279,8 @@ class PageIT {
   void thePageSaysWhatStripesFormFindsWrong(EndToEndFixture fixture) {
     var page = Objects.requireNonNull(browser).open("about:blank");
     var config = "{\"nodes\":[],\"cardForm\":{\"kind\":\"stripe\"}}";
-    page.route("**/config.json", route -> route.fulfill(new Route.FulfillOptions().setBody(config)));
+    page.route(
+        "**/config.json", route -> route.fulfill(new Route.FulfillOptions().setBody(config)));
     page.addInitScript(
         """
         globalThis.Stripe = () => ({

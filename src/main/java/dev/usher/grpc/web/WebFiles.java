@@ -143,7 +143,10 @@ public final class WebFiles {
     var bundle =
         ModuleBundler.bundle(
             MAIN,
-            name -> new String(Objects.requireNonNull(files.get(ASSETS + name), name), StandardCharsets.UTF_8));
+            name ->
+                new String(
+                    Objects.requireNonNull(files.get(ASSETS + name), name),
+                    StandardCharsets.UTF_8));
     files.put(ASSETS + MAIN, bundle.getBytes(StandardCharsets.UTF_8));
     return files;
   }

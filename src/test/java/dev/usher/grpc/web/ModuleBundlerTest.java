@@ -15,7 +15,8 @@ class ModuleBundlerTest {
         Map.of(
             "main.js", "import { show } from './view.js';\nimport { A, B } from './data.js';",
             "view.js", "import { A } from './data.js';\nexport function show() {}",
-            "data.js", "import { h } from './vendor/h.js';\nexport const A = `${h}`;\nexport class B {}");
+            "data.js",
+                "import { h } from './vendor/h.js';\nexport const A = `${h}`;\nexport class B {}");
 
     assertThat(ModuleBundler.bundle("main.js", file -> sources.getOrDefault(file, "")))
         .isEqualTo(

@@ -91,7 +91,9 @@ class WebRouterTest {
     var main = library.replace("vendor/htm-preact.js", "main.js");
 
     assertThat(text(files, main).lines().filter(line -> line.startsWith("import ")))
-        .singleElement().asString().contains("vendor/htm-preact.js");
+        .singleElement()
+        .asString()
+        .contains("vendor/htm-preact.js");
     assertThat(gzippedBytes(files, main) + gzippedBytes(files, library)).isLessThan(60_000);
   }
 
