@@ -35,12 +35,20 @@ export function EventPage({ id }) {
   return sale ? html`<${Choosing} sale=${sale} />` : html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
 }
 
-export const EventFacts = ({ event, children }) => html`
-  <p class="facts">
-    <time datetime=${event.startTime}>${longDate(event.startTime)}, ${clock(event.startTime)}</time>
-    <span>${[event.venueDisplayName, event.city].filter(Boolean).join(', ')}</span>
-    ${children}
-  </p>`;
+/** The date follows the first frame: a browser's first date takes as long to format as the hall to paint. */
+export function EventFacts({ event, children }) {
+  const [isPainted, setPainted] = useState(false);
+  useEffect(() => {
+    requestAnimationFrame(() => setTimeout(() => setPainted(true)));
+  }, []);
+  const { startTime } = event;
+  return html`
+    <p class="facts">
+      <time datetime=${startTime}>${isPainted ? `${longDate(startTime)}, ${clock(startTime)}` : '\u00a0'}</time>
+      <span>${[event.venueDisplayName, event.city].filter(Boolean).join(', ')}</span>
+      ${children}
+    </p>`;
+}
 
 /** Leaves out seats that cost nothing, which are usually those of companions. */
 function priceRange({ prices }) {

@@ -26,11 +26,13 @@ export function placeSectionNames(plan, shown, { left, right, stage, rowNames, s
     seat.y = y[i];
     return touches(box, seat);
   };
+  const hidesSeatOf = (box, { bounds, rows, seats }) =>
+    touches(box, bounds, pitch) && (rows ? rows.some((row) => hidesSeatOf(box, row)) : seats.some((i) => hides(box, i)));
   const isFree = (box) =>
     box.x - box.width / 2 > left &&
     box.x + box.width / 2 < right &&
     !taken.some((other) => touches(box, other)) &&
-    !here.some(({ bounds, seats }) => touches(box, bounds, pitch) && seats.some((i) => hides(box, i)));
+    !here.some((section) => hidesSeatOf(box, section));
   return here.map(({ name, rows, x: middle, y: level }) => {
     const size = sizeOf(name);
     const away = size.height / 2 + pitch * 0.6;
@@ -49,12 +51,15 @@ export function placeSectionNames(plan, shown, { left, right, stage, rowNames, s
   });
 }
 
-function withBounds(section, { x, y }) {
-  const seats = section.rows.flatMap((row) => row.seats);
+function withBounds(section, plan) {
+  const rows = section.rows.map(({ seats }) => ({ seats, bounds: boundsOf(seats, plan) }));
+  return { ...section, rows, bounds: boundsOf(rows.flatMap((row) => row.seats), plan) };
+}
+
+function boundsOf(seats, { x, y }) {
   const [left, right] = range(seats, x);
   const [top, bottom] = range(seats, y);
-  const bounds = { x: (left + right) / 2, y: (top + bottom) / 2, width: right - left, height: bottom - top };
-  return { ...section, seats, bounds };
+  return { x: (left + right) / 2, y: (top + bottom) / 2, width: right - left, height: bottom - top };
 }
 
 function range(seats, values) {

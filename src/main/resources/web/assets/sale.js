@@ -13,8 +13,8 @@ import { nanos } from './words.js';
 
 /** Storing a large plan would delay the first frame. */
 const KEEP_PLAN_AFTER_MS = 1_000;
-/** Opened at once, because it takes as long as a call. Missing on pages without TLS. */
-const planCache = globalThis.caches?.open('usher-plans').catch(() => undefined);
+/** Name of the cache, and of the note in localStorage that opening it is worth the time. */
+const PLAN_CACHE = 'usher-plans';
 
 export class Sale {
   event = null;
@@ -116,10 +116,16 @@ export async function loadSeats(name) {
 
 /** A plan never changes, so this device keeps it. */
 async function loadPlan(name) {
-  const cache = await planCache;
-  const kept = await cache?.match(`/${name}`);
+  const kept = localStorage.getItem(PLAN_CACHE) && (await caches.match(`/${name}`).catch(() => undefined));
   if (kept) return kept.json();
   const plan = await call('catalog.CatalogService', 'GetSeatingPlan', { name });
-  setTimeout(() => cache?.put(`/${name}`, Response.json(plan)).catch(() => {}), KEEP_PLAN_AFTER_MS);
+  setTimeout(() => keepPlan(name, plan).catch(() => {}), KEEP_PLAN_AFTER_MS);
   return plan;
+}
+
+/** Fails on pages without TLS, which have no caches. */
+async function keepPlan(name, plan) {
+  const cache = await caches.open(PLAN_CACHE);
+  await cache.put(`/${name}`, Response.json(plan));
+  localStorage.setItem(PLAN_CACHE, '1');
 }

@@ -55,25 +55,26 @@ export const money = (amount) =>
     trailingZeroDisplay: 'stripIfInteger',
   }).format(nanos(amount) / 1e9);
 
-const CLOCK = { hour: '2-digit', minute: '2-digit' };
 let timeZone;
 
 /** Events are announced in the time of their venue, wherever the reader is. */
 export function setTimeZone(name) {
-  try {
-    formatter('DateTimeFormat', { timeZone: name, ...CLOCK });
-    timeZone = name;
-    language.set(language.value);
-  } catch {
-    // This browser does not know it and keeps its own.
-  }
+  timeZone = name;
+  language.set(language.value);
 }
 
-const date = (options) => (time) => formatter('DateTimeFormat', { timeZone, ...options }).format(new Date(time));
+const date = (options) => (time) => {
+  try {
+    return formatter('DateTimeFormat', { timeZone, ...options }).format(new Date(time));
+  } catch {
+    // This browser does not know the time zone and keeps its own.
+    return formatter('DateTimeFormat', options).format(new Date(time));
+  }
+};
 
 export const longDate = date({ weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
 export const shortDate = date({ weekday: 'short', day: 'numeric', month: 'short' });
-export const clock = date(CLOCK);
+export const clock = date({ hour: '2-digit', minute: '2-digit' });
 export const dayOfMonth = date({ day: 'numeric' });
 /** With the year, unless it is this one. */
 export const monthName = (time) =>
