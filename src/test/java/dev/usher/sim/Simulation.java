@@ -15,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Runs a Raft group in one thread, from one seed. In the first phase, faults are injected and
@@ -286,6 +287,21 @@ final class Simulation {
     } else if (node.engine.role() == RaftStatus.Role.LEADER) {
       step(node, new Input.RecordHistory(new HistoryId("history-" + clients.newId())));
     }
+  }
+
+  /** The conditions that nodes have told and their receivers have not seen yet. */
+  Stream<NodeCondition> conditionsInFlight() {
+    return events.queue.stream()
+        .flatMap(
+            next -> {
+              if (next.event() instanceof SimulationEvent.Late late
+                  && late.input() instanceof Input.ConditionReported report) {
+                return Stream.of(report.condition());
+              }
+              return next.event() instanceof SimulationEvent.Deliver deliver
+                  ? Stream.ofNullable(deliver.condition())
+                  : Stream.empty();
+            });
   }
 
   boolean isCommitted(long index) {

@@ -37,6 +37,12 @@ class SimulationTest {
     assertThat(run(60_005_416).committed()).isPositive();
   }
 
+  /** The leader would see two wrong clocks of three, and follow them (decision 51). */
+  @Test
+  void noSecondClockJumpsWhileAMessageCarriesTheWrongTimeOfTheFirst() {
+    assertThat(run(70_086_967).committed()).isPositive();
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {3, 17, 8_160, 5_000_730})
   void theSameSeedGivesTheSameTrace(long seed) {

@@ -13,8 +13,8 @@ import java.util.TreeMap;
  *
  * <p>Voters tell their clocks with their responses, so a new leader has learned a majority's with
  * its votes. A clock is remembered as its distance from this node's monotonic clock, so it counts
- * after its node has stopped. A response that was delayed makes a clock look late, which can slow
- * log time for a moment but never makes anything expire early.
+ * after its node has stopped. A response that was delayed makes a right clock look late, which can
+ * slow log time for a moment, and a corrected one look wrong again until the next response.
  *
  * <p>Log time never decreases. When it is ahead of the clocks, because they were set back or an
  * entry of an older version followed a wrong one, it advances at half their speed until they have
