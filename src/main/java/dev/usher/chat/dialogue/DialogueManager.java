@@ -233,9 +233,22 @@ public final class DialogueManager {
                 one ->
                     interpreter.withDaysOfEvent(
                         conversation, one.nluResult(), one.text(), one.catalog()))
+            .map(message -> withEventJustBooked(conversation, message))
             .map(Conversation.Request::of);
     return conversation.withLater(
         Stream.concat(conversation.task().later().stream(), added).limit(MAX_LATER).toList());
+  }
+
+  /** "Cancel that and book three instead" stays with the event. */
+  private static NluResult withEventJustBooked(Conversation conversation, NluResult message) {
+    var booking = conversation.task().recentBooking();
+    return conversation.lastAct() == SystemAct.DONE
+            && !booking.isEmpty()
+            && message.intent() == IntentId.BOOK_TICKETS
+            && !message.has(SlotId.EVENT)
+            && !message.has(SlotId.DATE)
+        ? message.with(SlotId.EVENT, List.of(booking.substring(0, booking.indexOf('/'))))
+        : message;
   }
 
   /** The first action of a turn that only names a card to pay with. */
