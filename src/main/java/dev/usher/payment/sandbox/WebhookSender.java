@@ -44,6 +44,7 @@ final class WebhookSender implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookSender.class);
   private static final int MAX_EVENTS_PER_POLL = 256;
+  private static final int MAX_IN_FLIGHT = 128;
   private static final int MAX_CONNECTIONS_PER_SERVER = 4;
   private static final Timeout TIMEOUT = Timeout.ofSeconds(10);
   private static final RequestConfig REQUEST =
@@ -87,7 +88,8 @@ final class WebhookSender implements AutoCloseable {
     this.schedules =
         this.endpoints.keySet().stream()
             .collect(
-                Collectors.toUnmodifiableMap(endpoint -> endpoint, any -> new DeliverySchedule()));
+                Collectors.toUnmodifiableMap(
+                    endpoint -> endpoint, any -> new DeliverySchedule(MAX_IN_FLIGHT)));
     this.json = json;
     this.faults = faults;
     this.nowMs = nowMs;
@@ -255,7 +257,6 @@ final class WebhookSender implements AutoCloseable {
    * <p>Bounded, because it is only given the oldest events.
    */
   static final class DeliverySchedule {
-    static final int MAX_IN_FLIGHT = 128;
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofHours(1));
 
@@ -280,7 +281,12 @@ final class WebhookSender implements AutoCloseable {
 
     private final Map<String, PlannedDelivery> plans = new HashMap<>();
     private final Map<String, PlannedDelivery> inFlight = new HashMap<>();
+    private final int maxInFlight;
     private boolean failing;
+
+    DeliverySchedule(int maxInFlight) {
+      this.maxInFlight = maxInFlight;
+    }
 
     /**
      * Returns the events to send now. They are in flight until {@link #failed} or {@link #remove}.
@@ -300,7 +306,7 @@ final class WebhookSender implements AutoCloseable {
           plan = planner.plan(event);
           plans.put(event.id(), plan);
         }
-        if (plan.dueMs() <= nowMs && inFlight.size() < (failing ? 1 : MAX_IN_FLIGHT)) {
+        if (plan.dueMs() <= nowMs && inFlight.size() < (failing ? 1 : maxInFlight)) {
           plans.remove(event.id());
           inFlight.put(event.id(), plan);
           due.add(new DueDelivery(event, plan.copies()));

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DeliveryScheduleTest {
-  private final WebhookSender.DeliverySchedule line = new WebhookSender.DeliverySchedule();
+  private final WebhookSender.DeliverySchedule line = new WebhookSender.DeliverySchedule(16);
   private final List<String> planned = new ArrayList<>();
 
   @Test
