@@ -143,7 +143,7 @@ final class AuditFile implements AutoCloseable {
   /** Without what the audit does not need: decline code and next action. */
   private static void write(Payment payment, DataOutputStream out) throws IOException {
     out.writeUTF(payment.paymentId());
-    out.writeByte(payment.state().ordinal());
+    out.writeUTF(payment.state().name());
     out.writeUTF(payment.userId());
     out.writeUTF(payment.bookingName());
     out.writeUTF(payment.bookingId());
@@ -157,7 +157,7 @@ final class AuditFile implements AutoCloseable {
 
   private static Payment readPayment(DataInputStream in) throws IOException {
     var paymentId = in.readUTF();
-    var state = PaymentState.values()[in.readByte()];
+    var state = PaymentState.valueOf(in.readUTF());
     var userId = in.readUTF();
     var bookingName = in.readUTF();
     var bookingId = in.readUTF();

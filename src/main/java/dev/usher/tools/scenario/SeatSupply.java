@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.Pagination;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,6 +90,11 @@ public final class SeatSupply implements AutoCloseable {
           () -> {
             try {
               publish();
+            } catch (CallFailedException e) {
+              // Closing interrupts the call.
+              if (!publisher.isShutdown()) {
+                throw e;
+              }
             } finally {
               pendingSeats.addAndGet(-SEATS);
             }
