@@ -26,7 +26,7 @@ class LoadIT {
                 fixture.cluster(),
                 sale.anonymous(),
                 sale.operator(),
-                new ProgressDisplay(terminal, terminal.err()))
+                new ProgressDisplay(terminal, System.err))
             .run(sale.price(), TestCard.OK.card(), TestCard.DECLINED.card());
 
     assertThat(report.checks())
