@@ -237,6 +237,8 @@ final class EndToEndFixture implements AutoCloseable {
    * Waits until no saga or settlement is pending, then checks that the audit finds no difference.
    */
   void assertSeatsAndMoneyAgree() {
+    // An orphan authorization that waits for the next cleanup does not count as pending.
+    settledLedgerTotals();
     assertThat(Poll.untilTrue(LONG_TIMEOUT, () -> pendingCount(reconcile()) == 0))
         .as("no saga or settlement is pending (G6)")
         .isTrue();
