@@ -69,8 +69,10 @@ public sealed interface Input {
   /**
    * The condition of this node has changed, or another member has told its own. Call it before the
    * message that came with it.
+   *
+   * @param term of that message; 0 for this node's own condition
    */
-  record ConditionReported(NodeId node, NodeCondition condition) implements Input {}
+  record ConditionReported(NodeId node, long term, NodeCondition condition) implements Input {}
 
   /**
    * Another node has closed its connection to this one, so its process has probably ended. A hint

@@ -159,12 +159,13 @@ final class AlgorithmBugs {
 
   static List<Output> leadsWithAFullDisk(
       Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
-    if (input instanceof Input.ConditionReported(NodeId node, NodeCondition condition)) {
+    if (input instanceof Input.ConditionReported(NodeId node, long term, NodeCondition condition)) {
       if (node.equals(memory.settings.self())) {
         memory.isDiskFull = condition.isDiskFull();
       }
       return memory.core.step(
-          now, new Input.ConditionReported(node, new NodeCondition(condition.wallMs(), false)));
+          now,
+          new Input.ConditionReported(node, term, new NodeCondition(condition.wallMs(), false)));
     }
     if (memory.isDiskFull) {
       if (input instanceof Input.Propose proposal) {
@@ -204,8 +205,8 @@ final class AlgorithmBugs {
       Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
     return memory.core.step(
         now,
-        input instanceof Input.ConditionReported(NodeId node, NodeCondition condition)
-            ? new Input.ConditionReported(node, new NodeCondition(0, condition.isDiskFull()))
+        input instanceof Input.ConditionReported(NodeId node, long term, NodeCondition condition)
+            ? new Input.ConditionReported(node, term, new NodeCondition(0, condition.isDiskFull()))
             : input);
   }
 }

@@ -15,7 +15,6 @@ import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Runs a Raft group in one thread, from one seed. In the first phase, faults are injected and
@@ -259,7 +258,8 @@ final class Simulation {
       return;
     }
     if (event.condition() != null) {
-      step(to, new Input.ConditionReported(hello.from(), event.condition()));
+      step(
+          to, new Input.ConditionReported(hello.from(), event.message().term(), event.condition()));
     }
     step(to, new Input.Received(hello.from(), hello.directory(), event.message()));
   }
@@ -267,7 +267,7 @@ final class Simulation {
   private void tick(SimulatedNode node) {
     if (node.wasDiskFull != node.disk.isFull) {
       node.wasDiskFull = node.disk.isFull;
-      step(node, new Input.ConditionReported(node.id, node.condition(nowUs)));
+      step(node, new Input.ConditionReported(node.id, 0, node.condition(nowUs)));
     }
     step(node, new Input.Tick());
     if (parameters.hasHistory() && !node.hasHistory()) {
@@ -287,21 +287,6 @@ final class Simulation {
     } else if (node.engine.role() == RaftStatus.Role.LEADER) {
       step(node, new Input.RecordHistory(new HistoryId("history-" + clients.newId())));
     }
-  }
-
-  /** The conditions that nodes have told and their receivers have not seen yet. */
-  Stream<NodeCondition> conditionsInFlight() {
-    return events.queue.stream()
-        .flatMap(
-            next -> {
-              if (next.event() instanceof SimulationEvent.Late late
-                  && late.input() instanceof Input.ConditionReported report) {
-                return Stream.of(report.condition());
-              }
-              return next.event() instanceof SimulationEvent.Deliver deliver
-                  ? Stream.ofNullable(deliver.condition())
-                  : Stream.empty();
-            });
   }
 
   boolean isCommitted(long index) {

@@ -37,9 +37,8 @@ class SimulationTest {
     assertThat(run(60_005_416).committed()).isPositive();
   }
 
-  /** The leader would see two wrong clocks of three, and follow them (decision 51). */
   @Test
-  void noSecondClockJumpsWhileAMessageCarriesTheWrongTimeOfTheFirst() {
+  void aLateResponseWithACorrectedClockDoesNotSideWithASecondWrongClock() {
     assertThat(run(70_086_967).committed()).isPositive();
   }
 

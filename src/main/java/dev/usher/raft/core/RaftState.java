@@ -264,7 +264,8 @@ final class RaftState {
       return;
     }
     conditions.put(report.node(), report.condition());
-    if (report.condition().wallMs() > 0) {
+    // A response of an earlier term may be of any age, and its clock may have been corrected since.
+    if (report.term() >= term() && report.condition().wallMs() > 0) {
       logClock.reported(report.node(), report.condition().wallMs());
     }
   }

@@ -270,7 +270,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (condition.isDiskFull() != reported.isDiskFull()
         || condition.isBehind() != reported.isBehind()) {
       reported = condition;
-      step(new Input.ConditionReported(node.settings().self(), condition));
+      step(new Input.ConditionReported(node.settings().self(), 0, condition));
     }
   }
 
@@ -349,7 +349,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (isResponse(peer.message())) {
       // A node that went back to an older version says nothing any more.
       step(
-          new Input.ConditionReported(peer.from(), peer.condition().orElse(NodeCondition.UNKNOWN)));
+          new Input.ConditionReported(
+              peer.from(), peer.message().term(), peer.condition().orElse(NodeCondition.UNKNOWN)));
     }
     step(new Input.Received(peer.from(), peer.directory(), peer.message()));
   }

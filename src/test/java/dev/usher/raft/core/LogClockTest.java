@@ -52,6 +52,22 @@ class LogClockTest {
   }
 
   @Test
+  void theClockInAResponseOfAnEarlierTermDoesNotCount() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    TestNode first = cluster.awaitLeader();
+    TestNode second = cluster.others(first).getFirst();
+    first.wallSkewMs = DAY_MS;
+    var late = first.condition();
+    first.wallSkewMs = 0;
+    lead(cluster, second);
+
+    second.wallSkewMs = DAY_MS;
+    second.step(late);
+
+    assertThat(propose(cluster, second)).isLessThan(WALL + DAY_MS / 2);
+  }
+
+  @Test
   void aLeaderWhoseClockIsBehindDoesNotSlowLogTime() {
     RaftTestCluster cluster = new RaftTestCluster(3);
     TestNode leader = cluster.awaitLeader();

@@ -166,7 +166,8 @@ final class TestNode {
 
   /** What other nodes get with this node's responses. */
   Input.ConditionReported condition() {
-    return new Input.ConditionReported(id, new NodeCondition(now().wallMs(), diskFull, behind));
+    return new Input.ConditionReported(
+        id, status().term(), new NodeCondition(now().wallMs(), diskFull, behind));
   }
 
   RaftCore.ClockReading now() {
