@@ -25,9 +25,9 @@
     <pekko.version>1.2.1</pekko.version>
     <pekko.http.version>1.3.0</pekko.http.version>
     <pekko.grpc.version>1.1.1</pekko.grpc.version>
-    <protobuf.version>3.25.9</protobuf.version>
+    <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <errorprone.version>2.52.0</errorprone.version>
@@ -71,7 +71,7 @@
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
-        <version>2.13.2</version>
+        <version>2.15.0</version>
       </dependency>
       <!-- protobuf-java-util asks for an older one than grpc-java needs. -->
       <dependency>

@@ -8,9 +8,8 @@ import java.util.stream.Collectors;
 
 /** Formats messages as proto3 JSON, including fields with default values. */
 public final class ProtoJson {
-  @SuppressWarnings("deprecation") // the replacement requires protobuf 4
   private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().includingDefaultValueFields();
+      JsonFormat.printer().alwaysPrintFieldsWithNoPresence();
 
   private ProtoJson() {}
 
