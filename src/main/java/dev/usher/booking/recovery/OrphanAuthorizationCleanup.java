@@ -97,11 +97,12 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   }
 
   /**
-   * Whether an authorization is so recent that a saga may still commit it, without a record in the
-   * journal.
+   * Whether an authorization without a booking is still in order: a saga may commit it, or the
+   * cleanup has not had its turn. That takes one interval to find it, and is given another to void
+   * it.
    */
   public boolean isRecent(Payment payment) {
-    return payment.createTimeMs() > latestOrphanMs();
+    return payment.createTimeMs() > latestOrphanMs() - 2 * timing.interval().toMillis();
   }
 
   @Override

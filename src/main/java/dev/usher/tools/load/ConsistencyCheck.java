@@ -94,7 +94,7 @@ final class ConsistencyCheck {
 
   private void checkNothingPending() {
     long begin = System.nanoTime();
-    boolean settled = Poll.untilTrue(SETTLE_TIMEOUT, () -> pendingCount() == 0);
+    boolean settled = Poll.untilTrue(SETTLE_TIMEOUT, () -> pendingCount(reconcile()) == 0);
     checks.check(
         "nothing-pending",
         settled,
@@ -102,16 +102,11 @@ final class ConsistencyCheck {
             ? "No saga or settlement is pending after %.1f s"
                 .formatted((System.nanoTime() - begin) / (double) TimeUnit.SECONDS.toNanos(1))
             : "%d sagas or settlements are still pending after %d s"
-                .formatted(pendingCount(), SETTLE_TIMEOUT.toSeconds()));
+                .formatted(pendingCount(reconcile()), SETTLE_TIMEOUT.toSeconds()));
   }
 
-  /**
-   * The report does not count an orphan authorization that is due and waits for the next cleanup.
-   */
-  private int pendingCount() {
-    int open = sandbox.ledgerTotals(price.getCurrencyCode()).openAuthorizations();
-    var report = reconcile();
-    return Math.max(open, report.getPendingSagaCount() + report.getPendingSettlementCount());
+  private static int pendingCount(ReconcilePaymentsResponse report) {
+    return report.getPendingSagaCount() + report.getPendingSettlementCount();
   }
 
   private ReconcilePaymentsResponse reconcile() {

@@ -20,6 +20,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PaymentReconciliationTest {
   @RegisterExtension static final BookingFixtureExtension fixtures = new BookingFixtureExtension();
@@ -63,15 +65,16 @@ class PaymentReconciliationTest {
     assertThat(fixture.fakeProvider.count(PaymentState.VOIDED)).isOne();
   }
 
-  @Test
-  void aRecentAuthorizationBelongsToASagaThatMayStillRun() {
+  @ParameterizedTest
+  @ValueSource(longs = {30_000, 60_010})
+  void anAuthorizationIsPendingWhileItsSagaMayRunAndUntilTheNextCleanup(long nowMs) {
     var order = BookingOrder.of(order("ann", "r1", "a-1"));
     BookingFixture.await(fixture.authorize(order));
     reconciliation =
         new PaymentReconciliation(
             fixture.backend,
             fixture.pendingSagas,
-            fixture.orphans(Duration.ofMinutes(1), () -> 30_000),
+            fixture.orphans(Duration.ofMinutes(1), () -> nowMs),
             directory);
 
     var report = run(true);

@@ -235,7 +235,8 @@ public final class EdgeFixture implements AutoCloseable {
 
   private static PaymentReconciliation reconciliation(BookingBackend backend) {
     var sagas = new PendingSagas(backend.directory(), TIMEOUT);
-    var timing = new RecoveryTask.Timing(TIMEOUT, Duration.ZERO, new Backoff(TIMEOUT, TIMEOUT), 1);
+    var timing =
+        new RecoveryTask.Timing(Duration.ZERO, Duration.ZERO, new Backoff(TIMEOUT, TIMEOUT), 1);
     return new PaymentReconciliation(
         backend,
         sagas,
