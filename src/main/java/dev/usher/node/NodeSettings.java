@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -351,6 +352,10 @@ public record NodeSettings(
       if (text.isEmpty()) {
         throw new ConfigurationException(
             file + " is empty; it must contain the secret on one line");
+      }
+      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+        throw new ConfigurationException(
+            "every user of this machine may read " + file + "; run: chmod o= " + file);
       }
       return text;
     } catch (IOException e) {

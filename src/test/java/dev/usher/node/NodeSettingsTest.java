@@ -8,6 +8,7 @@ import dev.usher.tls.TlsCredentials.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -168,6 +169,17 @@ class NodeSettingsTest {
     assertThatThrownBy(() -> NodeSettings.secret(empty))
         .isInstanceOf(NodeSettings.ConfigurationException.class)
         .hasMessageContaining("must contain the secret on one line");
+  }
+
+  @Test
+  void aSecretThatEverybodyMayReadIsRefused() throws IOException {
+    var file = Files.writeString(dir.resolve("key"), "sk_test_1\n");
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+    assertThat(NodeSettings.secret(file)).isEqualTo("sk_test_1");
+
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
+
+    assertThatThrownBy(() -> NodeSettings.secret(file)).hasMessageEndingWith("chmod o= " + file);
   }
 
   private NodeSettings load(String text) throws IOException {
