@@ -1,12 +1,17 @@
 package dev.usher.trace;
 
+import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanContext;
 import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.TraceFlags;
+import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.api.trace.TracerProvider;
 import io.opentelemetry.api.trace.propagation.W3CTraceContextPropagator;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.exporter.otlp.http.trace.OtlpHttpSpanExporter;
 import io.opentelemetry.sdk.resources.Resource;
+import io.opentelemetry.sdk.trace.IdGenerator;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.export.BatchSpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
@@ -22,7 +27,7 @@ public final class CallTracer implements AutoCloseable {
   /** The caller's span, as W3C Trace Context defines it. */
   public static final String HEADER = "traceparent";
 
-  /** Makes no spans. Log lines still have the trace id that a caller sends. */
+  /** Makes no spans. Each call still has a trace id for its log lines. */
   public static final CallTracer OFF = new CallTracer(TracerProvider.noop());
 
   /** Further spans are dropped while the collector is slow. Each takes less than a kilobyte. */
@@ -32,12 +37,10 @@ public final class CallTracer implements AutoCloseable {
 
   private final TracerProvider provider;
   private final Tracer tracer;
-  private final boolean isOn;
 
   private CallTracer(TracerProvider provider) {
     this.provider = provider;
     this.tracer = provider.get("dev.usher");
-    this.isOn = provider instanceof SdkTracerProvider;
   }
 
   /**
@@ -74,9 +77,6 @@ public final class CallTracer implements AutoCloseable {
       Optional<String> traceparent,
       Function<Throwable, String> errorType,
       Supplier<CompletionStage<T>> call) {
-    if (!isOn && traceparent.isEmpty()) {
-      return call.get();
-    }
     // Without tracestate: it is a stranger's text, and would be in every span.
     var caller =
         W3CTraceContextPropagator.getInstance()
@@ -90,9 +90,20 @@ public final class CallTracer implements AutoCloseable {
             .setParent(caller)
             .setSpanKind(SpanKind.SERVER)
             .startSpan();
-    var context = new TraceContext(tracer, span);
+    var context =
+        new TraceContext(tracer, span.getSpanContext().isValid() ? span : unrecordedSpan());
     // Continues in the call's context, because an internal error is logged after it.
     return context.runSpan(span, context, call, errorType);
+  }
+
+  private static Span unrecordedSpan() {
+    var ids = IdGenerator.random();
+    return Span.wrap(
+        SpanContext.create(
+            ids.generateTraceId(),
+            ids.generateSpanId(),
+            TraceFlags.getDefault(),
+            TraceState.getDefault()));
   }
 
   /** Sends the queued spans, unless the collector takes too long. */

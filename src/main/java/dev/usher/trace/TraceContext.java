@@ -45,11 +45,15 @@ public final class TraceContext {
     return CURRENT.get();
   }
 
+  private boolean isRecorded() {
+    return span.getSpanContext().isSampled();
+  }
+
   /** Runs a step of a saga in a span of its own. */
   public <T> CompletionStage<T> step(
       String kind, String bookingId, Supplier<CompletionStage<T>> work) {
-    if (!isTraced) {
-      return work.get();
+    if (!isRecorded()) {
+      return resumeAfter(run(work));
     }
     var step = child("saga " + kind).setAttribute("usher.booking", bookingId).startSpan();
     return runSpan(step, new TraceContext(tracer, step), work, TraceContext::typeOf);
@@ -64,8 +68,8 @@ public final class TraceContext {
   public static <T> CompletionStage<T> waitFor(
       String operation, String target, Supplier<CompletionStage<T>> request) {
     var context = current();
-    if (!context.isTraced) {
-      return request.get();
+    if (!context.isRecorded()) {
+      return context.resumeAfter(NONE.run(request));
     }
     var wait = context.child(operation + " " + target).setSpanKind(SpanKind.CLIENT).startSpan();
     return context.runSpan(
@@ -142,6 +146,9 @@ public final class TraceContext {
 
   private <T> T run(Supplier<T> work) {
     var before = current();
+    if (before == this) {
+      return work.get();
+    }
     makeCurrent();
     try {
       return work.get();

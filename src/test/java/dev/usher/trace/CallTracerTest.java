@@ -81,8 +81,16 @@ class CallTracerTest {
   }
 
   @Test
-  void withoutATraceNoStageIsAdded() {
-    assertThat(call(CallTracer.OFF, Optional.empty(), () -> waitFor("provider"))).isSameAs(answer);
+  void logLinesOfACallWithoutATraceHaveAnIdOfTheirOwn() {
+    var logged =
+        call(
+            CallTracer.OFF,
+            Optional.empty(),
+            () -> waitFor("provider").thenApply(done -> MDC.get(TraceContext.LOG_KEY)));
+
+    answer.complete("");
+
+    assertThat(logged.toCompletableFuture().join()).matches("[0-9a-f]{32}");
   }
 
   private static CompletionStage<String> call(
