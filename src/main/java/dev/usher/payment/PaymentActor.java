@@ -253,7 +253,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
 
   private Behavior<Command> onCall(Call<?> call) {
     var lane = laneOf(call);
-    if (waiting >= limits.maxQueued() && !(lane.waiting.isEmpty() && canSend(lane))) {
+    if (waiting >= maxQueued(call.endpoint()) && !(lane.waiting.isEmpty() && canSend(lane))) {
       call.failNotSent(OVERLOADED);
       return this;
     }
@@ -265,6 +265,14 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     waiting++;
     sendWaiting();
     return this;
+  }
+
+  /** Half of the queue is kept for calls that move money. */
+  private int maxQueued(Endpoint endpoint) {
+    return switch (endpoint) {
+      case AUTHORIZATIONS, SETTLEMENTS -> limits.maxQueued();
+      case QUERIES, PAYMENT_METHODS -> limits.maxQueued() / 2;
+    };
   }
 
   private Lane laneOf(Call<?> call) {

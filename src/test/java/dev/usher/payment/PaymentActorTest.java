@@ -206,6 +206,21 @@ class PaymentActorTest {
   }
 
   @Test
+  void queriesLeaveRoomInTheQueueForAuthorizations() throws Exception {
+    var held = new HeldProvider();
+    var payments = KIT.spawn(PaymentActor.create(held.provider, new PaymentActor.Limits(1, 2, 0)));
+    capture(payments, "pi_1", TIMEOUT);
+    for (int i = 0; i < 2; i++) {
+      payments.tell(new PaymentActor.Find("pi_1", TIMEOUT, KIT.system().ignoreRef()));
+    }
+    authorize(payments, TIMEOUT);
+    assertThat(held.nextCall()).isEqualTo("capture");
+    held.answerOne();
+
+    assertThat(held.nextCall()).isEqualTo("authorize");
+  }
+
+  @Test
   void capturesYieldToAuthorizations() throws Exception {
     var held = new HeldProvider();
     var payments = KIT.spawn(PaymentActor.create(held.provider, new PaymentActor.Limits(1, 9, 0)));
