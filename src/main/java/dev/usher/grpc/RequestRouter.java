@@ -1,10 +1,14 @@
 package dev.usher.grpc;
 
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.grpc.limit.CallLimits;
 import dev.usher.grpc.limit.ClientAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -40,6 +44,16 @@ public final class RequestRouter {
 
   /** Flag and length before each message (gRPC over HTTP/2, "Length-Prefixed-Message"). */
   static final int FRAME_HEADER_BYTES = 5;
+
+  /**
+   * Pekko compresses every response if the client accepts that. Those of other methods are so small
+   * that it would only cost time.
+   */
+  private static final Set<String> COMPRESSED_METHODS =
+      Set.of(
+          BookingService.name + "/ListSeats",
+          CatalogService.name + "/GetSeatingPlan",
+          ClusterService.name + "/ExportSnapshot");
 
   /** One service's handler, as generated. */
   @FunctionalInterface
@@ -121,6 +135,9 @@ public final class RequestRouter {
               .addHeader(RawHeader.create(ClientAddress.HEADER, client.toHeader()));
     } catch (ApiErrors.CallException invalidTimeout) {
       return reject(request, invalidTimeout);
+    }
+    if (!COMPRESSED_METHODS.contains(method)) {
+      limited = limited.removeHeader("grpc-accept-encoding");
     }
     return drainControl.admit(
         service, limited, client.isLimited() ? counted(client, handler) : handler, this::reject);

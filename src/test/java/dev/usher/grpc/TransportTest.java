@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.api.catalog.v1.CatalogService;
@@ -23,13 +25,16 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAuthActor;
 import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -166,6 +171,27 @@ class TransportTest {
                     CallOptions.DEFAULT.withCompression("gzip"),
                     say("hello")));
     assertThat(ApiError.of(thrown).reason()).isEqualTo("ENCODING_UNSUPPORTED");
+  }
+
+  @Test
+  void onlyResponsesThatCanBeLargeAreCompressed() {
+    var seats = ListSeatsRequest.newBuilder().setParent("events/hamlet").build();
+
+    assertThat(responseEncoding(BookingService.name + "/ListSeats", seats)).isEqualTo("gzip");
+    assertThat(responseEncoding(CHAT, say("hello"))).isEqualTo("identity");
+  }
+
+  private static String responseEncoding(String method, Message request) {
+    var headers = new AtomicReference<>(new Metadata());
+    ClientCalls.blockingUnaryCall(
+        ClientInterceptors.intercept(
+            edge.client.with(GrpcTestClient.bearer(TestAuthActor.ALICE)),
+            MetadataUtils.newCaptureMetadataInterceptor(headers, new AtomicReference<>())),
+        GrpcTestClient.descriptor(MethodType.UNARY, method, request, Empty.getDefaultInstance()),
+        CallOptions.DEFAULT,
+        request);
+    return String.valueOf(
+        headers.get().get(Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER)));
   }
 
   @Test

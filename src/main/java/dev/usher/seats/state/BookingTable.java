@@ -87,7 +87,10 @@ final class BookingTable {
 
   /** Makes the bookings of an event neighbours. */
   private static final Comparator<ResourceKey> BY_EVENT =
-      Comparator.comparing(ResourceKey::eventId).thenComparing(ResourceKey::id);
+      (a, b) ->
+          a.eventId().equals(b.eventId())
+              ? a.id().compareTo(b.id())
+              : a.eventId().compareTo(b.eventId());
 
   private final EventTable events;
   private final BookingArchive archive;

@@ -122,6 +122,12 @@ class BookingServiceTest {
   }
 
   @Test
+  void aBookingCannotWaitForItsCancellation() {
+    var request = CreateBookingRequest.newBuilder().setWaitFor(Booking.State.STATE_CANCELLED);
+    assertThat(refused("CreateBooking", request.build()).fields()).contains("wait_for");
+  }
+
+  @Test
   void theSameRequestIdIsTheSameHold() {
     assertThat(hold("again", plays.seat(1))).isEqualTo(hold("again", plays.seat(1)));
   }
