@@ -32,7 +32,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -56,9 +55,6 @@ final class EndToEndFixture implements AutoCloseable {
    * saga has died: they are voided after a minute.
    */
   static final Duration LONG_TIMEOUT = Duration.ofMinutes(3);
-
-  /** Longer than the delay and the retry interval of a pending settlement. */
-  private static final Duration QUIET = Duration.ofSeconds(7);
 
   private final LocalCluster cluster;
   private final Thread onExit;
@@ -197,24 +193,6 @@ final class EndToEndFixture implements AutoCloseable {
         .orElseThrow(() -> new AssertionError("no leader of " + GROUP));
   }
 
-  /** The commit index of {@link #GROUP}, once it has not changed for {@link #QUIET}. */
-  long quietCommitIndex() {
-    var last = new AtomicLong(-1);
-    var since = new AtomicLong();
-    return Poll.until(
-            TIMEOUT,
-            () -> {
-              long now = leaderExcept(Set.of()).commitIndex();
-              if (last.getAndSet(now) != now) {
-                since.set(System.nanoTime());
-              }
-              return System.nanoTime() - since.get() >= QUIET.toNanos()
-                  ? Optional.of(now)
-                  : Optional.<Long>empty();
-            })
-        .orElseThrow(() -> new AssertionError("the log of " + GROUP + " keeps growing"));
-  }
-
   ProcessSpec node(String id) {
     return cluster.layout().node(id).orElseThrow();
   }
@@ -237,8 +215,6 @@ final class EndToEndFixture implements AutoCloseable {
    * Waits until no saga or settlement is pending, then checks that the audit finds no difference.
    */
   void assertSeatsAndMoneyAgree() {
-    // An orphan authorization that waits for the next cleanup does not count as pending.
-    settledLedgerTotals();
     assertThat(Poll.untilTrue(LONG_TIMEOUT, () -> pendingCount(reconcile()) == 0))
         .as("no saga or settlement is pending (G6)")
         .isTrue();
@@ -278,7 +254,7 @@ final class EndToEndFixture implements AutoCloseable {
   @Override
   public void close() {
     sale.close();
-    cluster.close();
+    cluster.killAll();
     Runtime.getRuntime().removeShutdownHook(onExit);
     ClusterLayoutWriter.delete(cluster.layout());
   }

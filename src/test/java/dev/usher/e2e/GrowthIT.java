@@ -90,7 +90,7 @@ class GrowthIT {
     if (sale != null) {
       sale.close();
     }
-    cluster.close();
+    cluster.killAll();
   }
 
   @Test

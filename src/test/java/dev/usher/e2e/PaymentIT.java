@@ -25,8 +25,8 @@ class PaymentIT {
     Buyer declined = buyer.withCard(TestCard.DECLINED.card());
     String seat = fixture.freshSeat();
     var before = fixture.settledLedgerTotals();
-    long log = fixture.quietCommitIndex();
-    long term = fixture.leaderExcept(Set.of()).term();
+    fixture.assertSeatsAndMoneyAgree();
+    var first = fixture.leaderExcept(Set.of());
 
     var refusal =
         catchThrowableOfType(CallFailedException.class, () -> declined.book(fixture.event(), seat));
@@ -44,9 +44,10 @@ class PaymentIT {
     assertThat(fixture.settledLedgerTotals()).isEqualTo(before);
     // G5: a declined payment proposes nothing, so the log did not grow, except for one entry per
     // election.
-    long after = fixture.quietCommitIndex();
-    long elections = fixture.leaderExcept(Set.of()).term() - term;
-    assertThat(after).isBetween(log, log + elections);
+    fixture.assertSeatsAndMoneyAgree();
+    var last = fixture.leaderExcept(Set.of());
+    assertThat(last.commitIndex() - first.commitIndex())
+        .isLessThanOrEqualTo(last.term() - first.term());
 
     Booking paid = buyer.book(fixture.event(), seat);
     assertThat(paid.getSeatsList()).containsExactly(seat);

@@ -215,6 +215,15 @@ public final class LocalCluster implements AutoCloseable {
     PidFile.delete(spec.pidFile());
   }
 
+  /**
+   * Kills all nodes and stops the sandbox. Seconds faster than {@link #stop}, which hands work
+   * over.
+   */
+  public void killAll() {
+    layout.nodes().stream().filter(node -> running(node).isPresent()).forEach(this::kill);
+    stop();
+  }
+
   /** Suspends a process with SIGSTOP: its connections stay open, and it does not answer. */
   public void freeze(ProcessSpec spec) {
     signal(spec, "STOP");

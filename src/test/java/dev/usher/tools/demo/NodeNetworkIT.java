@@ -73,7 +73,7 @@ class NodeNetworkIT {
             .isTrue();
       }
     } finally {
-      cluster.close();
+      cluster.killAll();
     }
   }
 
