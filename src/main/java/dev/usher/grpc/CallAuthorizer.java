@@ -3,6 +3,7 @@ package dev.usher.grpc;
 import com.google.protobuf.Message;
 import dev.usher.auth.AuthProtocol;
 import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.Role;
 import dev.usher.grpc.limit.CallLimits;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.replica.GroupUnavailableException;
@@ -156,6 +157,46 @@ public final class CallAuthorizer {
     }
   }
 
+  /**
+   * Runs work that takes milliseconds of processor time, such as a password hash or a response with
+   * all seats. An address does one such thing at a time.
+   */
+  public <T> CompletionStage<T> inTurn(CallContext call, Supplier<CompletionStage<T>> work) {
+    if (!call.client().isLimited()) {
+      return work.get();
+    }
+    var turn = limits.requestTurn(call.client());
+    if (turn.isEmpty()) {
+      return CompletableFuture.failedFuture(ApiErrors.overloaded());
+    }
+    var result = new CompletableFuture<T>();
+    TraceContext.current()
+        .resumeAfter(turn.get().thenApplyAsync(begun -> call, system.executionContext()))
+        .thenAccept(this::admitAfterWait)
+        .thenCompose(admitted -> work.get())
+        .whenComplete(
+            (value, failure) -> {
+              // The stages that encode the response run here, and belong to the turn.
+              if (failure == null) {
+                result.complete(value);
+              } else {
+                result.completeExceptionally(failure);
+              }
+              limits.endTurn(call.client());
+            });
+    return result;
+  }
+
+  private void admitAfterWait(CallContext call) {
+    if (call.isExpired()) {
+      throw ApiErrors.deadlineExceeded();
+    }
+    var refusal = limits.beginTurn(call.client());
+    if (refusal.isPresent()) {
+      throw ApiErrors.rateLimited(refusal.get());
+    }
+  }
+
   private <T> Source<T, NotUsed> counted(CallContext call, Source<T, NotUsed> stream) {
     var caller =
         limits.streamCaller(call.client(), call.caller().map(AuthProtocol.Principal::userId));
@@ -164,23 +205,27 @@ public final class CallAuthorizer {
           ErrorReason.RATE_LIMITED,
           "You have " + caller.maxStreams() + " open streams at this node. Close one first.");
     }
-    return stream.watchTermination(
-        (started, end) -> {
-          end.whenComplete((done, failure) -> limits.closeStream(caller));
-          return started;
-        });
+    return stream
+        .map(response -> countResponse(call, response))
+        .watchTermination(
+            (started, end) -> {
+              end.whenComplete((done, failure) -> limits.closeStream(caller));
+              return started;
+            });
   }
 
   private <T> CompletionStage<T> counted(CallContext call, CompletionStage<T> work) {
-    if (!call.client().isLimited()) {
-      return work;
+    return work.thenApply(response -> countResponse(call, response));
+  }
+
+  private <T> T countResponse(CallContext call, T response) {
+    // A backup would use up the limit of the operator's address for minutes.
+    if (call.client().isLimited()
+        && !call.has(Role.OPERATOR)
+        && response instanceof Message message) {
+      limits.countResponse(call.client(), message.getSerializedSize());
     }
-    return work.whenComplete(
-        (response, failure) -> {
-          if (response instanceof Message message) {
-            limits.countResponse(call.client(), message.getSerializedSize());
-          }
-        });
+    return response;
   }
 
   private <T> CompletionStage<T> unary(

@@ -103,11 +103,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     if (in.getMapOnly()) {
       return readSeats(in, eventId, call, BookingGrpcService::mapResponse);
     }
-    return readSeats(
-            in,
-            eventId,
-            call,
-            (view, event) -> new SeatSnapshot(event, view.seats(eventId), view.revision()))
+    return authorizer
+        .inTurn(call, () -> readSeats(in, eventId, call, SeatSnapshot::new))
         .thenApply(snapshot -> response(snapshot, pages, window));
   }
 
@@ -134,7 +131,11 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   }
 
   /** All seats of an event at one revision. */
-  private record SeatSnapshot(SeatView.Event event, List<SeatView.Seat> seats, long revision) {}
+  private record SeatSnapshot(SeatView.Event event, List<SeatView.Seat> seats, long revision) {
+    SeatSnapshot(SeatView view, SeatView.Event event) {
+      this(event, view.seats(event.eventId()), view.revision());
+    }
+  }
 
   private static ListSeatsResponse response(
       SeatSnapshot snapshot, Paginator pages, Paginator.Window window) {
@@ -170,7 +171,11 @@ public final class BookingGrpcService implements BookingServicePowerApi {
             in.getMapOnly(),
             call.canSeeDrafts(),
             watchSettings.openTimeout());
-    return Source.fromGraph(new SeatWatch(start, watchSettings, watchPermits))
+    SeatWatch.Opener opener =
+        in.getMapOnly()
+            ? start::open
+            : consumer -> authorizer.inTurn(call, () -> start.open(consumer));
+    return Source.fromGraph(new SeatWatch(start, opener, watchSettings, watchPermits))
         .via(drainControl.untilDraining());
   }
 

@@ -51,18 +51,26 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
         new WatchSettings(Duration.ofSeconds(15), Duration.ofSeconds(10), 64, 10_000);
   }
 
+  /** Calls {@link WatchStart#open}, now or later. */
+  @FunctionalInterface
+  interface Opener {
+    CompletionStage<StartResult> open(Consumer<SeatChanges> consumer);
+  }
+
   private static final Object KEEP_ALIVE = "keep-alive";
 
   private final Outlet<WatchSeatsResponse> out = Outlet.create("SeatWatch.out");
   private final WatchStart watchStart;
+  private final Opener opener;
   private final WatchSettings settings;
   private final Semaphore permits;
 
   /**
    * @param permits the stream holds one while it is open
    */
-  SeatWatch(WatchStart watchStart, WatchSettings settings, Semaphore permits) {
+  SeatWatch(WatchStart watchStart, Opener opener, WatchSettings settings, Semaphore permits) {
     this.watchStart = watchStart;
+    this.opener = opener;
     this.settings = settings;
     this.permits = permits;
   }
@@ -89,7 +97,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
     private String currency = "";
     private boolean subscribed;
     private boolean idle;
-    private Optional<WatchSeatsResponse> snapshot = Optional.empty();
+    private Optional<WatchStart.Subscribed> snapshot = Optional.empty();
 
     Logic() {
       super(SeatWatch.this.shape());
@@ -115,7 +123,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
                     + " open seat watches. Use another node."));
         return;
       }
-      watchStart
+      opener
           .open(this::offer)
           .whenComplete(
               (result, failure) -> {
@@ -144,7 +152,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
           currency = start.currency();
           subscribed = true;
           if (watchStart.startRevision() == 0) {
-            snapshot = Optional.of(snapshot(start));
+            snapshot = Optional.of(start);
           }
           var half = settings.keepAlive().dividedBy(2);
           scheduleAtFixedRate(KEEP_ALIVE, half, half);
@@ -180,8 +188,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
     @Override
     public void onTimer(Object timerKey) {
       // Runs twice per interval: idle since the last run means idle for at least half of it.
-      // Without
-      // demand there is an unread response, so no keep-alive is needed.
+      // Without demand there is an unread response, so no keep-alive is needed.
       if (idle && isAvailable(out)) {
         watchStart.sendRevision(this::offer);
       }
@@ -195,7 +202,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       if (snapshot.isPresent()) {
         var first = snapshot.get();
         snapshot = Optional.empty();
-        push(first);
+        push(snapshot(first));
         return;
       }
       buffer.next().ifPresent(changes -> push(response(changes)));

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -76,6 +77,7 @@ public final class CallLimits {
   private final Cache<String, Boolean> knownConversations;
   private final ConnectionLimit connections;
   private final FloodGuard floods;
+  private final TurnQueue turns;
   private final InUse calls = new InUse();
   private final InUse streams = new InUse();
   private final InUse requestBytesByAddress = new InUse();
@@ -96,6 +98,7 @@ public final class CallLimits {
     this.connections =
         new ConnectionLimit(trusted, settings.connectionsPerAddress(), this::countConnection);
     this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
+    this.turns = new TurnQueue(settings.callsPerAddress());
     this.knownConversations =
         Caffeine.newBuilder()
             .maximumSize(RateLimiter.MAX_CALLERS)
@@ -155,6 +158,26 @@ public final class CallLimits {
 
   public void endCall(ClientAddress client) {
     calls.release(client.network(), 1);
+  }
+
+  /**
+   * Completes when the expensive calls that this address made before have {@linkplain #endTurn
+   * ended}. Empty if too many wait.
+   */
+  public Optional<CompletionStage<?>> requestTurn(ClientAddress client) {
+    return turns.request(client.network());
+  }
+
+  /** Empty unless the address was blocked while it waited, or responses used up its limit. */
+  public Optional<Refusal> beginTurn(ClientAddress client) {
+    var network = client.network();
+    var block = floods.remainingBlock(network);
+    return refusal(
+        network, block.isZero() ? requestsByAddress.overdrawn(network) : block, "requests");
+  }
+
+  public void endTurn(ClientAddress client) {
+    turns.end(client.network());
   }
 
   /** Counts a response to a limited client, by its size before compression. */

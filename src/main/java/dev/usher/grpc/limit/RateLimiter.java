@@ -51,6 +51,14 @@ final class RateLimiter {
     return result.isConsumed() ? Duration.ZERO : Duration.ofNanos(result.getNanosToWaitForRefill());
   }
 
+  /** Zero unless {@link #charge} has taken more tokens than there were. */
+  Duration overdrawn(String caller) {
+    var bucket = buckets.get(caller);
+    return bucket.getAvailableTokens() < 0
+        ? Duration.ofNanos(bucket.estimateAbilityToConsume(1).getNanosToWaitForRefill())
+        : Duration.ZERO;
+  }
+
   /** Counts work that is done already, also if the bucket has too few tokens for it. */
   void charge(String caller, long tokens) {
     if (tokens > 0) {

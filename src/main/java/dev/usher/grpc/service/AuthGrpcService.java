@@ -83,7 +83,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<User> createUser(CreateUserRequest in, Metadata metadata) {
-    return authorizer.audited("CreateUser", metadata, in, call -> createUser(in, call));
+    return authorizer.audited(
+        "CreateUser", metadata, in, call -> authorizer.inTurn(call, () -> createUser(in, call)));
   }
 
   private CompletionStage<User> createUser(CreateUserRequest in, CallContext call) {
@@ -232,7 +233,11 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Empty> changePassword(ChangePasswordRequest in, Metadata metadata) {
-    return authorizer.audited("ChangePassword", metadata, in, call -> changePassword(in, call));
+    return authorizer.audited(
+        "ChangePassword",
+        metadata,
+        in,
+        call -> authorizer.inTurn(call, () -> changePassword(in, call)));
   }
 
   private CompletionStage<Empty> changePassword(ChangePasswordRequest in, CallContext call) {
@@ -351,7 +356,11 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Session> createSession(CreateSessionRequest in, Metadata metadata) {
-    return authorizer.audited("CreateSession", metadata, in, call -> createSession(in, call));
+    return authorizer.audited(
+        "CreateSession",
+        metadata,
+        in,
+        call -> authorizer.inTurn(call, () -> createSession(in, call)));
   }
 
   private CompletionStage<Session> createSession(CreateSessionRequest in, CallContext call) {

@@ -126,7 +126,10 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, Metadata metadata) {
-    return authorizer.read("GetSeatingPlan", metadata, call -> getSeatingPlan(in, call));
+    return authorizer.read(
+        "GetSeatingPlan",
+        metadata,
+        call -> authorizer.inTurn(call, () -> getSeatingPlan(in, call)));
   }
 
   /** A plan never changes, so a replica that lags is as good as any, unless the plan is new. */

@@ -9,6 +9,7 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
+import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -78,16 +79,33 @@ final class SeatInventory {
     return free.cardinality();
   }
 
+  /** The seats as they are now, in two bits each. Any thread may read the list. */
   List<Seat> all() {
-    return IntStream.range(0, plan.count()).mapToObj(this::at).toList();
+    var freeNow = (BitSet) free.clone();
+    var bookedNow = (BitSet) booked.clone();
+    return new AbstractList<>() {
+      @Override
+      public Seat get(int position) {
+        return at(position, state(position, freeNow, bookedNow));
+      }
+
+      @Override
+      public int size() {
+        return plan.count();
+      }
+    };
   }
 
   Seat at(int position) {
+    return at(position, state(position));
+  }
+
+  private Seat at(int position, SeatState state) {
     var seat = plan.seat(position);
     return new Seat(
         position,
         seat.getSeatId(),
-        state(position),
+        state,
         seat.getSection(),
         seat.getRow(),
         seat.getNumber(),
@@ -107,6 +125,10 @@ final class SeatInventory {
   }
 
   private SeatState state(int position) {
+    return state(position, free, booked);
+  }
+
+  private SeatState state(int position, BitSet free, BitSet booked) {
     if (free.get(plan.rows().rank(position))) {
       return SeatState.FREE;
     }

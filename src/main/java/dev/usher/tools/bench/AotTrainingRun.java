@@ -1,10 +1,14 @@
 package dev.usher.tools.bench;
 
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.cli.client.NodeChannels;
+import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.ProcessSpec;
+import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Terminal;
 import dev.usher.node.Node;
@@ -12,13 +16,19 @@ import dev.usher.node.NodeSettings;
 import dev.usher.node.SandboxProcess;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.HttpResponse;
+import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 
 /**
  * Runs a whole cluster and a short benchmark in this JVM. The build does this with {@code
@@ -63,7 +73,7 @@ public final class AotTrainingRun {
     }
   }
 
-  private BenchReport runCluster() {
+  private BenchReport runCluster() throws IOException {
     var sandbox = SandboxProcess.start(layout.sandbox().config());
     stops.push(sandbox::close);
     for (ProcessSpec spec : layout.nodes()) {
@@ -75,10 +85,11 @@ public final class AotTrainingRun {
     }
   }
 
-  private BenchReport runBench(UsherClient anonymous) {
+  private BenchReport runBench(UsherClient anonymous) throws IOException {
     var organizer =
         new Organizer(
             Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword()));
+    visitPage(anonymous, organizer);
     try (var bench =
         BookingBench.open(
             BENCH, anonymous, layout.clientAddresses(), organizer, Optional.empty())) {
@@ -86,6 +97,31 @@ public final class AotTrainingRun {
           System.nanoTime() + MAX_DURATION.toNanos(),
           new ProgressDisplay(Terminal.ofProcess(), System.err));
     }
+  }
+
+  /** What a browser does before it books, and a call that is refused. */
+  private void visitPage(UsherClient anonymous, Organizer organizer) throws IOException {
+    try (var seats = SeatSupply.open(organizer, Amounts.parse("10", "EUR"), 1);
+        var http = HttpClients.createMinimal()) {
+      var target = seats.next();
+      Buyer.createAll(anonymous, "visitor", 1, 1, TestCard.OK.card())
+          .getFirst()
+          .hold(target.event(), target.seat());
+      var node = "http://" + layout.clientAddresses().getFirst() + "/";
+      var event = "{\"parent\":\"" + target.event() + "\"}";
+      for (var request :
+          List.of(
+              ClassicRequestBuilder.get(node),
+              jsonCall(node + CatalogService.name + "/ListEvents", "{}"),
+              jsonCall(node + BookingService.name + "/ListSeats", event),
+              jsonCall(node + BookingService.name + "/CreateHold", event))) {
+        http.execute(request.build(), HttpResponse::getCode);
+      }
+    }
+  }
+
+  private static ClassicRequestBuilder jsonCall(String url, String message) {
+    return ClassicRequestBuilder.post(url).setEntity(message, ContentType.APPLICATION_JSON);
   }
 
   private static void abort(Throwable cause) {
