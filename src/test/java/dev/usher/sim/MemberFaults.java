@@ -105,10 +105,16 @@ final class MemberFaults {
     return Arrays.stream(sim.nodes).anyMatch(node -> node.disk.isDamaged());
   }
 
-  /** True also if a leader still counts a clock as wrong that has been set right since. */
+  /**
+   * True also for a clock that has been set right, while a leader still counts it as wrong or a
+   * response of the current term still carries its time. A leader cannot tell that from a clock
+   * that is wrong now.
+   */
   boolean isAnyClockWrong() {
+    long latestMs = SimulatedNode.wallMs(sim.nowUs) + SafetyChecker.MAX_LOG_TIME_LEAD_MS;
     return Arrays.stream(sim.nodes)
-        .anyMatch(node -> node.wallSkewMs != 0 || (node.up && countsWrongClock(node)));
+            .anyMatch(node -> node.wallSkewMs != 0 || (node.up && countsWrongClock(node)))
+        || sim.conditionsInFlight().anyMatch(condition -> condition.wallMs() > latestMs);
   }
 
   private static boolean countsWrongClock(SimulatedNode node) {

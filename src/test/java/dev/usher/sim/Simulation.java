@@ -15,6 +15,7 @@ import java.util.PriorityQueue;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Runs a Raft group in one thread, from one seed. In the first phase, faults are injected and
@@ -287,6 +288,23 @@ final class Simulation {
     } else if (node.engine.role() == RaftStatus.Role.LEADER) {
       step(node, new Input.RecordHistory(new HistoryId("history-" + clients.newId())));
     }
+  }
+
+  /** Conditions that are under way, without those of terms that their receivers know to be over. */
+  Stream<NodeCondition> conditionsInFlight() {
+    return events.queue.stream()
+        .flatMap(
+            next -> {
+              if (next.event() instanceof SimulationEvent.Late late
+                  && late.input() instanceof Input.ConditionReported report
+                  && report.term() >= nodes[late.node()].disk.state.term()) {
+                return Stream.of(report.condition());
+              }
+              return next.event() instanceof SimulationEvent.Deliver deliver
+                      && deliver.message().term() >= nodes[deliver.to()].disk.state.term()
+                  ? Stream.ofNullable(deliver.condition())
+                  : Stream.empty();
+            });
   }
 
   boolean isCommitted(long index) {

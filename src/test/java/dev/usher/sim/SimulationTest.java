@@ -37,6 +37,12 @@ class SimulationTest {
     assertThat(run(60_005_416).committed()).isPositive();
   }
 
+  /** The leader would see two wrong clocks of three, and follow them (decision 51). */
+  @Test
+  void noSecondClockJumpsWhileAResponseOfTheTermCarriesTheWrongTimeOfTheFirst() {
+    assertThat(run(80_052_756).committed()).isPositive();
+  }
+
   @Test
   void aLateResponseWithACorrectedClockDoesNotSideWithASecondWrongClock() {
     assertThat(run(70_086_967).committed()).isPositive();
