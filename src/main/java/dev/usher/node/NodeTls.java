@@ -5,6 +5,9 @@ import com.sun.net.httpserver.HttpsParameters;
 import dev.usher.node.PortSettings.PortTls;
 import dev.usher.tls.TlsCredentials;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import org.apache.pekko.http.javadsl.ConnectionContext;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBuilder;
@@ -36,12 +39,13 @@ record NodeTls(PortSettings ports, Optional<TlsCredentials> nodes, Optional<TlsC
       return port;
     }
     var context = clients.get().sslContext();
+    var parameters = serverParameters(context, ports.client());
     return port.enableHttps(
         ConnectionContext.httpsServer(
             () -> {
               var engine = context.createSSLEngine();
               engine.setUseClientMode(false);
-              engine.setNeedClientAuth(ports.client() == PortTls.MUTUAL);
+              engine.setSSLParameters(parameters);
               return engine;
             }));
   }
@@ -57,11 +61,25 @@ record NodeTls(PortSettings ports, Optional<TlsCredentials> nodes, Optional<TlsC
     return new HttpsConfigurator(credentials.sslContext()) {
       @Override
       public void configure(HttpsParameters parameters) {
-        var tls = getSSLContext().getDefaultSSLParameters();
-        tls.setNeedClientAuth(mode == PortTls.MUTUAL);
-        parameters.setSSLParameters(tls);
+        parameters.setSSLParameters(serverParameters(getSSLContext(), mode));
       }
     };
+  }
+
+  /**
+   * Without the finite-field groups: a client could choose the largest at no cost to itself, and
+   * make each handshake many times as expensive (CVE-2002-20001).
+   */
+  static SSLParameters serverParameters(SSLContext context, PortTls mode) {
+    var engine = context.createSSLEngine();
+    engine.setUseClientMode(false);
+    var parameters = engine.getSSLParameters();
+    parameters.setNeedClientAuth(mode == PortTls.MUTUAL);
+    parameters.setNamedGroups(
+        Stream.of(parameters.getNamedGroups())
+            .filter(group -> !group.startsWith("ffdhe"))
+            .toArray(String[]::new));
+    return parameters;
   }
 
   @Override
