@@ -634,9 +634,10 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>${usher.test.jvm}</argLine>
-          <!-- Most tests wait more than they compute; two processes keep two cores busy. -->
-          <forkCount>2</forkCount>
+          <!-- Tests end before the JVM's optimizing compiler has paid for itself. -->
+          <argLine>-XX:TieredStopAtLevel=1 ${usher.test.jvm}</argLine>
+          <!-- Many tests wait more than they compute; three processes keep two cores busy. -->
+          <forkCount>3</forkCount>
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
@@ -647,8 +648,6 @@
           <execution>
             <id>default-test</id>
             <configuration>
-              <!-- Short tests end before the JVM's optimizing compiler has paid for itself. -->
-              <argLine>-XX:TieredStopAtLevel=1 ${usher.test.jvm}</argLine>
               <excludedGroups>${usher.slow}</excludedGroups>
             </configuration>
           </execution>
@@ -662,6 +661,8 @@
               <skip>${usher.slow.skip}</skip>
               <!-- Tests of clusters mostly wait for elections and timeouts. -->
               <forkCount>4</forkCount>
+              <!-- Mixes them with tests that compute, on every file system. -->
+              <runOrder>alphabetical</runOrder>
               <groups>${usher.slow}</groups>
             </configuration>
           </execution>

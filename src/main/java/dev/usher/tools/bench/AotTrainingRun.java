@@ -41,7 +41,7 @@ public final class AotTrainingRun {
 
   private static final BookingBench.BenchSettings BENCH =
       new BookingBench.BenchSettings(
-          8, OptionalInt.empty(), Duration.ofSeconds(8), Duration.ZERO, 0, 8, 0, 0);
+          8, OptionalInt.empty(), Duration.ofSeconds(4), Duration.ZERO, 0, 8, 0, 0);
 
   private static final Duration MAX_DURATION = Duration.ofMinutes(5);
 

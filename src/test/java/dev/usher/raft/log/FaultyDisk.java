@@ -39,6 +39,7 @@ public final class FaultyDisk implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     // Log lines go to standard error. Standard output is read by the test.
     command.addAll(List.of("-Dlogback.configurationFile=logback.xml", "-DUSHER_LOG_LEVEL=ERROR"));
+    command.add("-Dsun.misc.unsafe.memory.access=allow");
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp"));
     command.addAll(List.of(System.getProperty("java.class.path"), program.getName()));
     command.addAll(List.of(arguments));
