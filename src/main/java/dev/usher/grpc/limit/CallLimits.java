@@ -123,15 +123,21 @@ public final class CallLimits {
     return floods.remainingBlock(network).isZero();
   }
 
-  /** Counts a request of any kind towards a {@linkplain FloodGuard block} of its address. */
-  public void received(HttpRequest request) {
+  /**
+   * Counts a request of any kind towards a {@linkplain FloodGuard block} of its address.
+   *
+   * @return whether the address sends so much that others should not have to wait for it
+   */
+  public boolean received(HttpRequest request) {
     var client = clientOf(request);
-    if (client.isLimited()) {
-      // Other bodies are counted as they arrive.
-      long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
-      floods.count(
-          client.network(), FloodGuard.REQUEST_POINTS + bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
+    if (!client.isLimited()) {
+      return false;
     }
+    // Other bodies are counted as they arrive.
+    long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
+    floods.count(
+        client.network(), FloodGuard.REQUEST_POINTS + bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
+    return floods.isBusy(client.network());
   }
 
   /** Counts a call by the address that it comes from. Empty if it may be made. */

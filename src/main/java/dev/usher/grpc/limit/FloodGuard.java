@@ -26,6 +26,9 @@ final class FloodGuard {
 
   static final int REQUEST_BYTES_PER_POINT = 4 << 10;
 
+  /** Several times what the first visit of a page takes. */
+  static final int BUSY_POINTS = 200;
+
   private static final Logger log = LoggerFactory.getLogger(FloodGuard.class);
 
   private final RateLimiter points;
@@ -59,6 +62,11 @@ final class FloodGuard {
       log.warn("flood blocked address={} seconds={}", network, BLOCK_TIME.toSeconds());
       onBlocked.accept(network);
     }
+  }
+
+  /** Whether the network is blocked, or on its way to a block. */
+  boolean isBusy(String network) {
+    return points.used(network) > BUSY_POINTS || !remainingBlock(network).isZero();
   }
 
   /** Zero if the network is not blocked. */

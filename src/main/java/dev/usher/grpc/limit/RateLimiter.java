@@ -16,11 +16,13 @@ final class RateLimiter {
   static final int MAX_CALLERS = 20_000;
 
   private final LoadingCache<String, Bucket> buckets;
+  private final int burst;
 
   /**
    * @param nanoTime monotonic
    */
   RateLimiter(LimitSettings.Rate rate, LongSupplier nanoTime) {
+    this.burst = rate.burst();
     var clock = new NanoClock(nanoTime);
     var untilFull = Duration.ofMinutes(1).multipliedBy(rate.burst()).dividedBy(rate.perMinute());
     this.buckets =
@@ -49,6 +51,11 @@ final class RateLimiter {
   Duration count(String caller, long tokens) {
     var result = buckets.get(caller).tryConsumeAndReturnRemaining(tokens);
     return result.isConsumed() ? Duration.ZERO : Duration.ofNanos(result.getNanosToWaitForRefill());
+  }
+
+  /** Tokens that the caller has taken faster than they came back. */
+  long used(String caller) {
+    return burst - buckets.get(caller).getAvailableTokens();
   }
 
   /** Zero unless {@link #charge} has taken more tokens than there were. */

@@ -63,7 +63,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -72,9 +74,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.grpc.javadsl.ServerReflection;
 import org.apache.pekko.http.javadsl.ServerBuilder;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
 /**
@@ -198,15 +203,31 @@ public final class EdgeServices {
             edge.exceptionMapper,
             deps.web(),
             system);
+    var busyThread =
+        system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.busy-caller-dispatcher"));
     RequestRouter.Handler counted =
-        request -> {
-          edge.limits.received(request);
-          return router.handle(request);
-        };
+        request ->
+            edge.limits.received(request)
+                ? handleOn(busyThread, router, request)
+                : router.handle(request);
     var settings = ServerSettings.create(system.classicSystem());
     return port.withSettings(settings.withSocketOptions(List.of(edge.limits.connectionLimit())))
         .bind(counted::apply)
         .thenApply(binding -> new EdgeServer(binding, edge.drainControl, system));
+  }
+
+  private static CompletionStage<HttpResponse> handleOn(
+      Executor executor, WebRouter router, HttpRequest request) {
+    return CompletableFuture.completedFuture(request)
+        .thenComposeAsync(
+            waited -> {
+              try {
+                return router.handle(waited);
+              } catch (Exception e) {
+                return CompletableFuture.failedFuture(e);
+              }
+            },
+            executor);
   }
 
   private Map<String, RequestRouter.Handler> handlers(SeatWatch.WatchSettings watchSettings) {

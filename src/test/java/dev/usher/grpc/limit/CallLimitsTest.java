@@ -57,6 +57,18 @@ class CallLimitsTest {
   }
 
   @Test
+  void anAddressIsBusyFromABurstUntilItHasCalmedDown() {
+    var floods = new FloodGuard(new LimitSettings.Rate(60, 1_000), () -> nanos, blocked -> {});
+
+    floods.count(FLOODER.network(), FloodGuard.BUSY_POINTS + 1);
+
+    assertThat(floods.isBusy(FLOODER.network())).isTrue();
+    assertThat(floods.isBusy(BUYER.network())).isFalse();
+    nanos += Duration.ofSeconds(1).toNanos();
+    assertThat(floods.isBusy(FLOODER.network())).isFalse();
+  }
+
+  @Test
   void loginsAreScarcerThanOtherCalls() {
     assertThat(limits.countCall(LOGIN, FLOODER)).isEmpty();
     assertThat(limits.countCall(AuthService.name + "/CreateUser", FLOODER)).isEmpty();
