@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandHandler {
   /** Payments, cards, customers and refunds in one ledger; they take about 700 MB of memory. */
-  static final int MAX_OBJECTS = 1_000_000;
+  /** A payment takes 2 KB, and the heap has 1 GiB. */
+  static final int MAX_OBJECTS = 400_000;
 
   private static final long MAX_AMOUNT = 99_999_999;
 
