@@ -44,11 +44,23 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
    * @param openTimeout for a leader, or for this node to catch up with {@code start_revision}
    * @param maxQueuedChanges per stream; above it, changes are merged by seat
    * @param maxWatches open streams at this node
+   * @param responsesPerSecond of all streams together. Each gets an equal share, and merges the
+   *     changes that come sooner. One response for each change and watcher would be more work than
+   *     the sale.
    */
   public record WatchSettings(
-      Duration keepAlive, Duration openTimeout, int maxQueuedChanges, int maxWatches) {
+      Duration keepAlive,
+      Duration openTimeout,
+      int maxQueuedChanges,
+      int maxWatches,
+      int responsesPerSecond) {
     public static final WatchSettings DEFAULT =
-        new WatchSettings(Duration.ofSeconds(15), Duration.ofSeconds(10), 64, 10_000);
+        new WatchSettings(
+            Duration.ofSeconds(15),
+            Duration.ofSeconds(10),
+            1_024,
+            10_000,
+            500 * Runtime.getRuntime().availableProcessors());
   }
 
   /** Calls {@link WatchStart#open}, now or later. */
@@ -58,6 +70,10 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
   }
 
   private static final Object KEEP_ALIVE = "keep-alive";
+  private static final Object END_OF_PAUSE = "end of pause";
+
+  /** Shorter pauses are not worth a timer. */
+  private static final Duration MIN_PAUSE = Duration.ofMillis(20);
 
   private final Outlet<WatchSeatsResponse> out = Outlet.create("SeatWatch.out");
   private final WatchStart watchStart;
@@ -180,13 +196,21 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       failStage(ExceptionMapper.unwrap(failure));
     }
 
+    /** During a pause the stream stays woken, so that further changes cost no message. */
     private void onWake() {
-      woken.set(false);
-      emit();
+      if (!isTimerActive(END_OF_PAUSE)) {
+        woken.set(false);
+        emit();
+      }
     }
 
     @Override
     public void onTimer(Object timerKey) {
+      if (timerKey.equals(END_OF_PAUSE)) {
+        buffer.merge();
+        onWake();
+        return;
+      }
       // Runs twice per interval: idle since the last run means idle for at least half of it.
       // Without demand there is an unread response, so no keep-alive is needed.
       if (idle && isAvailable(out)) {
@@ -196,7 +220,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
     }
 
     private void emit() {
-      if (!subscribed || !isAvailable(out)) {
+      if (!subscribed || !isAvailable(out) || isTimerActive(END_OF_PAUSE)) {
         return;
       }
       if (snapshot.isPresent()) {
@@ -211,6 +235,11 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
     private void push(WatchSeatsResponse response) {
       idle = false;
       push(out, response);
+      int watches = settings.maxWatches() - permits.availablePermits();
+      var pause = Duration.ofSeconds(watches).dividedBy(settings.responsesPerSecond());
+      if (pause.compareTo(MIN_PAUSE) >= 0) {
+        scheduleOnce(END_OF_PAUSE, pause);
+      }
     }
 
     private WatchSeatsResponse snapshot(WatchStart.Subscribed start) {
@@ -297,7 +326,11 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       return Optional.ofNullable(pending.pollFirst());
     }
 
-    private void merge() {
+    /** Makes one change of all. */
+    synchronized void merge() {
+      if (pending.size() < 2) {
+        return;
+      }
       var latest = new LinkedHashMap<String, Seat>();
       for (var changes : pending) {
         for (var seat : changes.seats()) {

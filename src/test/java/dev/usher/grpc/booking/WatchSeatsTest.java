@@ -23,13 +23,19 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.SinkQueue;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class WatchSeatsTest {
   private static final String METHOD = BookingService.name + "/WatchSeats";
   private static final SeatWatch.WatchSettings EAGER =
-      new SeatWatch.WatchSettings(Duration.ofMillis(20), Duration.ofSeconds(5), 64, 100);
+      new SeatWatch.WatchSettings(Duration.ofMillis(20), Duration.ofSeconds(5), 64, 100, 10_000);
 
   @RegisterExtension static final EventFixture plays = new EventFixture();
 
@@ -173,7 +179,8 @@ class WatchSeatsTest {
 
   @Test
   void aNodeServesAsManyWatchesAsItMayAndNoMore() {
-    var one = new SeatWatch.WatchSettings(Duration.ofSeconds(15), Duration.ofSeconds(5), 64, 1);
+    var one =
+        new SeatWatch.WatchSettings(Duration.ofSeconds(15), Duration.ofSeconds(5), 64, 1, 10_000);
     var edge = plays.edge.bind(EdgeFixture.UnreachableProvider.get(), plays.edge.seats, one);
     try (var client = new GrpcTestClient(edge.address())) {
       watch(client, 0).next();
@@ -181,6 +188,34 @@ class WatchSeatsTest {
       assertThat(error.code()).isEqualTo(Code.RESOURCE_EXHAUSTED);
       assertThat(error.reason()).isEqualTo("OVERLOADED");
     }
+  }
+
+  @Test
+  void changesThatComeSoonerThanAStreamsShareOfResponsesAreMerged() {
+    var kit = ActorTestKit.create(ManualTime.config());
+    try {
+      var group = plays.edge.seats.groupOf(plays.eventId());
+      var start =
+          new SeatWatch.WatchStart(group, plays.eventId(), 0, false, false, EdgeFixture.TIMEOUT);
+      var oneASecond =
+          new SeatWatch.WatchSettings(Duration.ofDays(1), EdgeFixture.TIMEOUT, 64, 1, 1);
+      var responses =
+          Source.fromGraph(new SeatWatch(start, start::open, oneASecond, new Semaphore(1)))
+              .runWith(Sink.queue(), kit.system());
+      assertThat(next(responses).getSnapshot()).isTrue();
+
+      hold(1);
+      hold(2);
+      ManualTime.get(kit.system()).timePasses(Duration.ofSeconds(1));
+
+      assertThat(names(next(responses))).containsExactly(plays.seat(1), plays.seat(2));
+    } finally {
+      kit.shutdownTestKit();
+    }
+  }
+
+  private static WatchSeatsResponse next(SinkQueue<WatchSeatsResponse> responses) {
+    return EdgeFixture.await(responses.pull().toCompletableFuture()).orElseThrow();
   }
 
   @Test
