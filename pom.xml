@@ -37,6 +37,8 @@
     <!-- Tests with this tag run in `mvn verify`, after the package is made; `mvn test` leaves them out. -->
     <usher.slow>slow</usher.slow>
     <usher.slow.skip>false</usher.slow.skip>
+    <!-- These slow tests only compute, so they run beside the end-to-end tests, which often wait. -->
+    <usher.simulations>**/sim/tla/*Test.java, **/sim/SimulationTest.java, **/sim/MutantTest.java</usher.simulations>
     <!-- Error Prone and NullAway run before the package is made; "none" leaves them out, as bin/ does. -->
     <usher.lint.phase>prepare-package</usher.lint.phase>
 
@@ -661,9 +663,12 @@
               <skip>${usher.slow.skip}</skip>
               <!-- Tests of clusters mostly wait for elections and timeouts. -->
               <forkCount>4</forkCount>
-              <!-- Mixes them with tests that compute, on every file system. -->
-              <runOrder>alphabetical</runOrder>
+              <!-- Those of the package replica wait longest, and must not come last. -->
+              <runOrder>reversealphabetical</runOrder>
               <groups>${usher.slow}</groups>
+              <excludes>
+                <exclude>${usher.simulations}</exclude>
+              </excludes>
             </configuration>
           </execution>
         </executions>
@@ -673,7 +678,11 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx512m @src/build/jvm.options ${usher.jvm.opens}</argLine>
+          <argLine>-Xmx1g @src/build/jvm.options ${usher.jvm.opens}</argLine>
+          <includes>
+            <include>**/*IT.java</include>
+            <include>${usher.simulations}</include>
+          </includes>
           <!-- The default is the jar, which contains all dependencies a second time. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>

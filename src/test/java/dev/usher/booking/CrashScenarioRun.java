@@ -148,8 +148,9 @@ final class CrashScenarioRun {
       }
       case PLAIN, GONE, DECLINED, ABANDONED -> {}
     }
-    // A buyer gets 15 minutes from a node that takes over.
-    system.clock.run(outage.plusMinutes(35));
+    // A buyer who has to authenticate gets 15 minutes more from a node that takes over.
+    boolean waitsForBuyer = card().equals(FakePaymentProvider.THREE_D_SECURE_CARD);
+    system.clock.run(outage.plusMinutes(waitsForBuyer ? 35 : 5));
 
     var report = system.audit();
     assertThat(report.differences()).as("%s%n%s", scenario, trace).isEmpty();

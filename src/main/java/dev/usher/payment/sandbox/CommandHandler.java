@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class CommandHandler {
-  /** Payments, cards, customers and refunds in one ledger; they take about 700 MB of memory. */
-  /** A payment takes 2 KB, and the heap has 1 GiB. */
+  /** Payments, cards, customers and refunds in one ledger; they take about 800 MB of memory. */
   static final int MAX_OBJECTS = 400_000;
 
   private static final long MAX_AMOUNT = 99_999_999;

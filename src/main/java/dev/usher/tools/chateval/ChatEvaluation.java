@@ -88,8 +88,7 @@ public final class ChatEvaluation {
       List<ClassifiedUtterance> outOfScope,
       DialogueEvaluator.DialogueScores dialogue,
       ArgumentScores.DateTimeScores phrases,
-      ArgumentScores arguments,
-      ParseLatency speed) {}
+      ArgumentScores arguments) {}
 
   /**
    * Evaluates the labeled files in {@code data} and writes {@code report.md} and CSV files to
@@ -100,7 +99,9 @@ public final class ChatEvaluation {
    * @throws EvaluationException when a file is missing or malformed
    */
   public String report(Path data, String part, Path out) throws IOException {
-    var report = new EvaluationReport(measure(data, part));
+    var results = measure(data, part);
+    var utterances = results.inScope().stream().map(ClassifiedUtterance::utterance).toList();
+    var report = new EvaluationReport(results, ParseLatency.of(utterances, nlu, NO_EVENTS, TODAY));
     Files.createDirectories(out);
     report.write(out);
     return report.text();
@@ -116,9 +117,7 @@ public final class ChatEvaluation {
         classify(withContextsOf(inScope, outOfScope)),
         DialogueEvaluator.DialogueScores.of(data.resolve("sgd_tickets_" + part + ".tsv"), nlu),
         ArgumentScores.DateTimeScores.of(data.resolve("sgd_datetime_" + part + ".tsv"), nlu),
-        ArgumentScores.of(data.resolve("tm3_api_dev.tsv"), nlu),
-        ParseLatency.of(
-            LabeledUtterance.read(data.resolve("intent_" + part + ".tsv")), nlu, NO_EVENTS, TODAY));
+        ArgumentScores.of(data.resolve("tm3_api_dev.tsv"), nlu));
   }
 
   /**

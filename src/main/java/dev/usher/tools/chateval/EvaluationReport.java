@@ -18,11 +18,13 @@ final class EvaluationReport {
   private static final double REJECTION_RATE = 0.05;
 
   private final EvaluationResults results;
+  private final ChatEvaluation.ParseLatency speed;
   private final IntentScores scores;
   private final Formatter text = new Formatter(Locale.ROOT);
 
-  EvaluationReport(EvaluationResults results) {
+  EvaluationReport(EvaluationResults results, ChatEvaluation.ParseLatency speed) {
     this.results = results;
+    this.speed = speed;
     this.scores = IntentScores.of(results.inScope());
     headline();
     scope();
@@ -69,10 +71,9 @@ final class EvaluationReport {
         results.dialogue().jointGoalAccuracy(),
         results.phrases().accuracy());
     for (int percent : new int[] {50, 90, 99}) {
-      text.format(
-          "| latency p%d | %.0f µs |\n", percent, results.speed().percentileMicros(percent));
+      text.format("| latency p%d | %.0f µs |\n", percent, speed.percentileMicros(percent));
     }
-    text.format("| allocation | %d bytes a message |\n", results.speed().allocatedBytes());
+    text.format("| allocation | %d bytes a message |\n", speed.allocatedBytes());
   }
 
   private void scope() {

@@ -10,6 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -17,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The specification must reject wrong traces: each one has a single wrong event at its end. TLC
  * checks all of them in one run.
  */
+@Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class MutatedTraceTest {
   private static final Map<TraceMutation, TraceMutation.MutatedTrace> MUTATED =
@@ -41,7 +44,7 @@ class MutatedTraceTest {
 
   @ParameterizedTest
   @EnumSource
-  void aMutatedTraceTraceIsRefusedWhereItLies(TraceMutation mutation) {
+  void aMutatedTraceIsRefusedWhereItLies(TraceMutation mutation) {
     assertThat(verdicts.outcome().errors()).isEmpty();
     assertThat(verdicts.of(mutation.name()))
         .isEqualTo(
