@@ -37,6 +37,8 @@
     <!-- Tests with this tag run in `mvn verify`, after the package is made; `mvn test` leaves them out. -->
     <usher.slow>slow</usher.slow>
     <usher.slow.skip>false</usher.slow.skip>
+    <!-- One of the slow tests makes the AOT cache. Without them, it is made in this phase. -->
+    <usher.training.phase>none</usher.training.phase>
     <!-- These slow tests only compute, so they run beside the end-to-end tests, which often wait. -->
     <usher.simulations>**/sim/tla/*Test.java, **/sim/SimulationTest.java, **/sim/MutantTest.java</usher.simulations>
     <!-- Error Prone and NullAway run before the package is made; "none" leaves them out, as bin/ does. -->
@@ -497,16 +499,14 @@
           writes no classes; all others compile without them.
         -->
         <configuration>
+          <!-- With the JVM options of javac.options: as in a node, code is optimized in small units. -->
           <fork>true</fork>
           <!-- Compiles changed files only; see the executions "signatures" and "dependants". -->
           <useIncrementalCompilation>false</useIncrementalCompilation>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
           <compilerArgs>
-            <arg>-J-XX:+UseParallelGC</arg>
-            <arg>-J-Xms1g</arg>
-            <arg>-J-XX:FreqInlineSize=50</arg>
-            <arg>-J-XX:InlineSmallCode=500</arg>
+            <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>--should-stop=ifNoError=FLOW</arg>
@@ -549,9 +549,7 @@
                 <compileSourceRoot>${project.build.directory}/generated-sources/protos</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.self="override">
-                <!-- javac ends before the JVM's optimizing compiler has paid for itself -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -563,9 +561,7 @@
                 <compileSourceRoot>src/main/java</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.self="override">
-                <!-- javac ends before the JVM's optimizing compiler has paid for itself -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -574,9 +570,7 @@
             <id>default-testCompile</id>
             <configuration>
               <compilerArgs combine.self="override">
-                <!-- javac ends before the JVM's optimizing compiler has paid for itself -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -592,9 +586,7 @@
                 <compileSourceRoot>src/main/java</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.self="override">
-                <!-- javac ends before the JVM's optimizing compiler has paid for itself -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -607,9 +599,7 @@
             </goals>
             <configuration>
               <compilerArgs combine.self="override">
-                <!-- javac ends before the JVM's optimizing compiler has paid for itself -->
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
               </compilerArgs>
               <annotationProcessorPaths combine.self="override"/>
             </configuration>
@@ -662,7 +652,7 @@
             <configuration>
               <skip>${usher.slow.skip}</skip>
               <!-- Tests of clusters mostly wait for elections and timeouts. -->
-              <forkCount>4</forkCount>
+              <forkCount>5</forkCount>
               <!-- Those of the package replica wait longest, and must not come last. -->
               <runOrder>reversealphabetical</runOrder>
               <groups>${usher.slow}</groups>
@@ -875,7 +865,7 @@
           <execution>
             <!-- What the jar's classes cost to load is paid here once, not at every start of a node. bin/ asks for it by its id. -->
             <id>training-run</id>
-            <phase>pre-integration-test</phase>
+            <phase>${usher.training.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -926,6 +916,7 @@
       <properties>
         <usher.slow/>
         <usher.slow.skip>true</usher.slow.skip>
+        <usher.training.phase>pre-integration-test</usher.training.phase>
       </properties>
     </profile>
   </profiles>

@@ -3,20 +3,24 @@ package dev.usher.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
-import dev.usher.cli.local.ProcessSpec;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Parallel;
+import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Kills all nodes at once with SIGKILL. */
+/**
+ * Kills all nodes at once with SIGKILL. Their restart also serves {@link SagaIT}, which follows.
+ */
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
+@Order(Integer.MAX_VALUE - 1)
 class DurabilityIT {
   @Test
-  void acknowledgedBookingsSurviveTheLossOfAllNodes(EndToEndFixture fixture) {
+  void acknowledgedBookingsSurviveTheLossOfAllNodes(EndToEndFixture fixture) throws IOException {
     List<Buyer> buyers = fixture.buyers(4);
     Set<String> before = fixture.bookedSeats();
     int captures = fixture.settledLedgerTotals().captures();
@@ -26,10 +30,7 @@ class DurabilityIT {
     bookings.forEach(booking -> seats.addAll(booking.getSeatsList()));
     assertThat(seats).hasSize(before.size() + 20);
 
-    for (ProcessSpec node : fixture.cluster().layout().nodes()) {
-      fixture.cluster().kill(node);
-    }
-    fixture.cluster().start(progress -> {});
+    fixture.restartWith(SagaIT.EARLY_CLEANUP);
 
     // Sessions are replicated too, so the buyers continue without a new login.
     assertThat(fixture.bookedSeats()).isEqualTo(seats);

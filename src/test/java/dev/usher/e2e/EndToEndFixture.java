@@ -145,7 +145,14 @@ final class EndToEndFixture implements AutoCloseable {
     return List.copyOf(sharedBuyers.subList(0, count));
   }
 
-  /** Restarts all nodes with a further setting, which stays for later tests. */
+  /** Restarts all nodes with this setting, unless they have it. */
+  void require(String setting) throws IOException {
+    if (!Files.readAllLines(cluster.layout().nodes().getFirst().config()).contains(setting)) {
+      restartWith(setting);
+    }
+  }
+
+  /** Kills all nodes and starts them with a further setting, which stays for later tests. */
   void restartWith(String setting) throws IOException {
     for (ProcessSpec node : cluster.layout().nodes()) {
       cluster.kill(node);

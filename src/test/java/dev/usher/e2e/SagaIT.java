@@ -20,11 +20,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 @Order(Integer.MAX_VALUE)
 class SagaIT {
+  static final String EARLY_CLEANUP = "usher.booking.orphan-authorization-age = 5 s";
+
   private static final int BUYERS = 12;
 
   @Test
   void otherNodesSettleThePaymentsOfAKilledNode(EndToEndFixture fixture) throws IOException {
-    fixture.restartWith("usher.booking.orphan-authorization-age = 5 s");
+    fixture.require(EARLY_CLEANUP);
     var leader = fixture.leaderExcept(Set.of());
     var home = (fixture.indexOf(leader.id()) + 1) % 3;
     var buyers =

@@ -122,6 +122,7 @@ class SnapshotIT {
   private Process start(Path config) throws IOException {
     var command = java();
     program.jvmOptions().ifPresent(options -> command.add("@" + options));
+    program.aotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
     command.addAll(
         List.of("-jar", program.jar().toString(), "node", "--config", config.toString()));
     return new ProcessBuilder(command)

@@ -100,7 +100,7 @@ public record ProcessLauncher(
    * The AOT cache from the build's training run (JEP 483, 515). A JVM that cannot use it logs a
    * warning and starts without it.
    */
-  private Optional<Path> aotCache() {
+  public Optional<Path> aotCache() {
     return Runtime.version().feature() < AOT_CACHE_SINCE
         ? Optional.empty()
         : Optional.of(jar.resolveSibling("usher.aot")).filter(Files::isReadable);
