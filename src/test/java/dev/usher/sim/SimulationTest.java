@@ -44,6 +44,11 @@ class SimulationTest {
   }
 
   @Test
+  void aLeaderWithAWrongClockDoesNotFollowItWhenItKnowsNoMajorityOfTheNewVoters() {
+    assertThat(run(90_119_009).committed()).isPositive();
+  }
+
+  @Test
   void aLateResponseWithACorrectedClockDoesNotSideWithASecondWrongClock() {
     assertThat(run(70_086_967).committed()).isPositive();
   }

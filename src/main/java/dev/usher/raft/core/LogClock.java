@@ -82,10 +82,15 @@ final class LogClock {
     return errors;
   }
 
-  /** Nodes of older versions do not tell their clocks. With a majority of them, the own counts. */
+  /**
+   * Without the clocks of a majority, the earliest known one counts, so that nothing expires early.
+   * That happens when the voters change, and with nodes of older versions, which tell no time.
+   */
   private long majorityMs() {
     long reached = Quorum.reached(state.configurations.current(), this::clockMs);
-    return reached > 0 ? reached : state.wallMs();
+    return reached > 0
+        ? reached
+        : offsetsMs.keySet().stream().mapToLong(this::clockMs).reduce(state.wallMs(), Math::min);
   }
 
   /** The time of the member's clock now, 0 if it is not known. */

@@ -3,7 +3,9 @@ package dev.usher.raft.core;
 import static dev.usher.raft.core.TestNode.WALL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
+import dev.usher.raft.MembershipChange;
 import dev.usher.raft.RecoveredState;
 import java.util.List;
 import java.util.Optional;
@@ -113,6 +115,20 @@ class LogClockTest {
     assertThat(propose(cluster, leader))
         .as("the clocks have caught up")
         .isGreaterThan(WALL + 2 * DAY_MS);
+  }
+
+  @Test
+  void withoutTheClocksOfAMajorityOfNewVotersTheEarliestKnownOneCounts() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    cluster.crash(cluster.node(3));
+    TestNode leader = cluster.awaitLeader();
+    TestNode voter = cluster.others(leader).getFirst();
+    cluster.run(100);
+    leader.wallSkewMs = DAY_MS;
+
+    leader.step(new Input.ChangeMembership(1, new MembershipChange.Remove(voter.id)));
+
+    assertThat(propose(cluster, leader)).isLessThan(WALL + DAY_MS / 2);
   }
 
   /** Nodes of older versions do not tell their clocks. */
