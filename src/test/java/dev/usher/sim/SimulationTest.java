@@ -49,6 +49,11 @@ class SimulationTest {
   }
 
   @Test
+  void aLogStillOpensWhenTheMarkOfAnEarlierDamageIsDamaged() {
+    assertThat(run(100_025_408).committed()).isPositive();
+  }
+
+  @Test
   void aLateResponseWithACorrectedClockDoesNotSideWithASecondWrongClock() {
     assertThat(run(70_086_967).committed()).isPositive();
   }

@@ -32,6 +32,7 @@ final class GroupRecovery {
   private boolean isBaseUnknown;
 
   private boolean inDoubt;
+  private boolean hasHoleAfterLastEntry;
   // How far the log had reached, judged by the records after the hole.
   private LogRecord.LogEnd reachedInDoubt = LogRecord.LogEnd.UNKNOWN;
   private LogRecord.@Nullable LogEnd damagedUntil;
@@ -68,6 +69,7 @@ final class GroupRecovery {
   /** Durable records are damaged here. They may have been of this group. */
   void hole() {
     inDoubt = true;
+    hasHoleAfterLastEntry = true;
     reachedInDoubt = LogRecord.LogEnd.UNKNOWN;
   }
 
@@ -117,6 +119,12 @@ final class GroupRecovery {
   }
 
   private void append(LogEntry entry) {
+    if (hasHoleAfterLastEntry && !entries.isEmpty() && entry.index() <= lastIndex()) {
+      // The hole had the mark of an earlier damage, which cut the log. Records after such a mark
+      // name the end before the cut, so they have ended the doubt wrongly.
+      inDoubt = true;
+    }
+
     if (inDoubt && !continuesLog(entry)) {
       cut(entry.index());
       reachedInDoubt = new LogRecord.LogEnd(entry.index(), entry.term());
@@ -134,6 +142,7 @@ final class GroupRecovery {
           "index " + entry.index() + " cannot follow index " + lastIndex());
     }
     entries.add(entry);
+    hasHoleAfterLastEntry = false;
   }
 
   private boolean continuesLog(LogEntry entry) {
