@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.gson.JsonObject;
 import com.google.zxing.BinaryBitmap;
 import com.google.zxing.RGBLuminanceSource;
+import com.google.zxing.ReaderException;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.qrcode.QRCodeReader;
 import com.microsoft.playwright.FrameLocator;
@@ -486,8 +487,24 @@ class PageIT {
     return new BookedSeat(parts[0], parts[1]);
   }
 
+  /** The detector misses some codes in one picture, so it gets several, as from a camera. */
   private static String readQrCode(Locator code) throws Exception {
-    var image = ImageIO.read(new ByteArrayInputStream(code.screenshot()));
+    for (int pixels = 200; ; pixels += 13) {
+      try {
+        return decodeQrCode(code.screenshot());
+      } catch (ReaderException e) {
+        if (pixels > 300) {
+          throw e;
+        }
+        code.evaluate(
+            "(svg, px) => { svg.style.width = `${px}px`; svg.style.rotate = `${px * 90}deg`; }",
+            pixels);
+      }
+    }
+  }
+
+  private static String decodeQrCode(byte[] png) throws Exception {
+    var image = ImageIO.read(new ByteArrayInputStream(png));
     int width = image.getWidth();
     int height = image.getHeight();
     var pixels = image.getRGB(0, 0, width, height, null, 0, width);
