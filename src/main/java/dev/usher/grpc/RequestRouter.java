@@ -46,8 +46,8 @@ public final class RequestRouter {
   static final int FRAME_HEADER_BYTES = 5;
 
   /**
-   * Pekko compresses every response if the client accepts that. Those of other methods are so small
-   * that it would only cost time.
+   * Methods with large responses. Pekko would compress all responses, which wastes time on small
+   * ones.
    */
   private static final Set<String> COMPRESSED_METHODS =
       Set.of(

@@ -97,9 +97,8 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   }
 
   /**
-   * Whether an authorization without a booking is still in order: a saga may commit it, or the
-   * cleanup has not had its turn. That takes one interval to find it, and is given another to void
-   * it.
+   * Whether a saga may still commit this authorization, or the cleanup has not had time to void it.
+   * The cleanup gets two intervals: one to find it and one to void it.
    */
   public boolean isRecent(Payment payment) {
     return payment.createTimeMs() > latestOrphanMs() - 2 * timing.interval().toMillis();

@@ -126,7 +126,7 @@ public final class CallLimits {
   /**
    * Counts a request of any kind towards a {@linkplain FloodGuard block} of its address.
    *
-   * @return whether the address sends so much that others should not have to wait for it
+   * @return whether the address is {@linkplain FloodGuard#isBusy busy}
    */
   public boolean received(HttpRequest request) {
     var client = clientOf(request);

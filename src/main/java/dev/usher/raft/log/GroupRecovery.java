@@ -120,8 +120,8 @@ final class GroupRecovery {
 
   private void append(LogEntry entry) {
     if (hasHoleAfterLastEntry && !entries.isEmpty() && entry.index() <= lastIndex()) {
-      // The hole had the mark of an earlier damage, which cut the log. Records after such a mark
-      // name the end before the cut, so they have ended the doubt wrongly.
+      // A Damaged record that cut the log was lost in the hole. The Reached records after it
+      // name the end before the cut, so they did not prove that the log is intact.
       inDoubt = true;
     }
 
