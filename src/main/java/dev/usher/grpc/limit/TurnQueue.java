@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
  * forgotten. Thread-safe.
  */
 final class TurnQueue {
+  /** Turns of all callers that have not begun. */
+  static final int MAX_WAITING = 1_024;
+
   private final int maxTurns;
+  private int waiting;
 
   /** By caller. The first one has begun. */
   private final Map<String, Queue<CompletableFuture<Boolean>>> turns = new HashMap<>();
@@ -31,12 +35,14 @@ final class TurnQueue {
   /** Completes when the turn begins; it lasts until {@link #end}. Empty if too many wait. */
   synchronized Optional<CompletionStage<?>> request(String caller) {
     var queue = turns.computeIfAbsent(caller, first -> new ArrayDeque<>());
-    if (queue.size() >= maxTurns) {
+    if (queue.size() >= maxTurns || (!queue.isEmpty() && waiting == MAX_WAITING)) {
       return Optional.empty();
     }
     var turn = new CompletableFuture<Boolean>();
     if (queue.isEmpty()) {
       turn.complete(true);
+    } else {
+      waiting++;
     }
     queue.add(turn);
     return Optional.of(turn);
@@ -54,6 +60,8 @@ final class TurnQueue {
     var unusedEnded = queue.remove();
     if (queue.isEmpty()) {
       turns.remove(caller);
+    } else {
+      waiting--;
     }
     return queue.peek();
   }

@@ -26,6 +26,7 @@ import dev.usher.booking.Bookings;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.chat.ChatClient;
 import dev.usher.directory.Directory;
+import dev.usher.grpc.BusyCallerQueue;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.DrainControl;
@@ -63,9 +64,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -78,8 +77,6 @@ import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.grpc.javadsl.ServerReflection;
 import org.apache.pekko.http.javadsl.ServerBuilder;
-import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
 /**
@@ -205,29 +202,14 @@ public final class EdgeServices {
             system);
     var busyThread =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.busy-caller-dispatcher"));
+    var busyCallers = new BusyCallerQueue(router::handle, busyThread, system);
     RequestRouter.Handler counted =
         request ->
-            edge.limits.received(request)
-                ? handleOn(busyThread, router, request)
-                : router.handle(request);
+            edge.limits.received(request) ? busyCallers.apply(request) : router.handle(request);
     var settings = ServerSettings.create(system.classicSystem());
     return port.withSettings(settings.withSocketOptions(List.of(edge.limits.connectionLimit())))
         .bind(counted::apply)
         .thenApply(binding -> new EdgeServer(binding, edge.drainControl, system));
-  }
-
-  private static CompletionStage<HttpResponse> handleOn(
-      Executor executor, WebRouter router, HttpRequest request) {
-    return CompletableFuture.completedFuture(request)
-        .thenComposeAsync(
-            waited -> {
-              try {
-                return router.handle(waited);
-              } catch (Exception e) {
-                return CompletableFuture.failedFuture(e);
-              }
-            },
-            executor);
   }
 
   private Map<String, RequestRouter.Handler> handlers(SeatWatch.WatchSettings watchSettings) {

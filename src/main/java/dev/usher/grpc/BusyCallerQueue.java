@@ -1,0 +1,56 @@
+package dev.usher.grpc;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/**
+ * Parses and refuses the requests of busy addresses on a thread of their own, so that those of
+ * others do not queue behind them. When the queue is full the response is a plain 429, which gRPC
+ * clients see as UNAVAILABLE.
+ */
+public final class BusyCallerQueue implements RequestRouter.Handler {
+  /** With the largest bodies that arrive in one piece, 128 KiB, these take 64 MiB. */
+  static final int MAX_WAITING = 512;
+
+  private static final HttpResponse FULL =
+      HttpResponse.create()
+          .withStatus(StatusCodes.TOO_MANY_REQUESTS)
+          .addHeader(RawHeader.create("Retry-After", "1"))
+          .withEntity("Too many requests from your network. Nothing was done; try again in 1 s.\n");
+
+  private final Semaphore room = new Semaphore(MAX_WAITING);
+  private final RequestRouter.Handler handler;
+  private final Executor thread;
+  private final ActorSystem<?> system;
+
+  public BusyCallerQueue(RequestRouter.Handler handler, Executor thread, ActorSystem<?> system) {
+    this.handler = handler;
+    this.thread = thread;
+    this.system = system;
+  }
+
+  @Override
+  public CompletionStage<HttpResponse> apply(HttpRequest request) {
+    if (!room.tryAcquire()) {
+      request.discardEntityBytes(system);
+      return CompletableFuture.completedFuture(FULL);
+    }
+    return CompletableFuture.completedFuture(request).thenComposeAsync(this::handle, thread);
+  }
+
+  private CompletionStage<HttpResponse> handle(HttpRequest request) {
+    room.release();
+    try {
+      return handler.apply(request);
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+}

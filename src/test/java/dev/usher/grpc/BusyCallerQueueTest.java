@@ -1,0 +1,47 @@
+package dev.usher.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BusyCallerQueueTest {
+  private final ActorTestKit kit = ActorTestKit.create();
+  private final Queue<Runnable> thread = new ArrayDeque<>();
+  private final BusyCallerQueue queue =
+      new BusyCallerQueue(
+          request -> CompletableFuture.completedFuture(HttpResponse.create()),
+          thread::add,
+          kit.system());
+
+  @AfterEach
+  void stop() {
+    kit.shutdownTestKit();
+  }
+
+  private CompletableFuture<Integer> request() {
+    return queue
+        .apply(HttpRequest.GET("/"))
+        .thenApply(response -> response.status().intValue())
+        .toCompletableFuture();
+  }
+
+  @Test
+  void aFullQueueRefusesAtOnceUntilThereIsRoom() {
+    var waiting = Stream.generate(this::request).limit(BusyCallerQueue.MAX_WAITING).toList();
+    assertThat(waiting).noneMatch(CompletableFuture::isDone);
+    assertThat(request()).isCompletedWithValue(429);
+
+    thread.remove().run();
+
+    assertThat(waiting.getFirst()).isCompletedWithValue(200);
+    assertThat(request()).isNotDone();
+  }
+}
