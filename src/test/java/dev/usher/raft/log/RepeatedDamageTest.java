@@ -67,6 +67,23 @@ class RepeatedDamageTest {
     assertThat(found.damagedUntil()).hasValue(4);
   }
 
+  @Test
+  void repairedEntriesAfterALostMarkAreDamageAndNoContradiction() {
+    var end = new LogRecord.LogEnd(3, 1);
+    var recovery = new GroupRecovery(false, false);
+    for (var entry : entriesTo(1, 3)) {
+      recovery.add(new LogRecord.Appended(SEATS, entry));
+    }
+    // The hole had the mark that cut the log after entry 1.
+    recovery.hole();
+    recovery.add(new LogRecord.Reached(SEATS, end, 0));
+    recovery.add(new LogRecord.Appended(SEATS, entry(1, 2, 100)));
+    recovery.add(new LogRecord.Reached(SEATS, end, 0));
+
+    assertThat(recovery.recovered().entries()).containsExactly(entry(1, 1, 100));
+    assertThat(recovery.recovered().damagedUntil()).hasValue(3);
+  }
+
   /** The records that show that the log is intact may be in a segment that is deleted. */
   @Test
   void damageThatWasHealedAtTheBeginningOfWhatIsLeftIsNoDamage() throws IOException {
