@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,26 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class UnknownFieldCheck {
   /**
-   * Whether a message type has fields of message or enum type. Most have none, which saves a pass
-   * over their fields.
+   * Where a message type can have something unknown inside. Reading all its fields by reflection
+   * would take half the time of a restore.
+   *
+   * @param fields of message or enum type, outside of the oneofs
    */
-  private static final Map<Descriptor, Boolean> CAN_HOLD_UNKNOWN = new ConcurrentHashMap<>();
+  private record NestedFields(List<FieldDescriptor> fields, List<OneofDescriptor> oneofs) {
+    static NestedFields of(Descriptor type) {
+      return new NestedFields(
+          type.getFields().stream()
+              .filter(field -> field.getRealContainingOneof() == null)
+              .filter(
+                  field ->
+                      field.getJavaType() == JavaType.MESSAGE
+                          || field.getJavaType() == JavaType.ENUM)
+              .toList(),
+          type.getRealOneofs());
+    }
+  }
+
+  private static final Map<Descriptor, NestedFields> NESTED_FIELDS = new ConcurrentHashMap<>();
 
   private UnknownFieldCheck() {}
 
@@ -48,25 +65,24 @@ public final class UnknownFieldCheck {
   }
 
   private static boolean hasUnknownFields(Message message) {
-    if (!message.getUnknownFields().asMap().isEmpty()) {
+    if (!message.getUnknownFields().isEmpty()) {
       return true;
     }
-    if (!CAN_HOLD_UNKNOWN.computeIfAbsent(
-        message.getDescriptorForType(), UnknownFieldCheck::canHoldUnknown)) {
-      return false;
+    var nested = NESTED_FIELDS.computeIfAbsent(message.getDescriptorForType(), NestedFields::of);
+    for (var field : nested.fields()) {
+      boolean isSet =
+          field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : message.hasField(field);
+      if (isSet && hasUnknownFields(field, message.getField(field))) {
+        return true;
+      }
     }
-    for (var field : message.getAllFields().entrySet()) {
-      if (hasUnknownFields(field.getKey(), field.getValue())) {
+    for (var oneof : nested.oneofs()) {
+      var field = message.getOneofFieldDescriptor(oneof);
+      if (field != null && hasUnknownFields(field, message.getField(field))) {
         return true;
       }
     }
     return false;
-  }
-
-  private static boolean canHoldUnknown(Descriptor type) {
-    return type.getFields().stream()
-        .map(FieldDescriptor::getJavaType)
-        .anyMatch(field -> field == JavaType.MESSAGE || field == JavaType.ENUM);
   }
 
   private static boolean hasUnknownFields(FieldDescriptor field, Object value) {

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Field;
+import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
 import com.google.protobuf.Option;
+import com.google.protobuf.SourceContext;
 import com.google.protobuf.Type;
 import com.google.protobuf.UnknownFieldSet;
+import com.google.protobuf.Value;
 import dev.usher.raft.LogEntry;
 import dev.usher.replica.proto.Envelope;
 import org.junit.jupiter.api.Test;
@@ -30,6 +33,17 @@ class UnknownFieldCheckTest {
     refused(Type.newBuilder().setUnknownFields(NEWER).build());
     refused(type(Field.newBuilder().setUnknownFields(NEWER)));
     refused(type(Field.newBuilder().addOptions(Option.newBuilder().setUnknownFields(NEWER))));
+  }
+
+  @Test
+  void singleFieldsAndOneofsAreCheckedToo() {
+    refused(
+        Type.newBuilder()
+            .setSourceContext(SourceContext.newBuilder().setUnknownFields(NEWER))
+            .build());
+    refused(
+        Value.newBuilder().setListValue(ListValue.newBuilder().setUnknownFields(NEWER)).build());
+    refused(Value.newBuilder().setNullValueValue(99).build());
   }
 
   @Test
