@@ -45,7 +45,10 @@ import java.util.stream.Collectors;
  */
 public final class PaymentReconciliation {
   private static final int PAYMENTS_PER_PAGE = 100;
-  private static final int BOOKINGS_PER_READ = 500;
+
+  /** Each read passes all archived bookings of an event, so small ones would repeat much work. */
+  private static final int BOOKINGS_PER_READ = 2_000;
+
   private static final int MAX_SAGAS = 100_000;
 
   /** More are only counted. Keeps a report below the size of a response. */
@@ -156,7 +159,7 @@ public final class PaymentReconciliation {
           await(sagas.list(MAX_SAGAS)).stream()
               .map(PendingSagas.PendingSaga::bookingId)
               .collect(Collectors.toSet());
-      seats.all().forEach(comparison::readGroup);
+      seats.all().forEach(group -> comparison.readGroup(group, isExpired));
       return comparison.finish(pending, sinceMs);
     }
   }
@@ -165,9 +168,7 @@ public final class PaymentReconciliation {
   private void readPayments(long sinceMs, BooleanSupplier isExpired, Consumer<Payment> consumer) {
     var startingAfter = "";
     while (true) {
-      if (isExpired.getAsBoolean()) {
-        throw new CancellationException("nobody waits for the report any more");
-      }
+      requireWaiting(isExpired);
       var page =
           switch (await(payments.list(Optional.empty(), PAYMENTS_PER_PAGE, startingAfter))) {
             case LookupFailed<Page>(var reason) -> throw new PaymentsUnavailableException(reason);
@@ -185,6 +186,12 @@ public final class PaymentReconciliation {
         return;
       }
       startingAfter = page.payments().getLast().paymentId();
+    }
+  }
+
+  private static void requireWaiting(BooleanSupplier isExpired) {
+    if (isExpired.getAsBoolean()) {
+      throw new CancellationException("nobody waits for the report any more");
     }
   }
 
@@ -215,7 +222,7 @@ public final class PaymentReconciliation {
     }
 
     /** Reads the bookings, which are sorted by event, and compares each event's with its seats. */
-    void readGroup(Replica<SeatView> group) {
+    void readGroup(Replica<SeatView> group, BooleanSupplier isExpired) {
       List<String> eventIds =
           await(
               group.read(
@@ -225,6 +232,7 @@ public final class PaymentReconciliation {
       var last = BookingRecord.getDefaultInstance();
       List<BookingRecord> page;
       do {
+        requireWaiting(isExpired);
         page = readBookings(group, last);
         for (var booking : page) {
           if (!booking.getEventId().equals(last.getEventId())) {

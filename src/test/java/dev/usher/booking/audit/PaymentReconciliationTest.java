@@ -16,6 +16,7 @@ import dev.usher.payment.PaymentProvider.PaymentState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -164,9 +165,13 @@ class PaymentReconciliationTest {
     assertThat(report.omittedDifferences()).isEqualTo(10);
   }
 
-  @Test
-  void theComparisonEndsWhenNobodyWaitsForItsReport() {
-    assertThat(reconciliation.run(false, 0, () -> true))
+  /** The first read is of payments, the second of bookings. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void theComparisonEndsWhenNobodyWaitsForItsReport(int fromRead) {
+    var reads = new AtomicInteger();
+
+    assertThat(reconciliation.run(false, 0, () -> reads.incrementAndGet() >= fromRead))
         .failsWithin(BookingFixture.TIMEOUT)
         .withThrowableThat()
         .havingRootCause()
