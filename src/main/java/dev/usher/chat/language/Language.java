@@ -1,5 +1,8 @@
 package dev.usher.chat.language;
 
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -118,7 +121,7 @@ public record Language(
   public Set<String> vocabulary() {
     var words = domainWords();
     words.addAll(lexicon.eventKinds());
-    templates.forEach(template -> addWords(template.root(), words));
+    addWords(templates.stream(), words);
     return words;
   }
 
@@ -126,22 +129,25 @@ public record Language(
   public Set<String> domainWords() {
     var words = new TreeSet<>(normalizer.words());
     words.addAll(lexicon.words());
-    for (var template : templates) {
-      if (template.intent() != IntentId.OUT_OF_SCOPE) {
-        addWords(template.root(), words);
-      }
-    }
+    addWords(
+        templates.stream().filter(template -> template.intent() != IntentId.OUT_OF_SCOPE), words);
     words.removeAll(lexicon.eventKinds());
     return words;
   }
 
-  private static void addWords(Template.TemplateNode node, Set<String> words) {
-    switch (node) {
-      case Template.TemplateNode.Words leaf -> words.addAll(leaf.items());
-      case Template.TemplateNode.Choice choice ->
-          choice.options().forEach(option -> addWords(option, words));
-      case Template.TemplateNode.Sequence sequence ->
-          sequence.parts().forEach(part -> addWords(part, words));
+  /** Templates share most of their nodes, so each is visited only once. */
+  private static void addWords(Stream<Template> templates, Set<String> words) {
+    var visited = Collections.newSetFromMap(new IdentityHashMap<Template.TemplateNode, Boolean>());
+    var pending = new ArrayDeque<>(templates.map(Template::root).toList());
+    while (!pending.isEmpty()) {
+      var node = pending.remove();
+      if (visited.add(node)) {
+        switch (node) {
+          case Template.TemplateNode.Words leaf -> words.addAll(leaf.items());
+          case Template.TemplateNode.Choice choice -> pending.addAll(choice.options());
+          case Template.TemplateNode.Sequence sequence -> pending.addAll(sequence.parts());
+        }
+      }
     }
   }
 
