@@ -34,6 +34,7 @@ import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
 /** Entry point of the command line: parses the arguments, runs the command, reports errors. */
@@ -68,6 +69,9 @@ public final class UsherCli {
       })
   static final class Root {
     @Mixin final CommonOptions common = new CommonOptions();
+
+    @Option(names = "--version", versionHelp = true, description = "Show the version.")
+    boolean version;
   }
 
   private UsherCli() {}
@@ -120,6 +124,8 @@ public final class UsherCli {
 
   private static CommandLine commandLine(CliContext cli, List<Function<CliContext, Object>> tools) {
     var root = new CommandLine(new Root());
+    var version = UsherCli.class.getPackage().getImplementationVersion();
+    root.getCommandSpec().version("usher " + (version == null ? "(not packaged)" : version));
     var sections = new LinkedHashMap<String, List<CommandLine>>();
     commands(cli, tools)
         .forEach(
