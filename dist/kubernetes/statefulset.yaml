@@ -49,7 +49,7 @@ spec:
           startupProbe:
             httpGet: { path: /live, port: operations, scheme: HTTPS }
             periodSeconds: 2
-            failureThreshold: 150
+            failureThreshold: 900
           livenessProbe:
             httpGet: { path: /live, port: operations, scheme: HTTPS }
             timeoutSeconds: 5

@@ -64,11 +64,20 @@ class ArchitectureTest {
     // Replicated state
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
     allow("seats", "raft", "replica..", "seats.plan");
-    allow("seats.state", "raft", "replica..", "seats", "seats.plan");
+    allow("seats.storage", "raft");
+    allow("seats.state", "raft", "replica..", "seats", "seats.plan", "seats.storage");
     allow("seats.pretix", "seats", "seats.state");
     allow("directory", "raft", "replica..");
     allow("journal", "raft", "replica..", "directory");
-    allow("backup", "raft", "raft.log", "replica..", "seats", "seats.state", "directory");
+    allow(
+        "backup",
+        "raft",
+        "raft.log",
+        "replica..",
+        "seats",
+        "seats.state",
+        "seats.storage",
+        "directory");
     // Application
     allow("auth.audit");
     allow("auth", "raft", "replica..", "directory");

@@ -23,6 +23,14 @@ class MainTest {
     assertThat(run("--help").out()).containsSubsequence("Operations:", "benchmarks:", "demo ");
   }
 
+  @Test
+  void printsTheVersion() {
+    var result = run("--version");
+
+    assertThat(result.code()).isEqualTo(ExitCode.OK);
+    assertThat(result.out()).startsWith("usher ");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {"demo", "load", "bench", "bench-failover", "bench-raft", "simulate", "chat-eval"})
@@ -43,6 +51,9 @@ class MainTest {
         "load --declined 2",
         "load --kill-every -1",
         "bench-raft --bytes -1",
+        "bench-state --hours 0",
+        "bench-state --years 40",
+        "bench-state --years 1 --hours 1",
         "simulate --seeds 0",
         "simulate --nodes 9",
         "simulate --seed 1 --hours 2",

@@ -8,6 +8,7 @@ import dev.usher.raft.SnapshotMeta;
 import dev.usher.raft.log.FileDisk;
 import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.SnapshotWriter;
+import dev.usher.seats.storage.ScratchFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +99,11 @@ public final class BackupWriter implements Closeable {
         unfinished.resolve(SavedSnapshot.MANIFEST),
         manifest.toString().getBytes(StandardCharsets.UTF_8));
     disk.rename(unfinished, directory);
+  }
+
+  /** On the disk of the backup. */
+  ScratchFile.Factory scratchFiles() {
+    return ScratchFile.Factory.in(unfinished);
   }
 
   /** Bytes written so far. */

@@ -16,6 +16,7 @@ import dev.usher.replica.statemachine.StateExport;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,7 +72,7 @@ public final class OfflineExport {
   private static ExportedGroup export(
       GroupId group, RecoveredState log, SnapshotStore snapshots, BackupWriter target)
       throws IOException {
-    StateMachineHost<?> host = new StateMachineHost<>(emptyState(group));
+    StateMachineHost<?> host = new StateMachineHost<>(emptyState(group, target.scratchFiles()));
     AppliedPosition snapshot = restoreNewest(host, snapshots, group);
     AppliedPosition end = applyEntries(host, log.entries(), snapshot);
     if (end.index() == 0) {
@@ -90,8 +91,8 @@ public final class OfflineExport {
         Math.max(end.index(), reached(log)));
   }
 
-  private static StateMachine<?> emptyState(GroupId group) {
-    return group.equals(DirectoryModel.group().id()) ? new DirectoryModel() : new SeatModel();
+  private static StateMachine<?> emptyState(GroupId group, ScratchFile.Factory files) {
+    return group.equals(DirectoryModel.group().id()) ? new DirectoryModel() : new SeatModel(files);
   }
 
   /** Restores the newest snapshot that is intact. Position 0 if there is none. */

@@ -19,6 +19,7 @@ import dev.usher.raft.log.WriteAheadLog;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.seats.state.SeatStateMachine;
+import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -87,7 +89,7 @@ public final class SnapshotRestore {
       checkNewName(saved);
     }
     List<RestoredGroup> restored = new ArrayList<>();
-    for (GroupSpec<?> spec : groups(cluster.seatGroups())) {
+    for (GroupSpec<?> spec : groups(cluster.seatGroups(), scratchFilesBeside(directory))) {
       SavedSnapshot group = saved.get(spec.id());
       if (group == null) {
         throw new RestoreException(
@@ -105,9 +107,20 @@ public final class SnapshotRestore {
     return restored;
   }
 
-  private static List<GroupSpec<?>> groups(int seatGroups) {
+  /** On the disk that the node will use: the temporary directory may be too small. */
+  private static ScratchFile.Factory scratchFilesBeside(Path directory) {
+    Path existing = directory.toAbsolutePath();
+    while (!Files.isDirectory(existing)) {
+      existing = Objects.requireNonNull(existing.getParent());
+    }
+    return ScratchFile.Factory.in(existing);
+  }
+
+  private static List<GroupSpec<?>> groups(int seatGroups, ScratchFile.Factory files) {
     List<GroupSpec<?>> groups = new ArrayList<>();
-    IntStream.range(0, seatGroups).mapToObj(SeatStateMachine::group).forEach(groups::add);
+    IntStream.range(0, seatGroups)
+        .mapToObj(number -> SeatStateMachine.group(number, files))
+        .forEach(groups::add);
     groups.add(DirectoryModel.group());
     return groups;
   }
@@ -157,7 +170,7 @@ public final class SnapshotRestore {
     }
   }
 
-  /** Restores the state in memory, to make sure that a node can start with it. */
+  /** Restores the state, to make sure that a node can start with it. */
   private static RestoredGroup verify(GroupSpec<?> spec, SavedSnapshot saved)
       throws IOException, RestoreException {
     try (SnapshotReader reader = saved.open()) {

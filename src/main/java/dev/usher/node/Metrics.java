@@ -204,7 +204,12 @@ public final class Metrics implements AutoCloseable {
   private void sampleTables(ReplicatedGroups replication) {
     var rows = new ArrayList<MultiGauge.Row<?>>();
     var bytes = new ArrayList<MultiGauge.Row<?>>();
+    var archives = new ArrayList<MultiGauge.Row<?>>();
     for (var seats : replication.seats()) {
+      archives.add(
+          row(
+              Tags.of("group", seats.group().value()),
+              await(seats.readStale(view -> view.archiveDiskBytes()), "archive size")));
       addTables(rows, seats, await(seats.readStale(view -> view.tableSizes()), "table sizes"));
       addTables(bytes, seats, await(seats.readStale(view -> view.tableBytes()), "table sizes"));
     }
@@ -213,6 +218,7 @@ public final class Metrics implements AutoCloseable {
         rows, directory, await(directory.readStale(view -> view.tableSizes()), "table sizes"));
     gauge("usher.table.rows", null, "Rows of a table in this node's replica.", rows);
     gauge("usher.table", "bytes", "Estimated memory of a table of a seat group.", bytes);
+    gauge("usher.archive", "bytes", "Disk space of archived bookings and their indexes.", archives);
     gauge(
         "usher.request.table",
         "bytes",

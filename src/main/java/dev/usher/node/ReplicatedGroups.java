@@ -19,6 +19,7 @@ import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.peer.KnownNodes;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.state.SeatStateMachine;
+import dev.usher.seats.storage.ScratchFile;
 import dev.usher.tls.TlsCredentials;
 import java.io.File;
 import java.io.IOException;
@@ -44,7 +45,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Starts the {@code system} and {@code seats} groups of this node and reports their status. */
 public final class ReplicatedGroups {
-  private static final Duration OPEN_TIMEOUT = Duration.ofMinutes(5);
+
+  /** Includes restoring the snapshots, a few seconds for a million bookings. */
+  private static final Duration OPEN_TIMEOUT = Duration.ofMinutes(30);
+
   private static final Duration LEADERSHIP_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeSettings settings;
@@ -64,8 +68,11 @@ public final class ReplicatedGroups {
     this.settings = settings;
     this.uptimeSeconds = uptimeSeconds;
     var directorySpec = DirectoryModel.group();
+    var files = ScratchFile.Factory.in(settings.dataDir());
     var seatSpecs =
-        IntStream.range(0, settings.seatGroups()).mapToObj(SeatStateMachine::group).toList();
+        IntStream.range(0, settings.seatGroups())
+            .mapToObj(number -> SeatStateMachine.group(number, files))
+            .toList();
     var specs = new ArrayList<GroupSpec<?>>(seatSpecs);
     specs.add(directorySpec);
     this.replicaNode =

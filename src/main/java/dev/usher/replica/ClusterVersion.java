@@ -15,8 +15,11 @@ public final class ClusterVersion {
   public static final int V2 = 2;
   public static final int V3 = 3;
 
+  /** Bookings are archived before their event when there are many. */
+  public static final int V4 = 4;
+
   /** The newest version that this program supports. */
-  public static final int NEWEST = V3;
+  public static final int NEWEST = V4;
 
   private ClusterVersion() {}
 }

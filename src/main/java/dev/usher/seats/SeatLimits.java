@@ -77,6 +77,9 @@ public final class SeatLimits {
    */
   public static final Duration ARCHIVE_DELAY = Duration.ofDays(30);
 
+  /** Above this, the settled bookings that changed least recently are archived early. */
+  public static final int MAX_SETTLED_BOOKINGS = 50_000;
+
   /** An event with unsettled bookings is tried again after this time. */
   public static final Duration ARCHIVE_RETRY = Duration.ofDays(1);
 

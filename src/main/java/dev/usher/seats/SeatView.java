@@ -83,6 +83,9 @@ public interface SeatView {
   /** Estimated heap of each table in bytes, for metrics. */
   Map<String, Long> tableBytes();
 
+  /** Size of the files with archived bookings and their indexes, for metrics. */
+  long archiveDiskBytes();
+
   /**
    * A page of all bookings, including rejected and fenced ones, in a stable order. Starts after the
    * given booking, which need not exist.

@@ -18,6 +18,7 @@ import dev.usher.replica.cluster.ReplicaNode;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.state.SeatStateMachine;
+import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 final class BackupClusterFixture implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
   static final int SEGMENT_BYTES = 8 << 20;
-  static final GroupSpec<SeatView> SEATS = SeatStateMachine.group(0);
+  static final GroupSpec<SeatView> SEATS =
+      SeatStateMachine.group(0, ScratchFile.Factory.inTemporaryDirectory());
   static final GroupSpec<DirectoryView> SYSTEM = DirectoryModel.group();
 
   private static final String CONFIGURATION =

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 
 /**
  * A deterministic state machine: the same calls in the same order give the same results and the
- * same state on every node. So an implementation must not use clocks, random numbers, I/O or the
- * iteration order of hash tables. All calls come from one thread.
+ * same state on every node. So results must not depend on clocks, random numbers, files of others
+ * or the iteration order of hash tables. All calls come from one thread.
  *
  * @param <V> the view that reads get
  */
@@ -48,7 +48,7 @@ public interface StateMachine<V> {
   /**
    * The state as it is now, in pieces of at most {@link #MAX_PIECE_BYTES}. Equal states give equal
    * pieces. Another thread iterates while entries are applied here, so this call copies references
-   * and the iterator encodes them.
+   * and the iterator encodes them. It may fail after a {@link #restore}.
    */
   Iterator<Bytes> snapshot();
 

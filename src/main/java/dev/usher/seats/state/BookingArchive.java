@@ -12,24 +12,31 @@ import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
-import java.util.ArrayList;
+import dev.usher.seats.storage.HashIndex;
+import dev.usher.seats.storage.ScratchFile;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /**
- * Settled bookings of past events, in blocks of up to {@link #MAX_BLOCK_BOOKINGS}. A block is kept
- * as the bytes that it has in snapshots, so it is encoded once, and takes a third of the memory of
- * the same bookings in {@link BookingTable}. Reading a booking decodes its block.
+ * Settled bookings on disk, in blocks of up to {@link #MAX_BLOCK_BOOKINGS} of one event. A block is
+ * kept as the bytes that it has in snapshots, so it is encoded once. The indexes lead to blocks and
+ * are on disk too; the heap has about one byte for a booking.
  *
- * <p>Blocks never change. A booking that changes after all is kept in {@link BookingTable} again,
- * which then takes precedence. Order digests and redemption ids are not archived: a repeated commit
- * finds the booking by its id, and a ticket that was redeemed stays redeemed.
+ * <p>Blocks never change. A booking that changes is kept in {@link BookingTable} again, which then
+ * takes precedence. If it is archived again, the later block does.
  */
 final class BookingArchive {
   /** Limits the work for one log entry. */
@@ -44,148 +51,201 @@ final class BookingArchive {
     ResourceKey key() {
       return BookingTable.keyOf(booking);
     }
+
+    /**
+     * Without what no longer matters a month after the event: a repeated commit finds the booking
+     * by its id, and a ticket that was redeemed stays redeemed.
+     */
+    Sold trimmed() {
+      var trimmed = booking.toBuilder().clearOrderDigest().clearRefundFailed();
+      trimmed.getRedemptionsBuilderList().forEach(TicketRedemption.Builder::clearRedemptionId);
+      return new Sold(trimmed.build(), soldRevision);
+    }
   }
 
   private final EventTable events;
-  private final List<Bytes> blocks = new ArrayList<>();
-  private final TreeMap<String, List<Integer>> blocksByEvent = new TreeMap<>();
-  // Both have the number of a booking: that of its block times MAX_BLOCK_BOOKINGS, and its
-  // position.
-  private final HashIndex byId = new HashIndex();
-  private final HashIndex byUser = new HashIndex();
+  private final ScratchFile blocks;
+  private final ScratchFile indexPages;
+  private final HashIndex byId;
+  private final HashIndex byUser;
+  private final HashIndex byEvent;
+  private final HashIndex bySeat;
+  private final TreeSet<String> eventIds = new TreeSet<>();
+  private Bytes digest = Bytes.EMPTY;
   private int count;
-  private long blockBytes;
 
-  BookingArchive(EventTable events) {
+  BookingArchive(EventTable events, ScratchFile.Factory files) {
     this.events = events;
+    this.blocks = new ScratchFile(files);
+    this.indexPages = new ScratchFile(files);
+    this.byId = new HashIndex(indexPages);
+    this.byUser = new HashIndex(indexPages);
+    this.byEvent = new HashIndex(indexPages);
+    this.bySeat = new HashIndex(indexPages);
   }
 
   /** Adds a block of settled bookings of one event. */
   void add(EventTable.LiveEvent event, List<Sold> settled) {
-    var block = ArchivedBookings.newBuilder().setEventId(event.definition().getEventId());
+    var block = ArchivedBookings.newBuilder().setEventId(event.id());
     settled.forEach(sold -> block.addBookings(Codec.encode(event.plan(), sold)));
     var piece = SeatSnapshotPiece.newBuilder().setArchivedBookings(block).build();
-    add(Bytes.wrap(piece.toByteArray()), event.definition().getEventId(), settled);
+    addPiece(Bytes.wrap(piece.toByteArray()), piece.getArchivedBookings());
+    flush();
   }
 
-  private void add(Bytes block, String eventId, List<Sold> bookings) {
-    if (bookings.size() > MAX_BLOCK_BOOKINGS) {
-      throw new IllegalArgumentException(bookings.size() + " bookings in a block");
+  /** Adds the piece of a snapshot that has this block. Call {@link #flush} after the last one. */
+  void addPiece(Bytes piece, ArchivedBookings block) {
+    if (block.getBookingsCount() > MAX_BLOCK_BOOKINGS) {
+      throw new IllegalArgumentException(block.getBookingsCount() + " bookings in a block");
     }
-    int number = blocks.size() * MAX_BLOCK_BOOKINGS;
-    for (var sold : bookings) {
-      byId.add(sold.booking().getBookingId(), number);
-      byUser.add(sold.booking().getUserId(), number);
-      number++;
+    var event = events.get(block.getEventId());
+    int address = blocks.append(piece);
+    byEvent.add(event.id().hashCode(), address);
+    for (var booking : block.getBookingsList()) {
+      byId.add(booking.getBookingId().hashCode(), address);
+      byUser.add(booking.getUserId().hashCode(), address);
+      if (!event.isArchived()) {
+        booking.getSeatsList().forEach(seat -> bySeat.add(seatHash(event.id(), seat), address));
+      }
     }
-    blocksByEvent.computeIfAbsent(eventId, id -> new ArrayList<>(1)).add(blocks.size());
-    blocks.add(block);
-    count += bookings.size();
-    blockBytes += block.size();
+    eventIds.add(event.id());
+    digest = new StateDigest().add(digest).add(piece).finish();
+    count += block.getBookingsCount();
   }
 
-  boolean contains(ResourceKey key) {
-    return find(key).isPresent();
+  /** Similar event ids are far apart, and the seats of one event share few pages of the index. */
+  private static int seatHash(String eventId, int position) {
+    return eventId.hashCode() * 0x9E3779B9 + position;
+  }
+
+  void flush() {
+    indexes().forEach(HashIndex::flush);
+  }
+
+  private Stream<HashIndex> indexes() {
+    return Stream.of(byId, byUser, byEvent, bySeat);
   }
 
   Optional<Sold> find(ResourceKey key) {
-    for (int number = byId.first(key.id()); number >= 0; number = byId.next(number)) {
-      var sold = read(number);
-      if (sold.key().equals(key)) {
-        return Optional.of(sold);
-      }
-    }
-    return Optional.empty();
+    return eventIds.contains(key.eventId())
+        ? withId(key.id()).filter(sold -> sold.key().equals(key)).findFirst()
+        : Optional.empty();
   }
 
-  /** A booking with this id at any event. */
-  Optional<Sold> findById(String id) {
-    for (int number = byId.first(id); number >= 0; number = byId.next(number)) {
-      var sold = read(number);
-      if (sold.booking().getBookingId().equals(id)) {
-        return Optional.of(sold);
-      }
-    }
-    return Optional.empty();
+  /** The bookings with this id, at any event. */
+  Stream<Sold> withId(String id) {
+    var encoded = Codec.encodeId(id);
+    return read(byId.find(encoded.hashCode()), booking -> booking.getBookingId().equals(encoded));
   }
 
-  /** In no particular order. */
-  List<Sold> ofUser(String userId) {
-    var found = new ArrayList<Sold>();
-    for (int number = byUser.first(userId); number >= 0; number = byUser.next(number)) {
-      var sold = read(number);
-      if (sold.booking().getUserId().equals(userId)) {
-        found.add(sold);
-      }
-    }
-    return found;
+  Stream<Sold> ofUser(String userId) {
+    var encoded = Codec.encodeId(userId);
+    return read(byUser.find(encoded.hashCode()), booking -> booking.getUserId().equals(encoded));
   }
 
-  /** In no particular order. */
-  Stream<Sold> ofEvent(String eventId) {
-    return blocksByEvent.getOrDefault(eventId, List.of()).stream()
-        .map(block -> parse(blocks.get(block)))
-        .flatMap(this::decode);
+  Stream<Sold> ofUser(String userId, String eventId) {
+    var encoded = Codec.encodeId(userId);
+    int[] ofEvent = byEvent.find(eventId.hashCode());
+    int[] ofBoth =
+        Arrays.stream(byUser.find(encoded.hashCode()))
+            .filter(address -> Arrays.binarySearch(ofEvent, address) >= 0)
+            .toArray();
+    return read(ofBoth, booking -> booking.getUserId().equals(encoded))
+        .filter(sold -> sold.booking().getEventId().equals(eventId));
+  }
+
+  /** The booking to which a seat was sold last. It must be archived, and its event must not. */
+  Sold holderOf(EventTable.LiveEvent event, String seatId) {
+    int position = event.plan().requirePosition(seatId);
+    return read(
+            bySeat.find(seatHash(event.id(), position)),
+            booking -> booking.getSeatsList().contains(position))
+        .filter(sold -> sold.booking().getEventId().equals(event.id()))
+        .max(Comparator.comparingLong(Sold::soldRevision))
+        .orElseThrow(() -> new IllegalStateException("seat " + seatId + " has no holder"));
+  }
+
+  /** The last archived state of each matching booking in these blocks. */
+  private Stream<Sold> read(int[] addresses, Predicate<ArchivedBooking> matches) {
+    var found = new LinkedHashMap<ResourceKey, Sold>();
+    for (int address : addresses) {
+      var block = readBlock(address);
+      block.getBookingsList().stream()
+          .filter(matches)
+          .map(booking -> Codec.decode(events.get(block.getEventId()), booking))
+          .forEach(sold -> found.put(sold.key(), sold));
+    }
+    return found.values().stream();
+  }
+
+  /** The next bookings of the same event, by id. Reads all blocks of the event. */
+  Stream<Sold> pageAfter(ResourceKey key, int limit) {
+    var page = new TreeMap<String, ArchivedBooking>();
+    Arrays.stream(byEvent.find(key.eventId().hashCode()))
+        .mapToObj(this::readBlock)
+        .filter(block -> block.getEventId().equals(key.eventId()))
+        .flatMap(block -> block.getBookingsList().stream())
+        .forEachOrdered(
+            booking -> {
+              var id = Codec.decodeId(booking.getBookingId());
+              if (id.compareTo(key.id()) > 0) {
+                page.put(id, booking);
+              }
+              if (page.size() > limit) {
+                page.pollLastEntry();
+              }
+            });
+    return page.values().stream().map(booking -> Codec.decode(events.get(key.eventId()), booking));
   }
 
   /** The first event from this one on that has archived bookings. */
   Optional<String> nextEvent(String eventId) {
-    return Optional.ofNullable(blocksByEvent.ceilingKey(eventId));
+    return Optional.ofNullable(eventIds.ceiling(eventId));
   }
 
-  private Sold read(int number) {
-    var block = parse(blocks.get(number / MAX_BLOCK_BOOKINGS));
-    return Codec.decode(
-        events.get(block.getEventId()), block.getBookings(number % MAX_BLOCK_BOOKINGS));
-  }
-
-  private static ArchivedBookings parse(Bytes block) {
+  private ArchivedBookings readBlock(int address) {
     try {
-      return SeatSnapshotPiece.parseFrom(block.unsafeArray()).getArchivedBookings();
+      return SeatSnapshotPiece.parseFrom(blocks.read(address).unsafeArray()).getArchivedBookings();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("unreadable block of archived bookings", e);
     }
   }
 
-  private Stream<Sold> decode(ArchivedBookings block) {
-    var event = events.get(block.getEventId());
-    return block.getBookingsList().stream().map(booking -> Codec.decode(event, booking));
-  }
-
+  /** A booking counts each time that it was archived. */
   int size() {
     return count;
   }
 
-  long bytes() {
-    return blockBytes + byId.bytes() + byUser.bytes();
+  long heapBytes() {
+    return blocks.heapBytes()
+        + indexPages.heapBytes()
+        + indexes().mapToLong(HashIndex::heapBytes).sum();
   }
 
-  /** The blocks as they are in memory. */
+  long diskBytes() {
+    return blocks.diskBytes() + indexPages.diskBytes();
+  }
+
+  /** Throws if a read or a snapshot has met a damaged file. */
+  void requireIntact() {
+    blocks.requireIntact();
+    indexPages.requireIntact();
+  }
+
+  /** The blocks so far, read as they are taken. Fails after {@link #close}. */
   Stream<Bytes> snapshot() {
-    return List.copyOf(blocks).stream();
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(blocks.records(), Spliterator.ORDERED), false);
   }
 
-  /**
-   * @param piece the snapshot's piece that has the block
-   * @return the bookings in it
-   */
-  List<Sold> restore(Bytes piece, ArchivedBookings block) {
-    var bookings = decode(block).toList();
-    add(piece, events.sharedId(block.getEventId()), bookings);
-    return bookings;
+  /** Of all blocks; reads none of them. */
+  Bytes digest() {
+    return digest;
   }
 
-  void clear() {
-    blocks.clear();
-    blocksByEvent.clear();
-    byId.clear();
-    byUser.clear();
-    count = 0;
-    blockBytes = 0;
-  }
-
-  void digest(StateDigest digest) {
-    blocks.forEach(digest::add);
+  void close() {
+    blocks.close();
+    indexPages.close();
   }
 
   /** See {@code ArchivedBooking} in seat_snapshot.proto. */
@@ -207,6 +267,8 @@ final class BookingArchive {
               .setUncapturedMinor(booking.getTotalMinor() - booking.getCapturedMinor())
               .setRefundedMinor(booking.getRefundedMinor())
               .setCreateTimeMillis(booking.getCreateTimeMillis())
+              .setOrderDigest(booking.getOrderDigest())
+              .setRefundFailed(booking.getRefundFailed())
               .setWrittenOffMinor(booking.getWrittenOffMinor())
               .addAllStaffActions(booking.getStaffActionsList())
               .setSoldRevision(sold.soldRevision())
@@ -227,6 +289,8 @@ final class BookingArchive {
     }
 
     private static void encodeRedemptions(BookingRecord booking, ArchivedBooking.Builder archived) {
+      boolean hasIds =
+          booking.getRedemptionsList().stream().anyMatch(each -> !each.getRedemptionId().isEmpty());
       for (var seatId : booking.getSeatIdsList()) {
         var redemption =
             booking.getRedemptionsList().stream()
@@ -235,6 +299,9 @@ final class BookingArchive {
                 .orElse(TicketRedemption.getDefaultInstance());
         archived.addRedeemTimesMillis(redemption.getTimeMillis());
         archived.addRedeemRevisions(redemption.getRevision());
+        if (hasIds) {
+          archived.addRedemptionIds(encodeId(redemption.getRedemptionId()));
+        }
       }
     }
 
@@ -253,6 +320,8 @@ final class BookingArchive {
               .setCurrency(event.currency())
               .setCapturedMinor(archived.getTotalMinor() - archived.getUncapturedMinor())
               .setRefundedMinor(archived.getRefundedMinor())
+              .setOrderDigest(archived.getOrderDigest())
+              .setRefundFailed(archived.getRefundFailed())
               .setWrittenOffMinor(archived.getWrittenOffMinor())
               .addAllStaffActions(archived.getStaffActionsList())
               .setCreateTimeMillis(archived.getCreateTimeMillis())
@@ -266,6 +335,10 @@ final class BookingArchive {
               i ->
                   TicketRedemption.newBuilder()
                       .setSeatId(booking.getSeatIds(i))
+                      .setRedemptionId(
+                          archived.getRedemptionIdsCount() == 0
+                              ? ""
+                              : decodeId(archived.getRedemptionIds(i)))
                       .setTimeMillis(archived.getRedeemTimesMillis(i))
                       .setRevision(archived.getRedeemRevisions(i))
                       .build())
@@ -274,7 +347,7 @@ final class BookingArchive {
       return new Sold(booking.build(), archived.getSoldRevision());
     }
 
-    private static ByteString encodeId(String id) {
+    static ByteString encodeId(String id) {
       if (HEX_ID.matcher(id).matches()) {
         return ByteString.copyFromUtf8(id.substring(0, 1))
             .concat(ByteString.copyFrom(HEX.parseHex(id, 1, id.length())));
@@ -282,7 +355,7 @@ final class BookingArchive {
       return ByteString.copyFrom(new byte[1]).concat(ByteString.copyFromUtf8(id));
     }
 
-    private static String decodeId(ByteString id) {
+    static String decodeId(ByteString id) {
       return id.byteAt(0) == 0
           ? id.substring(1).toStringUtf8()
           : (char) id.byteAt(0) + HEX.formatHex(id.toByteArray(), 1, HEX_ID_BYTES);

@@ -14,7 +14,9 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.state.BookingArchive.Sold;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -22,32 +24,56 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bookings of the group, indexed by user and by pending settlement. Settled ones of past events
- * move to the {@link BookingArchive}, which all reads include; one that changes afterwards is kept
- * here again and hides the archived one.
+ * The bookings of the group, indexed by user and by pending settlement. Settled ones move to the
+ * {@link BookingArchive}, which all reads include: after their event, or earlier when there are too
+ * many. One that changes afterwards is kept here again and hides the archived one.
  *
  * <p>A rejected or fenced booking is purged {@link SeatLimits#REFUSED_BOOKING_RETENTION} after its
  * last change, unless a settlement is pending.
  */
 final class BookingTable {
   /**
-   * A booking as it is kept: there are millions of them for years, and few are read again.
+   * A booking as it is kept: encoded, because few are read again.
    *
    * @param key with the event id that all bookings of the event share
    * @param encoded the {@link BookingRecord} without the ids that are in the key
    * @param soldRevision revision at which the seats were booked; 0 if they never were
+   * @param revision of the last change
+   * @param isInArchive whether the archive has this or an earlier state of the booking
    */
-  private record Row(ResourceKey key, Bytes encoded, long soldRevision, OpenState open) {
-    static Row of(ResourceKey key, BookingRecord booking, long soldRevision, OpenState open) {
-      var rest = booking.toBuilder().clearEventId().clearBookingId().build();
-      return new Row(key, Bytes.wrap(rest.toByteArray()), soldRevision, open);
+  private record Row(
+      ResourceKey key,
+      Bytes encoded,
+      long soldRevision,
+      long revision,
+      OpenState open,
+      boolean isInArchive) {
+    static Row of(
+        ResourceKey key,
+        BookingRecord booking,
+        long soldRevision,
+        OpenState open,
+        boolean isInArchive) {
+      var rest =
+          Bytes.wrap(booking.toBuilder().clearEventId().clearBookingId().build().toByteArray());
+      return new Row(key, rest, soldRevision, booking.getRevision(), open.shared(), isInArchive);
+    }
+
+    boolean isSettled() {
+      return soldRevision > 0 && open.pendingSinceRevision() == 0;
+    }
+
+    Sold sold() {
+      return new Sold(booking(), soldRevision);
     }
 
     BookingRecord booking() {
@@ -83,7 +109,7 @@ final class BookingTable {
   private static final long NEVER = Long.MAX_VALUE;
 
   /** Heap of a booking with its part of the indexes; see docs/benchmarks.md. */
-  private static final long ROW_BYTES = 450;
+  private static final long ROW_BYTES = 550;
 
   /** Makes the bookings of an event neighbours. */
   private static final Comparator<ResourceKey> BY_EVENT =
@@ -92,20 +118,27 @@ final class BookingTable {
               ? a.id().compareTo(b.id())
               : a.eventId().compareTo(b.eventId());
 
+  private static final Comparator<Row> BY_LAST_CHANGE =
+      Comparator.comparingLong(Row::revision).thenComparing(Row::key);
+
   private final EventTable events;
-  private final BookingArchive archive;
+  private final ScratchFile.Factory files;
+  private BookingArchive archive;
   private final TreeMap<ResourceKey, Row> rows = new TreeMap<>(BY_EVENT);
 
-  // Only of sold bookings.
-  private final Map<String, List<ResourceKey>> byUser = new HashMap<>();
+  private final Map<String, TreeSet<Row>> settledByEvent = new HashMap<>();
+  private int settledCount;
+  // Only of sold bookings that are not in the archive; a user's by the revision of the sale.
+  private final Map<String, TreeMap<Long, ResourceKey>> byUser = new HashMap<>();
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   // In the order in which the settlements became pending.
   private final LinkedHashSet<ResourceKey> pendingSettlements = new LinkedHashSet<>();
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
 
-  BookingTable(EventTable events) {
+  BookingTable(EventTable events, ScratchFile.Factory files) {
     this.events = events;
-    this.archive = new BookingArchive(events);
+    this.files = files;
+    this.archive = new BookingArchive(events, files);
   }
 
   static ResourceKey keyOf(BookingRecord booking) {
@@ -114,6 +147,11 @@ final class BookingTable {
 
   static boolean hasPendingSettlement(BookingRecord booking) {
     return booking.getCapturePending() || booking.getVoidPending() || booking.getRefundPending();
+  }
+
+  static boolean hasSeats(BookingRecord booking) {
+    return booking.getState() == State.STATE_COMMITTED
+        || booking.getState() == State.STATE_CONFIRMED;
   }
 
   static IllegalStateException missingState(ResourceKey key) {
@@ -145,14 +183,15 @@ final class BookingTable {
                                 sharedKeyOf(sold.booking()),
                                 sold.booking(),
                                 sold.soldRevision(),
-                                OpenState.NONE)));
+                                OpenState.NONE,
+                                true)));
   }
 
   /** The sold booking with this id, whatever its event. */
   Optional<BookingRecord> findSold(String id) {
     return Optional.ofNullable(soldById.get(id))
         .map(this::get)
-        .or(() -> archive.findById(id).map(Sold::key).map(this::get));
+        .or(() -> archive.withId(id).findFirst().map(this::current).map(Sold::booking));
   }
 
   Optional<Refusal> refusal(ResourceKey key) {
@@ -161,14 +200,8 @@ final class BookingTable {
 
   /** A user's sold bookings, oldest first. */
   List<BookingRecord> bookingsOf(String userId) {
-    var archived = archive.ofUser(userId);
-    var keys = byUser.getOrDefault(userId, List.of());
-    if (archived.isEmpty()) {
-      return keys.stream().map(this::get).toList();
-    }
     return Stream.concat(
-            archived.stream().map(this::current),
-            keys.stream().map(key -> new Sold(get(key), row(key).soldRevision())))
+            archive.ofUser(userId).map(this::current), keysOf(userId).map(key -> row(key).sold()))
         .sorted(Comparator.comparingLong(Sold::soldRevision))
         .map(Sold::booking)
         .toList();
@@ -176,21 +209,22 @@ final class BookingTable {
 
   /** Seats that a user has at an event. */
   int seatsOf(String userId, String eventId) {
-    return byUser.getOrDefault(userId, List.of()).stream()
-        .filter(key -> key.eventId().equals(eventId))
-        .map(this::get)
-        .filter(
-            booking ->
-                booking.getState() == State.STATE_COMMITTED
-                    || booking.getState() == State.STATE_CONFIRMED)
+    return Stream.concat(
+            archive.ofUser(userId, eventId).map(this::current).map(Sold::booking),
+            keysOf(userId).filter(key -> key.eventId().equals(eventId)).map(this::get))
+        .filter(BookingTable::hasSeats)
         .mapToInt(BookingRecord::getSeatIdsCount)
         .sum();
+  }
+
+  private Stream<ResourceKey> keysOf(String userId) {
+    return Stream.ofNullable(byUser.get(userId)).flatMap(keys -> keys.values().stream());
   }
 
   /** The archived booking, or what it has changed to. */
   private Sold current(Sold archived) {
     var row = rows.get(archived.key());
-    return row == null ? archived : new Sold(row.booking(), row.soldRevision());
+    return row == null ? archived : row.sold();
   }
 
   /** Oldest first. */
@@ -240,9 +274,8 @@ final class BookingTable {
   private List<BookingRecord> pageOfEvent(ResourceKey after, int limit) {
     var page = new TreeMap<String, BookingRecord>();
     archive
-        .ofEvent(after.eventId())
+        .pageAfter(after, limit)
         .map(Sold::booking)
-        .filter(booking -> booking.getBookingId().compareTo(after.id()) > 0)
         .forEach(booking -> page.put(booking.getBookingId(), booking));
     int live = 0;
     // A loop, because a stream of a tail map counts its elements first.
@@ -305,9 +338,14 @@ final class BookingTable {
                 ? booking.getRevision()
                 : hasPendingSettlement(booking) ? pendingSince : 0,
             pendingSinceMs(before, booking, timeMs));
-    rows.put(
-        key,
-        Row.of(key, booking, isNewlySold ? booking.getRevision() : soldRevision, open.shared()));
+    var row =
+        Row.of(
+            key,
+            booking,
+            isNewlySold ? booking.getRevision() : soldRevision,
+            open,
+            before != null && before.isInArchive());
+    putRow(row);
     if (openBefore.purgeMs() != NEVER) {
       purgeQueue.remove(openBefore.purgeMs(), key);
     }
@@ -315,7 +353,7 @@ final class BookingTable {
       purgeQueue.add(purgeMs, key);
     }
     if (isNewlySold) {
-      addSold(booking.getUserId(), key);
+      addSold(booking.getUserId(), row);
     }
     if (hasPendingSettlement(booking)) {
       pendingSettlements.add(key);
@@ -328,27 +366,49 @@ final class BookingTable {
     return new ResourceKey(events.sharedId(booking.getEventId()), booking.getBookingId());
   }
 
-  /** Most users have few bookings, so the lists start small. */
-  private void addSold(String userId, ResourceKey key) {
-    byUser.computeIfAbsent(userId, user -> new ArrayList<>(1)).add(key);
-    soldById.putIfAbsent(key.id(), key);
+  private void putRow(Row row) {
+    var replaced = rows.put(row.key(), row);
+    if (replaced != null && replaced.isSettled()) {
+      removeSettled(replaced);
+    }
+    if (row.isSettled()) {
+      settledByEvent
+          .computeIfAbsent(row.key().eventId(), id -> new TreeSet<>(BY_LAST_CHANGE))
+          .add(row);
+      settledCount++;
+    }
   }
 
-  private void removeSold(String userId, ResourceKey key) {
+  private void removeSettled(Row row) {
+    settledByEvent.computeIfPresent(
+        row.key().eventId(),
+        (id, settled) -> {
+          settled.remove(row);
+          return settled.isEmpty() ? null : settled;
+        });
+    settledCount--;
+  }
+
+  private void addSold(String userId, Row row) {
+    byUser.computeIfAbsent(userId, user -> new TreeMap<>()).put(row.soldRevision(), row.key());
+    soldById.putIfAbsent(row.key().id(), row.key());
+  }
+
+  private void removeSold(String userId, Row row) {
     byUser.computeIfPresent(
         userId,
         (user, keys) -> {
-          keys.remove(key);
+          keys.remove(row.soldRevision());
           return keys.isEmpty() ? null : keys;
         });
-    soldById.remove(key.id(), key);
+    soldById.remove(row.key().id(), row.key());
   }
 
   /**
-   * Archives one block of the event's settled bookings; its seats, when no booking is left.
+   * Archives one block of a past event's settled bookings; its seats, when no booking is left.
    * Postpones the rest while settlements are pending.
    */
-  void archive(EventTable.LiveEvent event, long timeMs) {
+  void archivePast(EventTable.LiveEvent event, long timeMs) {
     var settled = new ArrayList<Sold>();
     boolean isPending = false;
     for (var row : rows.tailMap(new ResourceKey(event.id(), "")).values()) {
@@ -356,23 +416,52 @@ final class BookingTable {
           || !row.key().eventId().equals(event.id())) {
         break;
       }
-      if (row.soldRevision() == 0 || archive.contains(row.key())) {
+      if (row.soldRevision() == 0 || row.isInArchive()) {
         continue;
       }
       if (row.open().pendingSinceRevision() > 0) {
         isPending = true;
       } else {
-        settled.add(new Sold(row.booking(), row.soldRevision()));
+        settled.add(row.sold().trimmed());
       }
     }
     if (!settled.isEmpty()) {
-      archive.add(event, settled);
-      settled.forEach(sold -> rows.remove(sold.key()));
-      settled.forEach(sold -> removeSold(sold.booking().getUserId(), sold.key()));
+      moveToArchive(event, settled);
     } else if (isPending) {
       events.postponeArchive(event, timeMs + SeatLimits.ARCHIVE_RETRY.toMillis());
     } else {
       events.archiveSeats(event);
+    }
+  }
+
+  /**
+   * If there are more settled bookings than the limit, archives one block: the booking that changed
+   * least recently, and the next ones of its event.
+   */
+  void archiveAbove(int limit) {
+    if (settledCount <= limit) {
+      return;
+    }
+    var oldest =
+        Collections.min(
+            settledByEvent.values(), Comparator.comparing(TreeSet::first, BY_LAST_CHANGE));
+    var event = events.get(oldest.first().key().eventId());
+    moveToArchive(
+        event, oldest.stream().limit(BookingArchive.MAX_BLOCK_BOOKINGS).map(Row::sold).toList());
+    if (oldest.isEmpty()) {
+      event.seats().compactIfIdle();
+    }
+  }
+
+  private void moveToArchive(EventTable.LiveEvent event, List<Sold> settled) {
+    archive.add(event, settled);
+    for (var sold : settled) {
+      var row = Objects.requireNonNull(rows.remove(sold.key()));
+      removeSettled(row);
+      removeSold(sold.booking().getUserId(), row);
+      if (hasSeats(sold.booking()) && !row.isInArchive()) {
+        event.seats().forgetHolder(sold.booking().getSeatIdsList(), row.key().id());
+      }
     }
   }
 
@@ -423,7 +512,7 @@ final class BookingTable {
   }
 
   /** Call {@link #rebuildIndexes} after the last one. */
-  void restore(BookingState state) {
+  void restore(BookingState state, boolean isInArchive) {
     var key = sharedKeyOf(state.getBooking());
     long purgeMs = state.hasPurgeTimeMillis() ? state.getPurgeTimeMillis() : NEVER;
     var open =
@@ -432,7 +521,7 @@ final class BookingTable {
             purgeMs,
             state.getPendingSinceRevision(),
             state.getPendingSinceMillis());
-    rows.put(key, Row.of(key, state.getBooking(), state.getSoldRevision(), open.shared()));
+    putRow(Row.of(key, state.getBooking(), state.getSoldRevision(), open, isInArchive));
     if (purgeMs != NEVER) {
       purgeQueue.add(purgeMs, key);
     }
@@ -443,10 +532,11 @@ final class BookingTable {
    * order of their keys.
    */
   void rebuildIndexes() {
+    archive.flush();
     rows.values().stream()
-        .filter(row -> row.soldRevision() > 0 && !archive.contains(row.key()))
+        .filter(row -> row.soldRevision() > 0 && !row.isInArchive())
         .sorted(Comparator.comparingLong(Row::soldRevision).thenComparing(Row::key))
-        .forEach(row -> addSold(row.booking().getUserId(), row.key()));
+        .forEach(row -> addSold(row.booking().getUserId(), row));
     rows.values().stream()
         .filter(row -> row.open().pendingSinceRevision() > 0)
         .sorted(
@@ -456,16 +546,19 @@ final class BookingTable {
   }
 
   void clear() {
-    archive.clear();
+    archive.close();
+    archive = new BookingArchive(events, files);
     rows.clear();
+    settledByEvent.clear();
+    settledCount = 0;
     byUser.clear();
     soldById.clear();
     pendingSettlements.clear();
     purgeQueue.clear();
   }
 
+  /** Without archived ones. */
   void digest(StateDigest digest) {
-    archive.digest(digest);
     digest.add(rows.size());
     rows.values().stream()
         .sorted(Comparator.comparing(Row::key))
@@ -481,7 +574,7 @@ final class BookingTable {
     users.forEach(
         (user, keys) -> {
           digest.add(user).add(keys.size());
-          keys.forEach(key -> add(digest, key));
+          keys.values().forEach(key -> add(digest, key));
         });
   }
 

@@ -269,7 +269,7 @@ final class BookingTransitions {
     if (!command.hasStaff()) {
       return event.checkRefundable(timeMs);
     }
-    return event.seats().archivedRevision() == 0
+    return !event.isArchived()
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(

@@ -1,5 +1,7 @@
 package dev.usher.seats.state;
 
+import com.google.protobuf.ByteString;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatLimits;
@@ -16,6 +18,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -93,7 +97,11 @@ final class EventTable {
   /** Archives the event's seats, after its last booking. */
   void archiveSeats(LiveEvent event) {
     archiveQueue.remove(event.archiveMs, event.id());
-    event.seats.archive();
+    event.isArchived = true;
+    event.seats.compactIfIdle();
+    if (!event.seats.isCompact()) {
+      throw new IllegalStateException(event.id() + " is archived while seats have holders");
+    }
   }
 
   private static Optional<Refusal> check(CreateEvent command) {
@@ -171,7 +179,7 @@ final class EventTable {
     return events.values().stream().mapToLong(event -> event.seats().bytes()).sum();
   }
 
-  Stream<SeatSnapshotPiece> snapshot() {
+  Stream<SeatSnapshotPiece> snapshot(int clusterVersion) {
     IdentityHashMap<SeatPlan, Integer> planIndexes = new IdentityHashMap<>();
     List<Stream<SeatSnapshotPiece>> pieces = new ArrayList<>();
     for (var event : events.values()) {
@@ -182,7 +190,7 @@ final class EventTable {
             Stream.of(event.plan)
                 .map(p -> SeatSnapshotPiece.newBuilder().setPlan(p.definition()).build()));
       }
-      pieces.add(event.snapshot(index));
+      pieces.add(event.snapshot(index, clusterVersion));
     }
     // flatMap is lazy: it serializes the seats of one event at a time.
     return pieces.stream().flatMap(event -> event);
@@ -206,8 +214,13 @@ final class EventTable {
     }
     if (state.getArchivedSeatsRevision() > 0) {
       archiveQueue.remove(event.archiveMs, event.id());
-      event.seats.archive(state.getArchivedSeatsRevision());
+      event.isArchived = true;
+      event.seats.compact(state.getArchivedSeatsRevision());
+    } else if (state.getCompactSeatsRevision() > 0) {
+      event.seats.compact(state.getCompactSeatsRevision());
     }
+    BitSet.valueOf(state.getSeatsOfArchivedBookings().toByteArray()).stream()
+        .forEach(event.seats::restoreArchived);
     restoredEventId = event.id();
     restoredSeats = 0;
   }
@@ -233,9 +246,15 @@ final class EventTable {
     restoredPlans.clear();
   }
 
-  void digest(StateDigest digest) {
+  /**
+   * @param archivedHolder see {@link SeatInventory#digest}
+   */
+  void digest(StateDigest digest, BiFunction<LiveEvent, String, String> archivedHolder) {
     digest.add(events.size());
-    events.values().forEach(event -> event.digest(digest));
+    for (var event : events.values()) {
+      event.digest(digest);
+      event.seats.digest(digest, seatId -> archivedHolder.apply(event, seatId));
+    }
   }
 
   static final class LiveEvent {
@@ -245,6 +264,7 @@ final class EventTable {
     private final SeatPlan plan;
     private final SeatInventory seats;
     private boolean published;
+    private boolean isArchived;
     private long revision;
 
     /** Log time from which its settled bookings are archived. */
@@ -268,6 +288,11 @@ final class EventTable {
 
     String id() {
       return definition.getEventId();
+    }
+
+    /** Whether the event is long past, so that no seat changes any more. */
+    boolean isArchived() {
+      return isArchived;
     }
 
     SeatPlan plan() {
@@ -391,7 +416,7 @@ final class EventTable {
     }
 
     /** Copies mutable state now; the pieces are serialized as they are taken. */
-    Stream<SeatSnapshotPiece> snapshot(int planIndex) {
+    Stream<SeatSnapshotPiece> snapshot(int planIndex, int clusterVersion) {
       var event =
           EventState.newBuilder()
               .setDefinition(definition)
@@ -399,7 +424,12 @@ final class EventTable {
               .setRevision(revision)
               .setPlanIndex(planIndex)
               .setArchiveTimeMillis(archiveMs == usualArchiveMs() ? 0 : archiveMs)
-              .setArchivedSeatsRevision(seats.archivedRevision());
+              .setArchivedSeatsRevision(isArchived ? seats.compactRevision() : 0)
+              .setCompactSeatsRevision(isArchived ? 0 : seats.compactRevision());
+      if (clusterVersion >= ClusterVersion.V4) {
+        event.setSeatsOfArchivedBookings(
+            ByteString.copyFrom(seats.seatsOfArchivedBookings().toByteArray()));
+      }
       return Stream.concat(
           Stream.of(SeatSnapshotPiece.newBuilder().setEvent(event).build()), seats.snapshot());
     }
@@ -409,7 +439,9 @@ final class EventTable {
       if (archiveMs != usualArchiveMs()) {
         digest.add(archiveMs);
       }
-      seats.digest(digest);
+      if (seats.isCompact() && !isArchived) {
+        digest.add("compact");
+      }
     }
   }
 }

@@ -22,7 +22,6 @@ import dev.usher.seats.proto.UnusedHoldsState;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -345,16 +344,30 @@ final class HoldTable {
     if (!givesReceipts) {
       return SeatResults.seatsUnavailable(taken, index);
     }
+    var first =
+        taken.stream()
+            .map(seatId -> receipt(event, seatId))
+            .min(Comparator.comparingLong(Receipt::revision))
+            .orElseThrow();
+    return SeatResults.seatsUnavailable(taken, index, first.revision(), timeMs - first.timeMs());
+  }
+
+  /** The revision and log time at which a seat was taken. */
+  private record Receipt(long revision, long timeMs) {}
+
+  private Receipt receipt(EventTable.LiveEvent event, String seatId) {
     var seats = event.seats();
-    var first = Collections.min(taken, Comparator.comparingLong(seats::changedRevision));
-    var holder = new ResourceKey(event.definition().getEventId(), seats.holder(first));
+    if (seats.isHolderArchived(seatId)) {
+      var sold = bookings.archive().holderOf(event, seatId);
+      return new Receipt(sold.soldRevision(), sold.booking().getCreateTimeMillis());
+    }
+    var holder = new ResourceKey(event.id(), seats.holder(seatId));
     long takenMs =
         find(holder)
             .map(HoldRecord::getCreateTimeMillis)
             .or(() -> bookings.find(holder).map(BookingRecord::getCreateTimeMillis))
-            .orElseThrow(() -> new IllegalStateException("seat " + first + " has no holder"));
-    return SeatResults.seatsUnavailable(
-        taken, index, seats.changedRevision(first), timeMs - takenMs);
+            .orElseThrow(() -> new IllegalStateException("seat " + seatId + " has no holder"));
+    return new Receipt(seats.changedRevision(seatId), takenMs);
   }
 
   Optional<HoldRecord> find(ResourceKey key) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -28,8 +29,10 @@ import java.util.stream.Stream;
  *   FREE → BOOKED → FREE
  * </pre>
  *
- * Any other transition throws: the command should have been refused. After {@link #archive} no seat
- * changes, and only the states are kept.
+ * Any other transition throws: the command should have been refused.
+ *
+ * <p>The holder of a seat is not kept once its booking is archived. Without any other holder the
+ * inventory can be made <em>compact</em>: two bits for a seat, and one revision for all of them.
  */
 final class SeatInventory {
   private static final String NO_HOLDER = "";
@@ -40,15 +43,15 @@ final class SeatInventory {
   private final IntConsumer changed;
 
   // By position in the plan.
-  private String[] holders;
-  private long[] changedRevisions;
+  private String[] holders = {};
+  private long[] changedRevisions = {};
   private final BitSet booked = new BitSet();
 
   // By rank, see SeatRows.
   private final BitSet free;
 
-  /** Of the last change to any seat; 0 until the seats are archived. */
-  private long archivedRevision;
+  /** Of the last change to any seat; 0 unless the inventory is compact. */
+  private long compactRevision;
 
   /**
    * @param revision at which the event is created
@@ -59,18 +62,23 @@ final class SeatInventory {
     this.plan = plan;
     this.priceByCategory = Map.copyOf(priceByCategory);
     this.changed = changed;
-    this.holders = new String[plan.count()];
-    this.changedRevisions = new long[plan.count()];
+    this.free = plan.rows().all();
+    expand(revision);
+  }
+
+  private void expand(long revision) {
+    holders = new String[plan.count()];
+    changedRevisions = new long[plan.count()];
     Arrays.fill(holders, NO_HOLDER);
     Arrays.fill(changedRevisions, revision);
-    this.free = plan.rows().all();
+    compactRevision = 0;
   }
 
   int count() {
     return plan.count();
   }
 
-  /** A reference and a revision for each seat until they are archived, and two bits. */
+  /** A reference and a revision for each seat unless compact, and two bits. */
   long bytes() {
     return 16L * holders.length + plan.count() / 4;
   }
@@ -155,7 +163,16 @@ final class SeatInventory {
         .toList();
   }
 
-  /** The id of the hold or booking that has a seat which is not free. */
+  /** Whether the seat belongs to an archived booking. */
+  boolean isHolderArchived(String seatId) {
+    return isHolderArchived(plan.requirePosition(seatId));
+  }
+
+  private boolean isHolderArchived(int position) {
+    return booked.get(position) && (isCompact() || holders[position].equals(NO_HOLDER));
+  }
+
+  /** The id of the hold or booking that has a seat. It must not be archived. */
   String holder(String seatId) {
     return holders[plan.requirePosition(seatId)];
   }
@@ -192,43 +209,51 @@ final class SeatInventory {
     return ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length();
   }
 
-  /** In plan order. */
+  /** In plan order. May include unchanged seats if the inventory was compact since then. */
   List<Seat> changedAfter(long revision) {
     return positionsChangedAfter(revision).mapToObj(this::at).toList();
   }
 
   IntStream positionsChangedAfter(long revision) {
     var all = IntStream.range(0, plan.count());
-    if (isArchived()) {
-      return archivedRevision > revision ? all : IntStream.empty();
+    if (isCompact()) {
+      return compactRevision > revision ? all : IntStream.empty();
     }
     return all.filter(i -> changedRevisions[i] > revision);
   }
 
-  /** Forgets who has the seats and when each of them changed. None may be on hold. */
-  void archive() {
-    if (free.cardinality() + booked.cardinality() != plan.count()) {
-      throw new IllegalStateException("archived with seats on hold");
+  /** The seats stay booked, but their booking is archived now. */
+  void forgetHolder(List<String> seatIds, String bookingId) {
+    for (var id : seatIds) {
+      int position = plan.requirePosition(id);
+      requireHolder(position, bookingId);
+      holders[position] = NO_HOLDER;
     }
-    archive(Arrays.stream(changedRevisions).max().orElseThrow());
+  }
+
+  /** Makes the inventory compact if every seat is free or belongs to an archived booking. */
+  void compactIfIdle() {
+    if (!isCompact() && Arrays.stream(holders).allMatch(NO_HOLDER::equals)) {
+      compact(Arrays.stream(changedRevisions).max().orElseThrow());
+    }
   }
 
   /**
    * @param lastRevision of the last change to any seat
    */
-  void archive(long lastRevision) {
-    archivedRevision = lastRevision;
+  void compact(long lastRevision) {
+    compactRevision = lastRevision;
     holders = new String[0];
     changedRevisions = new long[0];
   }
 
-  private boolean isArchived() {
-    return archivedRevision > 0;
+  boolean isCompact() {
+    return compactRevision > 0;
   }
 
-  /** Of the last change to any seat; 0 unless the seats are archived. */
-  long archivedRevision() {
-    return archivedRevision;
+  /** Of the last change to any seat; 0 unless the inventory is compact. */
+  long compactRevision() {
+    return compactRevision;
   }
 
   void hold(List<String> seatIds, String holdId, long revision) {
@@ -249,27 +274,36 @@ final class SeatInventory {
 
   private void transition(String seatId, String from, SeatState to, String holder, long revision) {
     int i = plan.requirePosition(seatId);
-    if (isArchived()) {
-      throw new IllegalStateException("seat " + seatId + " is archived");
+    if (isCompact()) {
+      expand(compactRevision);
     }
-    if (!holders[i].equals(from)) {
-      throw new IllegalStateException(
-          "seat " + seatId + " is held by '" + holders[i] + "', not by '" + from + "'");
+    if (!isHolderArchived(i)) {
+      requireHolder(i, from);
+    } else if (to != SeatState.FREE) {
+      throw new IllegalStateException("seat " + seatId + " belongs to an archived booking");
     }
     set(i, to, holder);
     changedRevisions[i] = revision;
     changed.accept(i);
   }
 
+  private void requireHolder(int position, String holder) {
+    if (!holders[position].equals(holder)) {
+      throw new IllegalStateException(
+          "seat %s is held by '%s', not by '%s'"
+              .formatted(plan.seat(position).getSeatId(), holders[position], holder));
+    }
+  }
+
   private void set(int i, SeatState state, String holder) {
-    if (!isArchived()) {
+    if (!isCompact()) {
       holders[i] = holder;
     }
     booked.set(i, state == SeatState.BOOKED);
     free.set(plan.rows().rank(i), state == SeatState.FREE);
   }
 
-  /** Copies mutable state now; the pieces are serialized as they are taken. None if archived. */
+  /** Copies mutable state now; the pieces are serialized as they are taken. None if compact. */
   Stream<SeatSnapshotPiece> snapshot() {
     var revisionsNow = changedRevisions.clone();
     int pieces = (revisionsNow.length + MAX_SEATS_PER_PIECE - 1) / MAX_SEATS_PER_PIECE;
@@ -307,18 +341,40 @@ final class SeatInventory {
     }
   }
 
+  /** By position. */
+  BitSet seatsOfArchivedBookings() {
+    var archived = (BitSet) booked.clone();
+    for (int i = 0; i < holders.length; i++) {
+      archived.set(i, isHolderArchived(i));
+    }
+    return archived;
+  }
+
+  /** Gives a seat to a restored archived booking. */
+  void restoreArchived(int position) {
+    if (position < 0 || position >= plan.count() || state(position) != SeatState.FREE) {
+      throw new IllegalArgumentException("seat " + position + " is missing or has two holders");
+    }
+    set(position, SeatState.BOOKED, NO_HOLDER);
+  }
+
   /** Takes the seats back from a restored booking, because a later state of it follows. */
   void restoreFree(List<String> seatIds) {
     seatIds.forEach(id -> set(plan.requirePosition(id), SeatState.FREE, NO_HOLDER));
   }
 
-  void digest(StateDigest digest) {
-    if (isArchived()) {
-      digest.add(archivedRevision).add(booked.cardinality());
+  /**
+   * @param archivedHolder what to add for the seat with this id, if its booking is archived
+   */
+  void digest(StateDigest digest, UnaryOperator<String> archivedHolder) {
+    if (isCompact()) {
+      digest.add(compactRevision).add(booked.cardinality());
       booked.stream().forEach(digest::add);
     }
     for (int i = 0; i < holders.length; i++) {
-      digest.add(state(i).name()).add(holders[i]).add(changedRevisions[i]);
+      var holder =
+          isHolderArchived(i) ? archivedHolder.apply(plan.seat(i).getSeatId()) : holders[i];
+      digest.add(state(i).name()).add(holder).add(changedRevisions[i]);
     }
   }
 }

@@ -6,10 +6,13 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.proto.ArchivedBookings;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingState;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.Plan;
@@ -18,6 +21,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import dev.usher.seats.storage.ScratchFile;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +36,7 @@ import java.util.stream.Stream;
  * log is applied in three steps:
  *
  * <ol>
- *   <li>{@link #advance} moves log time on and expires holds;
+ *   <li>{@link #advance} moves log time on, expires holds and archives bookings;
  *   <li>{@link #apply} executes the command, if the entry has one;
  *   <li>{@link #publishChanges} notifies watches of all changes at once.
  * </ol>
@@ -42,15 +46,39 @@ public final class SeatModel implements StateMachine<SeatView> {
   private final SeatPlan.Plans plans = new SeatPlan.Plans();
   private final VenueTable venues = new VenueTable(plans);
   private final EventTable events = new EventTable(plans, watches);
-  private final BookingTable bookings = new BookingTable(events);
-  private final HoldTable holds = new HoldTable(events, bookings);
-  private final BookingCommit commit = new BookingCommit(events, holds, bookings);
-  private final BookingTransitions transitions = new BookingTransitions(events, bookings);
+  private final BookingTable bookings;
+  private final HoldTable holds;
+  private final BookingCommit commit;
+  private final BookingTransitions transitions;
+  private final int maxSettledBookings;
   private final SeatView view = new View();
 
   private int clusterVersion = ClusterVersion.V1;
   private long revision;
   private long timeMs;
+
+  /** While a snapshot is restored: whether it is from before {@link ClusterVersion#V4}. */
+  private boolean isOldSnapshot;
+
+  /** With the archive in the temporary directory. */
+  public SeatModel() {
+    this(ScratchFile.Factory.inTemporaryDirectory());
+  }
+
+  /**
+   * @param files for the {@link BookingArchive}
+   */
+  public SeatModel(ScratchFile.Factory files) {
+    this(files, SeatLimits.MAX_SETTLED_BOOKINGS);
+  }
+
+  SeatModel(ScratchFile.Factory files, int maxSettledBookings) {
+    this.bookings = new BookingTable(events, files);
+    this.holds = new HoldTable(events, bookings);
+    this.commit = new BookingCommit(events, holds, bookings);
+    this.transitions = new BookingTransitions(events, bookings);
+    this.maxSettledBookings = maxSettledBookings;
+  }
 
   @Override
   public void clusterVersion(int version) {
@@ -70,12 +98,16 @@ public final class SeatModel implements StateMachine<SeatView> {
       throw new IllegalStateException(
           "entry " + index + " at " + timeMs + " after " + revision + " at " + this.timeMs);
     }
+    bookings.archive().requireIntact();
     this.revision = index;
     this.timeMs = timeMs;
     holds.expire(index, timeMs);
     bookings.purgeDue(timeMs);
     if (clusterVersion >= ClusterVersion.V2) {
-      events.findArchivable(timeMs).ifPresent(event -> bookings.archive(event, timeMs));
+      events.findArchivable(timeMs).ifPresent(event -> bookings.archivePast(event, timeMs));
+    }
+    if (clusterVersion >= ClusterVersion.V4) {
+      bookings.archiveAbove(maxSettledBookings);
     }
   }
 
@@ -150,7 +182,7 @@ public final class SeatModel implements StateMachine<SeatView> {
     return Stream.of(
             encoded(Stream.of(SeatSnapshotPiece.newBuilder().setClock(clock).build())),
             encoded(venues.snapshot()),
-            encoded(events.snapshot()),
+            encoded(events.snapshot(clusterVersion)),
             bookings.archive().snapshot(),
             encoded(holds.snapshot()),
             encoded(bookings.snapshot()))
@@ -185,31 +217,39 @@ public final class SeatModel implements StateMachine<SeatView> {
       }
       case VENUE -> venues.restore(piece.getVenue());
       case PLAN -> events.restore(piece.getPlan());
-      case EVENT -> events.restore(piece.getEvent());
+      case EVENT -> {
+        isOldSnapshot = !piece.getEvent().hasSeatsOfArchivedBookings();
+        events.restore(piece.getEvent());
+      }
       case SEATS -> events.restore(piece.getSeats());
       case HOLD -> holds.restore(piece.getHold());
       case UNUSED_HOLDS -> holds.restore(piece.getUnusedHolds());
-      case ARCHIVED_BOOKINGS ->
-          bookings
-              .archive()
-              .restore(encoded, piece.getArchivedBookings())
-              .forEach(sold -> restoreSeats(sold.booking()));
-      case BOOKING -> {
-        var booking = piece.getBooking().getBooking();
-        bookings
-            .archive()
-            .find(BookingTable.keyOf(booking))
-            .filter(hidden -> hidden.booking().getState() == BookingRecord.State.STATE_CONFIRMED)
-            .ifPresent(
-                hidden ->
-                    events
-                        .get(booking.getEventId())
-                        .seats()
-                        .restoreFree(hidden.booking().getSeatIdsList()));
-        bookings.restore(piece.getBooking());
-        restoreSeats(booking);
-      }
+      case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
+      case BOOKING -> restoreBooking(piece.getBooking());
       case PIECE_NOT_SET -> throw new IllegalArgumentException("an empty piece of a seat snapshot");
+    }
+  }
+
+  private void restoreBlock(Bytes piece, ArchivedBookings block) {
+    bookings.archive().addPiece(piece, block);
+    if (isOldSnapshot) {
+      block.getBookingsList().stream()
+          .filter(booking -> !booking.getCancelled() && !booking.getReleased())
+          .flatMap(booking -> booking.getSeatsList().stream())
+          .forEach(events.get(block.getEventId()).seats()::restoreArchived);
+    }
+  }
+
+  private void restoreBooking(BookingState state) {
+    var booking = state.getBooking();
+    var archived = bookings.archive().find(BookingTable.keyOf(booking));
+    bookings.restore(state, archived.isPresent());
+    if (archived.isEmpty()) {
+      restoreSeats(booking);
+    } else if (isOldSnapshot
+        && BookingTable.hasSeats(archived.get().booking())
+        && !BookingTable.hasSeats(booking)) {
+      events.get(booking.getEventId()).seats().restoreFree(booking.getSeatIdsList());
     }
   }
 
@@ -240,8 +280,17 @@ public final class SeatModel implements StateMachine<SeatView> {
   public Bytes digest() {
     var digest = new StateDigest().add(revision).add(timeMs);
     venues.digest(digest);
-    events.digest(digest);
-    holds.digest(digest);
+    var archive = bookings.archive();
+    if (clusterVersion >= ClusterVersion.V4) {
+      events.digest(digest, (event, seatId) -> "");
+      holds.digest(digest);
+      digest.add(archive.digest());
+    } else {
+      // As older nodes compute it, which takes reading the whole archive.
+      events.digest(digest, (event, seatId) -> archive.holderOf(event, seatId).key().id());
+      holds.digest(digest);
+      archive.snapshot().forEachOrdered(digest::add);
+    }
     bookings.digest(digest);
     return digest.finish();
   }
@@ -354,7 +403,12 @@ public final class SeatModel implements StateMachine<SeatView> {
           "seats", events.bytes(),
           "holds", holds.bytes(),
           "bookings", bookings.bytes(),
-          "archived_bookings", bookings.archive().bytes());
+          "archived_bookings", bookings.archive().heapBytes());
+    }
+
+    @Override
+    public long archiveDiskBytes() {
+      return bookings.archive().diskBytes();
     }
 
     @Override

@@ -10,6 +10,7 @@ import dev.usher.seats.SeatView;
 import dev.usher.seats.SeatView.Seat;
 import dev.usher.seats.SeatView.SeatChanges;
 import dev.usher.seats.SeatView.Subscription;
+import dev.usher.seats.storage.ScratchFile;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -35,9 +36,14 @@ public final class SeatStateMachine extends StateMachineActor<SeatView> {
     this.model = (SeatModel) setup.host().stateMachine();
   }
 
-  /** The group {@code seats-<number>}. */
-  public static GroupSpec<SeatView> group(int number) {
-    return new GroupSpec<>(new GroupId("seats-" + number), SeatModel::new, SeatStateMachine::new);
+  /**
+   * The group {@code seats-<number>}.
+   *
+   * @param files for its archived bookings
+   */
+  public static GroupSpec<SeatView> group(int number, ScratchFile.Factory files) {
+    return new GroupSpec<>(
+        new GroupId("seats-" + number), () -> new SeatModel(files), SeatStateMachine::new);
   }
 
   @Override

@@ -19,7 +19,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,10 +33,13 @@ import picocli.CommandLine.Option;
       "",
       "Applies the log of a venue with 250 events of 1,500 seats a year to one replica in this"
           + " process, which has the heap of a node. Then writes a snapshot and restores it, as a"
-          + " node does when it starts.",
+          + " node does when it starts. Needs some 500 bytes a booking in the temporary directory.",
     })
 public final class StateBenchCommand implements Callable<Integer> {
-  private static final int MAX_YEARS = 50;
+  /** More would exceed the events that a group can have. */
+  private static final int MAX_YEARS = 39;
+
+  private static final int MAX_HOURS = 85;
   private static final long MIB = 1 << 20;
 
   @Mixin final CommonOptions common = new CommonOptions();
@@ -42,16 +47,28 @@ public final class StateBenchCommand implements Callable<Integer> {
   @Option(
       names = "--years",
       paramLabel = "N",
-      description = "Years of sales, 200,000 bookings each (default: ${DEFAULT-VALUE}).")
-  int years = 10;
+      description = "Years of sales, 200,000 bookings each (default: 10).")
+  @Nullable Integer years;
+
+  @Option(
+      names = "--hours",
+      paramLabel = "N",
+      description = "Instead of years: hours of a sale at full speed, 2.3 million bookings each.")
+  @Nullable Integer hours;
 
   /**
-   * What was measured in one year.
+   * What was measured in one year or hour.
    *
    * @param cpuMicros for a booking with its tickets, and for making the commands
-   * @param heapBytes after a collection at the end of the year
+   * @param heapBytes after a collection at its end
    */
-  private record Year(int year, long cpuMicros, long slowestEntryMillis, long heapBytes) {}
+  private record Measurement(
+      int period,
+      long bookings,
+      long cpuMicros,
+      long slowestEntryMillis,
+      long heapBytes,
+      long archiveBytes) {}
 
   /** A snapshot, and the CPU time for writing and restoring it. */
   private record Restart(long snapshotBytes, Duration write, Duration restore) {}
@@ -64,38 +81,54 @@ public final class StateBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    if (years < 1 || years > MAX_YEARS) {
-      throw CliException.usage("--years must be 1 to " + MAX_YEARS);
+    if (hours == null) {
+      return run(new Workload.VenueHistory(), years == null ? 10 : years, MAX_YEARS);
+    }
+    if (years != null) {
+      throw CliException.usage("use either --years or --hours");
+    }
+    return run(new Workload.FullSpeed(), hours, MAX_HOURS);
+  }
+
+  private int run(Workload workload, int periods, int maxPeriods) throws IOException {
+    var unit = workload.period();
+    if (periods < 1 || periods > maxPeriods) {
+      throw CliException.usage("--" + unit + "s must be 1 to " + maxPeriods);
     }
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
-    var venue = new VenueHistory();
-    var measured = new ArrayList<Year>();
-    for (int year = 1; year <= years; year++) {
-      progress.begin("Selling year " + year);
-      measured.add(sell(year, venue, progress));
+    var replica = new BenchReplica();
+    var measured = new ArrayList<Measurement>();
+    for (int period = 1; period <= periods; period++) {
+      progress.begin("Selling " + unit + " " + period);
+      measured.add(sell(period, workload, replica, progress));
     }
-    progress.done("Sold " + years + " years");
+    progress.done("Made " + replica.bookings() + " bookings");
     progress.begin("Writing and restoring a snapshot");
-    var restart = restart(venue.replica());
+    var restart = restart(replica.host());
     progress.done("Restored a snapshot");
-    cli.terminal().out().print(common.json() ? json(measured, restart) : text(measured, restart));
+    cli.terminal()
+        .out()
+        .print(common.json() ? json(unit, measured, restart) : text(unit, measured, restart));
     return ExitCode.OK;
   }
 
-  private static Year sell(int year, VenueHistory venue, ProgressDisplay progress) {
+  private static Measurement sell(
+      int period, Workload workload, BenchReplica replica, ProgressDisplay progress) {
     long startNanos = cpuNanos();
-    for (int i = 0; i < VenueHistory.EVENTS_A_YEAR; i++) {
-      venue.playNextEvent();
+    long bookingsBefore = replica.bookings();
+    for (int i = 0; i < workload.eventsPerPeriod(); i++) {
+      workload.sell((period - 1) * workload.eventsPerPeriod() + i, replica);
       progress.update("event " + (i + 1));
     }
-    long bookings = (long) VenueHistory.EVENTS_A_YEAR * VenueHistory.BOOKINGS_AN_EVENT;
-    long cpuMicros = (cpuNanos() - startNanos) / 1_000 / bookings;
+    long cpuMicros = (cpuNanos() - startNanos) / 1_000 / (replica.bookings() - bookingsBefore);
     System.gc();
-    return new Year(
-        year,
+    return new Measurement(
+        period,
+        replica.bookings(),
         cpuMicros,
-        venue.resetSlowestEntry().toMillis(),
-        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        replica.resetSlowestEntry().toMillis(),
+        ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+        replica.host().view().archiveDiskBytes());
   }
 
   private static long cpuNanos() {
@@ -129,10 +162,23 @@ public final class StateBenchCommand implements Callable<Integer> {
     }
   }
 
-  private static String text(List<Year> measured, Restart restart) {
-    var table = Table.of("YEAR", "CPU A BOOKING (µs)", "SLOWEST ENTRY (ms)", "HEAP (MiB)");
-    for (var year : measured) {
-      table.row(year.year(), year.cpuMicros(), year.slowestEntryMillis(), year.heapBytes() / MIB);
+  private static String text(String unit, List<Measurement> measured, Restart restart) {
+    var table =
+        Table.of(
+            unit.toUpperCase(Locale.ROOT),
+            "BOOKINGS",
+            "CPU A BOOKING (µs)",
+            "SLOWEST ENTRY (ms)",
+            "HEAP (MiB)",
+            "ARCHIVE (MiB)");
+    for (var row : measured) {
+      table.row(
+          row.period(),
+          row.bookings(),
+          row.cpuMicros(),
+          row.slowestEntryMillis(),
+          row.heapBytes() / MIB,
+          row.archiveBytes() / MIB);
     }
     return "%sSnapshot: %d MiB, written with %.1f s of CPU, restored with %.1f s.%n"
         .formatted(
@@ -142,15 +188,17 @@ public final class StateBenchCommand implements Callable<Integer> {
             restart.restore().toMillis() / 1e3);
   }
 
-  private static String json(List<Year> measured, Restart restart) {
+  private static String json(String unit, List<Measurement> measured, Restart restart) {
     var root = new ObjectMapper().createObjectNode();
-    var all = root.putArray("years");
-    for (var year : measured) {
+    var all = root.putArray(unit + "s");
+    for (var row : measured) {
       all.addObject()
-          .put("year", year.year())
-          .put("cpuMicros", year.cpuMicros())
-          .put("slowestEntryMillis", year.slowestEntryMillis())
-          .put("heapBytes", year.heapBytes());
+          .put(unit, row.period())
+          .put("bookings", row.bookings())
+          .put("cpuMicros", row.cpuMicros())
+          .put("slowestEntryMillis", row.slowestEntryMillis())
+          .put("heapBytes", row.heapBytes())
+          .put("archiveBytes", row.archiveBytes());
     }
     root.putObject("snapshot")
         .put("bytes", restart.snapshotBytes())

@@ -1,6 +1,6 @@
 /**
  * {@code usher bench-state}: memory and cost of a venue after years of sales. Start with {@link
- * dev.usher.tools.statebench.VenueHistory}, which makes the log of these years.
+ * dev.usher.tools.statebench.Workload}, which makes the log.
  *
  * <p>Depends on {@code seats} and {@code replica} for the state, and on {@code cli}.
  */

@@ -157,6 +157,11 @@ record LaggingReplica(Replica<SeatView> origin, long knownFrom) implements Repli
     }
 
     @Override
+    public long archiveDiskBytes() {
+      return now.archiveDiskBytes();
+    }
+
+    @Override
     public Map<String, Long> tableBytes() {
       return now.tableBytes();
     }

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatReason;
 import dev.usher.seats.SeatView.SeatState;
@@ -23,6 +24,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -123,6 +125,34 @@ class BookingArchiveTest {
     old.archive();
 
     assertThat(archivedBookings(old)).isEqualTo(1);
+  }
+
+  /** The expected value is from commit 32717b0c, the last one with cluster version 3. */
+  @Test
+  void duringAnUpgradeSnapshotsAndDigestsEqualThoseOfOlderNodes() {
+    var plan = SeatModelFixture.plan().toBuilder();
+    IntStream.range(0, 200)
+        .forEach(i -> plan.addSeats(plan.getSeats(0).toBuilder().setSeatId("a" + i)));
+    var hall =
+        new SeatModelFixture(ClusterVersion.V3)
+            .with(event(EVENT).setCreateEvent(eventOf(EVENT).setPlan(plan)));
+    IntStream.range(0, 200).forEach(i -> hall.confirmed("b" + i, "user-" + i % 7, "a" + i));
+    hall.done(redeem("b0", "a0", "r1"));
+    hall.advanceTime(Duration.ofDays(61));
+    var cancel = cancel("b1", "");
+    cancel.getCancelBookingBuilder().getStaffBuilder().setUserId("tom").setReason("late claim");
+    hall.done(cancel);
+
+    var all = new StateDigest();
+    for (int entry = 0; entry < 10; entry++) {
+      all.add(hall.model.digest());
+      hall.model.snapshot().forEachRemaining(all::add);
+      hall.restart();
+      hall.advanceTime(Duration.ZERO);
+    }
+
+    assertThat(HexFormat.of().formatHex(all.finish().unsafeArray()))
+        .isEqualTo("72e0e56aeb17c084e080bcdf619ad3634077b19eb7424a60cfb6cd77f27d3c25");
   }
 
   @Test
@@ -266,7 +296,8 @@ class BookingArchiveTest {
   }
 
   @Test
-  void theLastStateOfABookingDecidesAboutItsSeatsInASnapshot() throws Exception {
+  void theLastStateOfABookingDecidesAboutItsSeatsInAnOldSnapshot() throws Exception {
+    var group = new SeatModelFixture(ClusterVersion.V3).with(event(EVENT));
     group.confirmed("b1", "ann", "a-1", "a-2");
     group.archive();
     group.done(redeem("b1", "a-1", "r1"));
@@ -283,11 +314,10 @@ class BookingArchiveTest {
   }
 
   @Test
-  void archivedBookingsAreInSnapshotsAsTheyAreInMemory() {
+  void aRestoredArchiveHasTheSameBlocks() {
     group.confirmed("b1", "ann", "a-1");
     group.archive();
 
-    assertThat(archivedBlock(group)).isSameAs(archivedBlock(group));
     var restored = group.restored(group.model.snapshot());
     assertThat(archivedBlock(restored)).isEqualTo(archivedBlock(group));
     assertThat(restored.model.digest()).isEqualTo(group.model.digest());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatReason;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.BestSeats;
@@ -21,7 +22,9 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +43,9 @@ public final class SeatModelFixture {
   static final long BALCONY_PRICE = 1000;
   static final long START_MS = 1_767_225_600_000L;
 
-  final SeatModel model = new SeatModel();
+  final SeatModel model;
+  private final int clusterVersion;
+  private final int maxSettledBookings;
   private long index;
   private long timeMs = START_MS;
 
@@ -49,6 +54,16 @@ public final class SeatModelFixture {
   }
 
   SeatModelFixture(int clusterVersion) {
+    this(
+        clusterVersion,
+        ScratchFile.Factory.inTemporaryDirectory(),
+        SeatLimits.MAX_SETTLED_BOOKINGS);
+  }
+
+  SeatModelFixture(int clusterVersion, ScratchFile.Factory files, int maxSettledBookings) {
+    this.model = new SeatModel(files, maxSettledBookings);
+    this.clusterVersion = clusterVersion;
+    this.maxSettledBookings = maxSettledBookings;
     model.clusterVersion(clusterVersion);
   }
 
@@ -68,11 +83,20 @@ public final class SeatModelFixture {
 
   /** A new model restored from a snapshot, with this fixture's log index and time. */
   SeatModelFixture restored(Iterator<Bytes> pieces) {
-    var restored = new SeatModelFixture();
+    var restored =
+        new SeatModelFixture(
+            clusterVersion, ScratchFile.Factory.inTemporaryDirectory(), maxSettledBookings);
     restored.model.restore(pieces);
     restored.index = index;
     restored.timeMs = timeMs;
     return restored;
+  }
+
+  /** Replaces the state by its own snapshot. */
+  void restart() {
+    var pieces = new ArrayList<Bytes>();
+    model.snapshot().forEachRemaining(pieces::add);
+    model.restore(pieces.iterator());
   }
 
   SeatView view() {

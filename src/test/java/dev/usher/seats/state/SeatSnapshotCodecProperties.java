@@ -53,9 +53,7 @@ class SeatSnapshotCodecProperties {
         .isEqualTo(group.view().pendingSettlements(100));
     assertThat(restored.view().bookingsOf("user-1")).isEqualTo(group.view().bookingsOf("user-1"));
     assertThat(drain(restored.model.snapshot())).isEqualTo(drain(group.model.snapshot()));
-    var third = new SeatModel();
-    third.restore(later);
-    assertThat(third.digest()).isEqualTo(digest);
+    assertThat(group.restored(later).model.digest()).isEqualTo(digest);
   }
 
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)

@@ -7,13 +7,15 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.engine.StateMachineActorFixture;
 import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SeatStateMachineTest {
   private final StateMachineActorFixture<SeatView> actor =
-      new StateMachineActorFixture<>(SeatStateMachine.group(0));
+      new StateMachineActorFixture<>(
+          SeatStateMachine.group(0, ScratchFile.Factory.inTemporaryDirectory()));
   private final List<String> order = new ArrayList<>();
 
   @Test
