@@ -48,7 +48,7 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
       return;
     }
     if (state.mayCampaign()) {
-      state.become(new PreCandidate(state));
+      state.become(new PreCandidate(state, false));
     } else {
       state.becomeFollower();
     }
@@ -79,8 +79,22 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
    * writes nothing to disk, so a node that was cut off does not disturb the group when it returns.
    */
   static final class PreCandidate extends Campaign {
-    PreCandidate(RaftState state) {
+    private final boolean takesTurns;
+    private boolean hasYielded;
+
+    /**
+     * @param takesTurns the campaign began without a random delay, see {@link
+     *     Follower#disconnected}
+     */
+    PreCandidate(RaftState state, boolean takesTurns) {
       super(state);
+      this.takesTurns = takesTurns;
+    }
+
+    /** Two whose requests cross would split the vote, so the later name sits out this round. */
+    @Override
+    void preVoteGranted(NodeId candidate) {
+      hasYielded |= takesTurns && candidate.compareTo(state.self()) < 0;
     }
 
     @Override
@@ -103,6 +117,7 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
     @Override
     void onVoterResponse(NodeId from, Message.VoterResponse response) {
       if (response instanceof Message.PreVoteResponse preVote
+          && !hasYielded
           && preVote.granted()
           && preVote.requestedTerm() == state.term() + 1
           && countVote(from)) {

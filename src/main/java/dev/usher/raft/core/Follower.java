@@ -21,6 +21,7 @@ final class Follower extends RoleState {
 
   private long electionTimeoutMs;
   private long deadlineMs;
+  private boolean isLeaderDisconnected;
 
   Follower(RaftState state) {
     super(state);
@@ -56,7 +57,7 @@ final class Follower extends RoleState {
       return;
     }
     if (state.mayCampaign() && state.durability.isHardStateDurable()) {
-      state.become(new Campaign.PreCandidate(state));
+      state.become(new Campaign.PreCandidate(state, isLeaderDisconnected));
     } else {
       electionTimeoutMs = state.randomElectionTimeoutMs();
       resetElectionTimer();
@@ -65,6 +66,7 @@ final class Follower extends RoleState {
   }
 
   private void resetElectionTimer() {
+    isLeaderDisconnected = false;
     deadlineMs = state.timeoutClockMs() + electionTimeoutMs;
   }
 
@@ -108,6 +110,7 @@ final class Follower extends RoleState {
       return;
     }
     state.forgetLeader();
+    isLeaderDisconnected = true;
     long earlier =
         state.configurations.otherVoters().stream()
             .filter(other -> !other.equals(node) && other.compareTo(state.self()) < 0)

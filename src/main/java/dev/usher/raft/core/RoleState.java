@@ -115,7 +115,7 @@ abstract sealed class RoleState permits Follower, Campaign, Leader {
   // ---- voting ----
 
   /**
-   * Answers whether this node would grant the vote (thesis §9.6). Nothing changes on this node.
+   * Answers whether this node would grant the vote (thesis §9.6). Term and vote stay the same.
    *
    * <p>A refusal carries this node's term and the candidate adopts it if it is newer. Otherwise a
    * node with a longer log and one with a newer term could block each other forever (etcd#8501,
@@ -130,7 +130,13 @@ abstract sealed class RoleState permits Follower, Campaign, Leader {
             && isVoteFree(from, request.term())
             && state.log.isUpToDate(request.lastIndex(), request.lastTerm());
     state.send(from, new Message.PreVoteResponse(state.term(), request.term(), granted));
+    if (granted) {
+      preVoteGranted(from);
+    }
   }
+
+  /** This node has told the candidate that it would vote for it. */
+  void preVoteGranted(NodeId candidate) {}
 
   /**
    * True for a request in a newer term that must be ignored, and its term with it, because this

@@ -198,6 +198,21 @@ class ElectionTest {
   }
 
   @Test
+  void votersWhosePreVotesCrossAfterAClosedConnectionDoNotSplitTheVote() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    TestNode leader = cluster.awaitLeader();
+    cluster.crash(leader);
+    for (TestNode follower : cluster.others(leader)) {
+      follower.step(new Input.Disconnected(leader.id));
+      follower.nowMs += 45;
+      follower.step(new Input.Tick());
+      assertThat(follower.status().role()).isEqualTo(RaftStatus.Role.PRE_CANDIDATE);
+    }
+    cluster.settle();
+    assertThat(cluster.leader()).contains(cluster.others(leader).getFirst());
+  }
+
+  @Test
   void aClosedConnectionReplacesNoLeaderThatOthersHear() {
     RaftTestCluster cluster = new RaftTestCluster(3);
     TestNode leader = cluster.awaitLeader();

@@ -32,7 +32,7 @@ public final class RaftInternals {
 
   /** A candidate begins anew. */
   public static void restartCampaign(RaftCore core) {
-    core.state.become(new Campaign.PreCandidate(core.state));
+    core.state.become(new Campaign.PreCandidate(core.state, false));
   }
 
   public static boolean isRepairPending(RaftCore core) {
