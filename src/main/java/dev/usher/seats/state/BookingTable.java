@@ -218,7 +218,8 @@ final class BookingTable {
   }
 
   private Stream<ResourceKey> keysOf(String userId) {
-    return Stream.ofNullable(byUser.get(userId)).flatMap(keys -> keys.values().stream());
+    var keys = byUser.get(userId);
+    return keys == null ? Stream.empty() : keys.values().stream();
   }
 
   /** The archived booking, or what it has changed to. */

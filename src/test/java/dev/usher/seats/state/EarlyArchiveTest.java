@@ -157,11 +157,10 @@ class EarlyArchiveTest {
 
     var behind = new ArrayList<SeatView.Seat>();
     var upToDate = new ArrayList<SeatView.Seat>();
-    group.view().watch(EVENT, before, changes -> behind.addAll(changes.seats())).orElseThrow();
-    group
-        .view()
-        .watch(EVENT, group.index(), changes -> upToDate.addAll(changes.seats()))
-        .orElseThrow();
+    var view = group.view();
+    assertThat(view.watch(EVENT, before, changes -> behind.addAll(changes.seats()))).isPresent();
+    assertThat(view.watch(EVENT, group.index(), changes -> upToDate.addAll(changes.seats())))
+        .isPresent();
     group.committed("b2", "bob", "a-2");
 
     assertThat(behind).contains(group.view().seat(EVENT, "a-1").orElseThrow());
