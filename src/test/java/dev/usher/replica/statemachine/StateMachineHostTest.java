@@ -255,7 +255,9 @@ class StateMachineHostTest {
   void aLaterClusterVersionThanThisProgramKnowsStopsIt() {
     assertThatThrownBy(() -> raise(ClusterVersion.NEWEST + 1))
         .isInstanceOf(UnknownFieldCheck.NewerVersionException.class)
-        .hasMessageContaining("the group has cluster version 4, this program supports up to 3")
+        .hasMessageContaining(
+            "the group has cluster version %d, this program supports up to %d",
+            ClusterVersion.NEWEST + 1, ClusterVersion.NEWEST)
         .hasMessageContaining("Upgrade this node");
   }
 
