@@ -89,8 +89,9 @@ class ClusterVersionTest {
               get(cluster.memberControl(leader).add(FOUR, new PeerAddress("unused", 1), TIMEOUT)))
           .isEqualTo(
               new MemberControl.MemberOutcome.Rejected(
-                  "node-4 supports cluster version 1, this cluster has version 3: start the node"
-                      + " with the release of the other nodes"));
+                  "node-4 supports cluster version 1, this cluster has version "
+                      + ClusterVersion.NEWEST
+                      + ": start the node with the release of the other nodes"));
     }
   }
 
