@@ -140,12 +140,13 @@ class UpgradeIT {
     try (var sales = new SteadySale(sale, operator, BUYERS, LIMIT, PAUSE)) {
       Authentication authentication = new Authentication(sales);
       Chat chat = new Chat(sales);
+      Set<Integer> oldVersions = versions();
       // A new node installs the snapshot of an old leader, and an old node that of a new one.
       restartBehind(one, newRelease);
       restart(two, newRelease);
       restartBehind(three, oldRelease);
       sales.assertReplicasAgree();
-      assertThat(versions()).containsOnly(ClusterVersion.V1);
+      assertThat(versions()).hasSize(1).isEqualTo(oldVersions);
 
       restart(three, newRelease);
 
