@@ -113,7 +113,10 @@ final class GroupRecovery {
   private void reached(LogRecord.Reached reached) {
     commitIndex = Math.max(commitIndex, reached.commitIndex());
     if (inDoubt) {
-      inDoubt = !(isLastIndexKnown() && reached.end().isKnown() && reached.end().equals(end()));
+      // If the log ends with its snapshot, it does not matter where it began.
+      boolean isEndKnown =
+          isLastIndexKnown() || (snapshot != null && lastIndex() == snapshotIndex());
+      inDoubt = !(isEndKnown && reached.end().isKnown() && reached.end().equals(end()));
       reachedInDoubt = reached.end();
     }
   }

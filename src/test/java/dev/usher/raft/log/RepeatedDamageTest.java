@@ -84,6 +84,22 @@ class RepeatedDamageTest {
     assertThat(recovery.recovered().damagedUntil()).hasValue(3);
   }
 
+  /** A harmless hole comes first once older segments are deleted (seed 819031200). */
+  @Test
+  void aHoleAtTheBeginningIsNoDamageIfTheLogLaterEndsWithItsSnapshot() {
+    var recovery = new GroupRecovery(true, true);
+    recovery.add(new LogRecord.Compacted(snapshot(SEATS, 5, 1)));
+    recovery.add(new LogRecord.Reached(SEATS, new LogRecord.LogEnd(6, 1), 5));
+    assertThat(recovery.recovered().damagedUntil()).hasValue(6);
+
+    recovery.add(new LogRecord.Compacted(snapshot(SEATS, 6, 1)));
+    recovery.add(new LogRecord.Reached(SEATS, new LogRecord.LogEnd(6, 1), 6));
+    recovery.add(new LogRecord.Appended(SEATS, entry(1, 7, 100)));
+
+    assertThat(recovery.recovered().damagedUntil()).isEmpty();
+    assertThat(recovery.recovered().entries()).containsExactly(entry(1, 7, 100));
+  }
+
   /** The records that show that the log is intact may be in a segment that is deleted. */
   @Test
   void damageThatWasHealedAtTheBeginningOfWhatIsLeftIsNoDamage() throws IOException {
