@@ -11,9 +11,9 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * Parses and refuses the requests of busy addresses on a thread of their own, so that those of
- * others do not queue behind them. When the queue is full the response is a plain 429, which gRPC
- * clients see as UNAVAILABLE.
+ * Handles the requests of busy addresses on a thread of their own, so that those of others do not
+ * queue behind them. When the queue is full the response is a plain 429, which gRPC clients see as
+ * UNAVAILABLE.
  */
 public final class BusyCallerQueue implements RequestRouter.Handler {
   /** With the largest bodies that arrive in one piece, 128 KiB, these take 64 MiB. */
@@ -25,7 +25,7 @@ public final class BusyCallerQueue implements RequestRouter.Handler {
           .addHeader(RawHeader.create("Retry-After", "1"))
           .withEntity("Too many requests from your network. Nothing was done; try again in 1 s.\n");
 
-  private final Semaphore room = new Semaphore(MAX_WAITING);
+  private final Semaphore permits = new Semaphore(MAX_WAITING);
   private final RequestRouter.Handler handler;
   private final Executor thread;
   private final ActorSystem<?> system;
@@ -38,7 +38,7 @@ public final class BusyCallerQueue implements RequestRouter.Handler {
 
   @Override
   public CompletionStage<HttpResponse> apply(HttpRequest request) {
-    if (!room.tryAcquire()) {
+    if (!permits.tryAcquire()) {
       request.discardEntityBytes(system);
       return CompletableFuture.completedFuture(FULL);
     }
@@ -46,7 +46,7 @@ public final class BusyCallerQueue implements RequestRouter.Handler {
   }
 
   private CompletionStage<HttpResponse> handle(HttpRequest request) {
-    room.release();
+    permits.release();
     try {
       return handler.apply(request);
     } catch (Exception e) {

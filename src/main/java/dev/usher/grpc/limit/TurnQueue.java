@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * forgotten. Thread-safe.
  */
 final class TurnQueue {
-  /** Turns of all callers that have not begun. */
+  /** Limit of waiting turns, for all callers together. */
   static final int MAX_WAITING = 1_024;
 
   private final int maxTurns;

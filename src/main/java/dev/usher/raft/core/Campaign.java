@@ -91,7 +91,7 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
       this.takesTurns = takesTurns;
     }
 
-    /** Two whose requests cross would split the vote, so the later name sits out this round. */
+    /** Pre-candidates whose requests cross would split the vote, so the higher node id yields. */
     @Override
     void preVoteGranted(NodeId candidate) {
       hasYielded |= takesTurns && candidate.compareTo(state.self()) < 0;

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
 
 /**
  * A deterministic state machine: the same calls in the same order give the same results and the
- * same state on every node. So results must not depend on clocks, random numbers, files of others
- * or the iteration order of hash tables. All calls come from one thread.
+ * same state on every node. So results must not depend on clocks, random numbers, external files or
+ * the iteration order of hash tables. All calls come from one thread.
  *
  * @param <V> the view that reads get
  */

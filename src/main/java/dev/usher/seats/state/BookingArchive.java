@@ -53,8 +53,8 @@ final class BookingArchive {
     }
 
     /**
-     * Without what no longer matters a month after the event: a repeated commit finds the booking
-     * by its id, and a ticket that was redeemed stays redeemed.
+     * Drops the fields that a past event does not need: a repeated commit finds the booking by its
+     * id, and a ticket that was redeemed stays redeemed.
      */
     Sold trimmed() {
       var trimmed = booking.toBuilder().clearOrderDigest().clearRefundFailed();
@@ -238,7 +238,7 @@ final class BookingArchive {
         Spliterators.spliteratorUnknownSize(blocks.records(), Spliterator.ORDERED), false);
   }
 
-  /** Of all blocks; reads none of them. */
+  /** A running hash of all blocks, so nothing is read from disk. */
   Bytes digest() {
     return digest;
   }

@@ -108,7 +108,7 @@ final class BookingTable {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** Heap of a booking with its part of the indexes; see docs/benchmarks.md. */
+  /** Estimated heap of a booking with its part of the indexes. */
   private static final long ROW_BYTES = 550;
 
   /** Makes the bookings of an event neighbours. */
@@ -128,7 +128,7 @@ final class BookingTable {
 
   private final Map<String, TreeSet<Row>> settledByEvent = new HashMap<>();
   private int settledCount;
-  // Only of sold bookings that are not in the archive; a user's by the revision of the sale.
+  // These two index the sold bookings that are not in the archive. The inner key is soldRevision.
   private final Map<String, TreeMap<Long, ResourceKey>> byUser = new HashMap<>();
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   // In the order in which the settlements became pending.
