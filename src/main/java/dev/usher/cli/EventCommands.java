@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,12 +42,12 @@ import picocli.CommandLine.Parameters;
 final class EventCommands {
   private EventCommands() {}
 
-  static CommandLine eventGroup(CliContext cli) {
+  static CommandGroup eventGroup(CliContext cli) {
     return CommandGroup.of(
         "event", "Create and publish events.", new Create(cli), new Publish(cli));
   }
 
-  static CommandLine venueGroup(CliContext cli) {
+  static CommandGroup venueGroup(CliContext cli) {
     return CommandGroup.of("venue", "Import venues.", new ImportVenue(cli));
   }
 

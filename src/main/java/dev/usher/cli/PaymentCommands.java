@@ -36,7 +36,6 @@ import io.grpc.MethodDescriptor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +45,7 @@ import picocli.CommandLine.Parameters;
 final class PaymentCommands {
   private PaymentCommands() {}
 
-  static CommandLine paymentGroup(CliContext cli) {
+  static CommandGroup paymentGroup(CliContext cli) {
     return CommandGroup.of(
         "payment",
         "Manage payments without a booking.",
@@ -56,7 +55,7 @@ final class PaymentCommands {
         new RefundPayment(cli));
   }
 
-  static CommandLine methodGroup(CliContext cli) {
+  static CommandGroup methodGroup(CliContext cli) {
     return CommandGroup.of("payment-method", "Delete a saved card.", new DeleteMethod(cli));
   }
 
@@ -295,7 +294,7 @@ final class PaymentCommands {
     }
   }
 
-  static CommandLine settlementGroup(CliContext cli) {
+  static CommandGroup settlementGroup(CliContext cli) {
     return CommandGroup.of(
         "settlement",
         "Captures, voids and refunds of bookings that are still to be made.",

@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Parameters;
 final class TicketCommands {
   private TicketCommands() {}
 
-  static CommandLine group(CliContext cli) {
+  static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "ticket",
         "Verify tickets without a connection, and replace the key that signs them.",

@@ -31,7 +31,6 @@ import dev.usher.cli.term.Times;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -43,7 +42,7 @@ final class UserCommands {
 
   private UserCommands() {}
 
-  static CommandLine group(CliContext cli) {
+  static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "user",
         "Manage accounts: password, roles, sessions, second factor.",

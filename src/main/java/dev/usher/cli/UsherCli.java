@@ -4,6 +4,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
@@ -97,7 +98,7 @@ public final class UsherCli {
     var out = writer(terminal.out());
     var err = writer(terminal.err());
     int code =
-        commandLine(context, tools)
+        commandLine(context, neededFor(args, commands(context, tools)))
             .setOut(out)
             .setErr(err)
             .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
@@ -122,18 +123,38 @@ public final class UsherCli {
         io.grpc.netty.shaded.io.netty.util.internal.logging.JdkLoggerFactory.INSTANCE);
   }
 
-  private static CommandLine commandLine(CliContext cli, List<Function<CliContext, Object>> tools) {
+  /**
+   * Only the command that the arguments begin with, because picocli reads annotations slowly.
+   * Without one, all are needed for the help and for suggestions.
+   */
+  private static Map<String, List<Object>> neededFor(String[] args, Map<String, List<Object>> all) {
+    for (var section : all.entrySet()) {
+      for (Object command : section.getValue()) {
+        if (args.length > 0 && nameOf(command).equals(args[0])) {
+          return Map.of(section.getKey(), List.of(command));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static String nameOf(Object command) {
+    return command instanceof CommandGroup group
+        ? group.name()
+        : command.getClass().getAnnotation(Command.class).name();
+  }
+
+  private static CommandLine commandLine(CliContext cli, Map<String, List<Object>> bySection) {
     var root = new CommandLine(new Root());
     var version = UsherCli.class.getPackage().getImplementationVersion();
     root.getCommandSpec().version("usher " + (version == null ? "(not packaged)" : version));
     var sections = new LinkedHashMap<String, List<CommandLine>>();
-    commands(cli, tools)
-        .forEach(
-            (heading, commands) -> {
-              var lines = commands.stream().map(UsherCli::toCommandLine).toList();
-              lines.forEach(root::addSubcommand);
-              sections.put(heading, lines);
-            });
+    bySection.forEach(
+        (heading, commands) -> {
+          var lines = commands.stream().map(UsherCli::toCommandLine).toList();
+          lines.forEach(root::addSubcommand);
+          sections.put(heading, lines);
+        });
     root.setCaseInsensitiveEnumValuesAllowed(true)
         .setUsageHelpWidth(100)
         .setExecutionStrategy(new CommandLine.RunLast())
@@ -198,7 +219,7 @@ public final class UsherCli {
   }
 
   private static CommandLine toCommandLine(Object command) {
-    return command instanceof CommandLine line ? line : new CommandLine(command);
+    return command instanceof CommandGroup group ? group.toCommandLine() : new CommandLine(command);
   }
 
   private static String commandList(

@@ -1,5 +1,6 @@
 package dev.usher.cli.command;
 
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -9,14 +10,28 @@ import picocli.CommandLine.Mixin;
 public final class CommandGroup {
   @Mixin final CommonOptions common = new CommonOptions();
 
-  private CommandGroup() {}
+  private final String name;
+  private final String header;
+  private final List<Object> commands;
 
-  public static CommandLine of(String name, String header, Object... commands) {
-    var group = new CommandLine(new CommandGroup());
+  private CommandGroup(String name, String header, List<Object> commands) {
+    this.name = name;
+    this.header = header;
+    this.commands = commands;
+  }
+
+  public static CommandGroup of(String name, String header, Object... commands) {
+    return new CommandGroup(name, header, List.of(commands));
+  }
+
+  public String name() {
+    return name;
+  }
+
+  public CommandLine toCommandLine() {
+    var group = new CommandLine(this);
     group.getCommandSpec().name(name).usageMessage().header(header);
-    for (Object command : commands) {
-      group.addSubcommand(command);
-    }
+    commands.forEach(group::addSubcommand);
     return group;
   }
 }

@@ -18,7 +18,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +29,7 @@ public final class CertificateCommands {
 
   private CertificateCommands() {}
 
-  public static CommandLine group(CliContext cli) {
+  public static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "cert",
         "Create certificates for nodes and clients.",

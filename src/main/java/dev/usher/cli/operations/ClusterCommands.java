@@ -31,7 +31,6 @@ import dev.usher.cli.term.Table;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,7 +42,7 @@ public final class ClusterCommands {
 
   private ClusterCommands() {}
 
-  public static CommandLine group(CliContext cli) {
+  public static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "cluster",
         "Show the cluster, move leaders, add and remove nodes.",

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +26,7 @@ import picocli.CommandLine.Parameters;
 public final class NodesCommands {
   private NodesCommands() {}
 
-  public static CommandLine group(CliContext cli) {
+  public static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "nodes", "Start and stop nodes on this machine.", new Start(cli), new Stop(cli));
   }

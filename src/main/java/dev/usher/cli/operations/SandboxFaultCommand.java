@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +36,7 @@ import picocli.CommandLine.Parameters;
       "  usher sandbox fault none"
     })
 public final class SandboxFaultCommand implements Callable<Integer> {
-  public static CommandLine group(CliContext cli) {
+  public static CommandGroup group(CliContext cli) {
     return CommandGroup.of("sandbox", "Simulate payment failures.", new SandboxFaultCommand(cli));
   }
 

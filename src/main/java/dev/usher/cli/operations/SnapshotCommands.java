@@ -39,7 +39,6 @@ import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,7 +51,7 @@ public final class SnapshotCommands {
 
   private SnapshotCommands() {}
 
-  public static CommandLine group(CliContext cli) {
+  public static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "snapshot",
         "Back up and restore the cluster's state.",
