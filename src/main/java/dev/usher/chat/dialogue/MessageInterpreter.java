@@ -11,6 +11,7 @@ import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatWishes;
+import dev.usher.chat.understanding.TopicRules;
 import dev.usher.chat.understanding.Wording;
 import dev.usher.seats.SeatView.Event;
 import java.time.LocalDate;

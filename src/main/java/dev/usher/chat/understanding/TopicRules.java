@@ -1,11 +1,8 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.understanding;
 
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.understanding.NluResult;
-import dev.usher.chat.understanding.SeatWishes;
-import dev.usher.chat.understanding.Wording;
 import java.util.List;
 import java.util.Set;
 
@@ -13,7 +10,7 @@ import java.util.Set;
  * Corrects the intent of complaints and of questions about the visit by their words. Their subjects
  * are too many for the templates, and the nearest intent would answer something that was not asked.
  */
-final class TopicRules {
+public final class TopicRules {
   private static final double SURE = 0.9;
   private static final Set<IntentId> VAGUE =
       Set.of(
@@ -42,11 +39,11 @@ final class TopicRules {
 
   private final Lexicon lexicon;
 
-  TopicRules(Lexicon lexicon) {
+  public TopicRules(Lexicon lexicon) {
     this.lexicon = lexicon;
   }
 
-  NluResult apply(NluResult message, Wording wording) {
+  public NluResult apply(NluResult message, Wording wording) {
     var intent = message.intent();
     boolean sure = message.confidence() >= SURE;
     boolean order =
