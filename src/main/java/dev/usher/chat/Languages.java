@@ -32,31 +32,38 @@ public final class Languages {
     }
   }
 
-  private final CompletableFuture<LoadedLanguages> loaded;
-
-  private Languages(CompletableFuture<LoadedLanguages> loaded) {
-    this.loaded = loaded;
-  }
+  private final CompletableFuture<Boolean> needed = new CompletableFuture<>();
+  private final CompletableFuture<LoadedLanguages> loading;
 
   /**
-   * Loads the languages of the jar in the background: it takes seconds, and a node that starts has
-   * to serve buyers first. A message that comes earlier waits.
+   * The languages of the jar. They are loaded for the first message, which waits a second for them,
+   * unless {@link #preload} came before.
    *
    * @param zone time zone of the venues
    */
-  public static Languages loadBundled(ZoneId zone) {
-    return new Languages(
-        CompletableFuture.supplyAsync(
-            () -> LoadedLanguages.load(zone),
-            task -> Thread.ofPlatform().name("chat-languages").daemon().start(task)));
+  public Languages(ZoneId zone) {
+    loading =
+        needed.thenApplyAsync(
+            ignored -> LoadedLanguages.load(zone),
+            task -> Thread.ofPlatform().name("chat-languages").daemon().start(task));
+  }
+
+  /** Starts loading in the background, once. */
+  public void preload() {
+    needed.complete(true);
+  }
+
+  private LoadedLanguages loaded() {
+    preload();
+    return loading.join();
   }
 
   private List<LanguagePipeline> all() {
-    return loaded.join().pipelines();
+    return loaded().pipelines();
   }
 
   private LanguageDetector detector() {
-    return loaded.join().detector();
+    return loaded().detector();
   }
 
   private static LanguagePipeline load(String id, ZoneId zone) {

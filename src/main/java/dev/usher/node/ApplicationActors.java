@@ -66,6 +66,9 @@ final class ApplicationActors {
   /** Password hashes in progress or queued; above it logins fail with OVERLOADED. */
   private static final int MAX_PENDING_PASSWORDS = 64;
 
+  /** A node that starts needs its CPU to catch up and to serve buyers. */
+  private static final Duration LANGUAGES_DELAY = Duration.ofSeconds(30);
+
   private static final RecoveryTask.Timing ORPHAN_TIMING =
       new RecoveryTask.Timing(
           Duration.ofSeconds(10),
@@ -280,7 +283,8 @@ final class ApplicationActors {
   }
 
   private ChatClient chats(ClusteredSystem clustered, Predicate<NodeId> isMember) {
-    var languages = Languages.loadBundled(settings.chatZone());
+    var languages = new Languages(settings.chatZone());
+    system.scheduler().scheduleOnce(LANGUAGES_DELAY, languages::preload, system.executionContext());
     var dependencies =
         ChatbotActor.ChatDependencies.of(
             languages,

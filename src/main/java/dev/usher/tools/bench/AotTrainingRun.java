@@ -2,6 +2,8 @@ package dev.usher.tools.bench;
 
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.chatbot.v1.ChatbotServiceGrpc;
+import dev.usher.api.chatbot.v1.SendMessageRequest;
 import dev.usher.cli.client.NodeChannels;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
@@ -104,9 +106,17 @@ public final class AotTrainingRun {
     try (var seats = SeatSupply.open(organizer, Amounts.parse("10", "EUR"), 1);
         var http = HttpClients.createMinimal()) {
       var target = seats.next();
-      Buyer.createAll(anonymous, "visitor", 1, 1, TestCard.OK.card())
-          .getFirst()
-          .hold(target.event(), target.seat());
+      var visitor = Buyer.createAll(anonymous, "visitor", 1, 1, TestCard.OK.card()).getFirst();
+      visitor.hold(target.event(), target.seat());
+      visitor
+          .client()
+          .withAttemptTimeout(CALL_TIMEOUT)
+          .call(
+              ChatbotServiceGrpc.getSendMessageMethod(),
+              SendMessageRequest.newBuilder()
+                  .setText("What is on?")
+                  .setRequestId("training")
+                  .build());
       var node = "http://" + layout.clientAddresses().getFirst() + "/";
       var event = "{\"parent\":\"" + target.event() + "\"}";
       for (var request :
