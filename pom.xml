@@ -555,7 +555,9 @@
             </configuration>
           </execution>
           <execution>
+            <!-- One phase early, so that `mvn compile` also runs "signatures" and "dependants". -->
             <id>default-compile</id>
+            <phase>process-resources</phase>
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>src/main/java</compileSourceRoot>
@@ -568,6 +570,7 @@
           </execution>
           <execution>
             <id>default-testCompile</id>
+            <phase>process-test-resources</phase>
             <configuration>
               <compilerArgs combine.self="override">
                 <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
@@ -577,7 +580,7 @@
           </execution>
           <execution>
             <id>dependants</id>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <goals>
               <goal>compile</goal>
             </goals>
@@ -593,7 +596,7 @@
           </execution>
           <execution>
             <id>dependant-tests</id>
-            <phase>process-test-classes</phase>
+            <phase>test-compile</phase>
             <goals>
               <goal>testCompile</goal>
             </goals>
@@ -805,7 +808,7 @@
         <executions>
           <execution>
             <id>signatures</id>
-            <phase>compile</phase>
+            <phase>process-resources</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -824,7 +827,7 @@
           </execution>
           <execution>
             <id>test-signatures</id>
-            <phase>test-compile</phase>
+            <phase>process-test-resources</phase>
             <goals>
               <goal>exec</goal>
             </goals>
