@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.googlejavaformat.java.Formatter;
 import com.google.googlejavaformat.java.FormatterException;
+import com.google.googlejavaformat.java.ImportOrderer;
+import com.google.googlejavaformat.java.JavaFormatterOptions.Style;
+import com.google.googlejavaformat.java.RemoveUnusedImports;
+import com.google.googlejavaformat.java.StringWrapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class FormattingTest {
+  private static final int MAX_LINE_LENGTH = 100;
   private static final boolean WRITE = "write".equals(System.getProperty("usher.format"));
 
   @Test
@@ -34,10 +39,25 @@ class FormattingTest {
     }
   }
 
+  /**
+   * As {@link Formatter#formatSourceAndFixImports}, which formats a file again if any line is full.
+   */
+  private static String format(String source) throws FormatterException {
+    var formatter = new Formatter();
+    var formatted =
+        formatter.formatSource(
+            RemoveUnusedImports.removeUnusedImports(
+                ImportOrderer.reorderImports(source, Style.GOOGLE)));
+    boolean mayNeedWrapping =
+        formatted.contains("\"\"\"")
+            || formatted.lines().anyMatch(line -> line.length() > MAX_LINE_LENGTH);
+    return mayNeedWrapping ? StringWrapper.wrap(formatted, formatter) : formatted;
+  }
+
   private static boolean differs(Path file) {
     try {
       var source = Files.readString(file);
-      var formatted = new Formatter().formatSourceAndFixImports(source);
+      var formatted = format(source);
       if (formatted.equals(source)) {
         return false;
       }

@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.cluster.v1.GroupStatus;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
+import dev.usher.tools.scenario.LeaderLookup.GroupLeader;
 import dev.usher.tools.scenario.Poll;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 class FailoverIT {
   @Test
-  void bookingsSurviveTheLeaderAndContinueAtTheNextOne(EndToEndFixture fixture)
+  void bookingsContinueAtTheNextLeaderAndTheOldOneCatchesUp(EndToEndFixture fixture)
       throws InterruptedException, ExecutionException {
     List<Buyer> buyers = fixture.buyers(2);
     String first = fixture.freshSeat();
@@ -49,16 +50,12 @@ class FailoverIT {
     fixture.confirmed(buyers.getFirst(), one);
     fixture.confirmed(buyers.getLast(), two);
     assertThat(fixture.settledLedgerTotals().captures()).isEqualTo(captures + 3);
+
+    assertReturnsAsFollower(fixture, old, next);
   }
 
-  @Test
-  void aKilledLeaderReturnsAsAFollowerAndCatchesUp(EndToEndFixture fixture) {
-    Buyer buyer = fixture.buyers(1).getFirst();
-    buyer.book(fixture.event(), fixture.freshSeat());
-    var old = fixture.leaderExcept(Set.of());
-    fixture.cluster().kill(fixture.node(old.id()));
-    var next = fixture.leaderExcept(Set.of(old.id()));
-    buyer.book(fixture.event(), fixture.freshSeat());
+  private static void assertReturnsAsFollower(
+      EndToEndFixture fixture, GroupLeader old, GroupLeader next) {
     fixture.cluster().restart(fixture.node(old.id()), progress -> {});
     long goal = fixture.leaderExcept(Set.of()).commitIndex();
     assertThat(

@@ -100,14 +100,16 @@ public final class NluPipeline {
     return meant ? ever : -1;
   }
 
-  /** Cached for the last catalog, which seldom changes between messages. */
+  /** Cached for the last catalog with events, which seldom changes between messages. */
   private NameMatcher.NameIndex names(EventCatalog catalog) {
     var last = cachedIndex;
     if (last == null || !last.catalog().equals(catalog)) {
       last =
           new CachedIndex(
               catalog, new NameMatcher.NameIndex(catalog, language.lexicon().articles()));
-      cachedIndex = last;
+      if (!catalog.events().isEmpty()) {
+        cachedIndex = last;
+      }
     }
     return last.names();
   }
