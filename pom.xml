@@ -40,12 +40,12 @@
     <!-- One of the slow tests makes the AOT cache. Without them, it is made in this phase. -->
     <usher.training.phase>none</usher.training.phase>
     <!-- These slow tests only compute, so they run beside the end-to-end tests, which often wait. -->
-    <usher.simulations>**/sim/tla/*Test.java, **/sim/SimulationTest.java, **/sim/MutantTest.java</usher.simulations>
+    <usher.computing>**/sim/tla/*Test.java, **/sim/SimulationTest.java, **/sim/MutantTest.java, **/CrashMatrixTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
     <!-- Error Prone and NullAway run before the package is made; "none" leaves them out, as bin/ does. -->
     <usher.lint.phase>prepare-package</usher.lint.phase>
 
     <usher.jvm.opens>--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</usher.jvm.opens>
-    <usher.test.jvm>-Xmx1g @src/build/jvm.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
+    <usher.test.jvm>-Xmx2g @src/build/jvm.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -631,8 +631,6 @@
         <configuration>
           <!-- Tests end before the JVM's optimizing compiler has paid for itself. -->
           <argLine>-XX:TieredStopAtLevel=1 ${usher.test.jvm}</argLine>
-          <!-- Many tests wait more than they compute; three processes keep two cores busy. -->
-          <forkCount>3</forkCount>
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
@@ -654,13 +652,18 @@
             </goals>
             <configuration>
               <skip>${usher.slow.skip}</skip>
-              <!-- Tests of clusters mostly wait for elections and timeouts. -->
-              <forkCount>5</forkCount>
+              <properties>
+                <!-- Tests of clusters mostly wait for elections and timeouts. -->
+                <configurationParameters>
+                  junit.jupiter.execution.parallel.config.fixed.parallelism = 7
+                  junit.jupiter.execution.parallel.config.fixed.max-pool-size = 7
+                </configurationParameters>
+              </properties>
               <!-- Those of the package replica wait longest, and must not come last. -->
               <runOrder>reversealphabetical</runOrder>
               <groups>${usher.slow}</groups>
               <excludes>
-                <exclude>${usher.simulations}</exclude>
+                <exclude>${usher.computing}</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -674,22 +677,28 @@
           <argLine>-Xmx1g @src/build/jvm.options ${usher.jvm.opens}</argLine>
           <includes>
             <include>**/*IT.java</include>
-            <include>${usher.simulations}</include>
+            <include>${usher.computing}</include>
           </includes>
           <!-- The default is the jar, which contains all dependencies a second time. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
             <!-- The tests start some forty nodes, and none runs long enough for the optimizing compiler to pay for itself. -->
-            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1</JDK_JAVA_OPTIONS>
+            <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</JDK_JAVA_OPTIONS>
           </environmentVariables>
           <systemPropertyVariables>
             <usher.jar>${project.build.directory}/usher.jar</usher.jar>
           </systemPropertyVariables>
           <properties>
-            <!-- Tests with a cluster of their own run first, then those that share one. -->
+            <!--
+              One end-to-end test at a time: first those with a cluster of their own, then those that share one.
+              A second thread runs the classes that are marked with @Execution(CONCURRENT).
+            -->
             <configurationParameters>
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+              junit.jupiter.execution.parallel.mode.classes.default = same_thread
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2
+              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
             </configurationParameters>
           </properties>
         </configuration>

@@ -10,6 +10,8 @@ import java.util.EnumSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * before and after it, the coordinator, the leader of the seat group, a follower or the provider
  * fails. Then every saga must end, and the audit must find no difference.
  */
+@Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class CrashMatrixTest {
   private static final int SEEDS = 2;

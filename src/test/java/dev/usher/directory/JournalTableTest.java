@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Limits and expiry of the journal. */
+@Isolated("measures the heap")
 class JournalTableTest {
   private static final long DAY_MS = 86_400_000;
 
@@ -83,7 +85,7 @@ class JournalTableTest {
   void finishedActorsNeedLittleMemoryAndTheirSnapshotLess() {
     int count = 100_000;
 
-    // Other tests use the same heap meanwhile, so a figure that is too high is measured again.
+    // Threads of earlier tests may still run, so a figure that is too high is measured again.
     assertThat(
             Stream.generate(() -> JournalMemory.ofFinishedActors(count))
                 .limit(5)

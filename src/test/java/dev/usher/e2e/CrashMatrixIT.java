@@ -78,7 +78,7 @@ class CrashMatrixIT {
     var leader = fixture.node(fixture.leaderExcept(Set.of()).id());
     var followers =
         fixture.cluster().layout().nodes().stream().filter(node -> !node.equals(leader)).toList();
-    Buyer buyer = fixture.buyers(1).getFirst().startingAt(fixture.indexOf(leader.name()));
+    Buyer buyer = fixture.sharedBuyers(1).getFirst().startingAt(fixture.indexOf(leader.name()));
     String seat = fixture.freshSeat();
     int captures = fixture.settledLedgerTotals().captures();
     try (var faults = SandboxClient.of(fixture.cluster());
@@ -108,7 +108,7 @@ class CrashMatrixIT {
       throws IOException, InterruptedException, ExecutionException {
     int home = (fixture.indexOf(fixture.leaderExcept(Set.of()).id()) + 1) % 3;
     ProcessSpec coordinator = fixture.cluster().layout().nodes().get(home);
-    Buyer buyer = fixture.buyers(1).getFirst();
+    Buyer buyer = fixture.sharedBuyers(1).getFirst();
     String seat = fixture.freshSeat();
     int captures = fixture.settledLedgerTotals().captures();
     try (var faults = SandboxClient.of(fixture.cluster());

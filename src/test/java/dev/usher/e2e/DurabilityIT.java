@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class DurabilityIT {
   @Test
   void acknowledgedBookingsSurviveTheLossOfAllNodes(EndToEndFixture fixture) throws IOException {
-    List<Buyer> buyers = fixture.buyers(4);
+    List<Buyer> buyers = fixture.sharedBuyers(4);
     Set<String> before = fixture.bookedSeats();
     int captures = fixture.settledLedgerTotals().captures();
     List<Booking> bookings =

@@ -22,7 +22,7 @@ class FailoverIT {
   @Test
   void bookingsContinueAtTheNextLeaderAndTheOldOneCatchesUp(EndToEndFixture fixture)
       throws InterruptedException, ExecutionException {
-    List<Buyer> buyers = fixture.buyers(2);
+    List<Buyer> buyers = fixture.sharedBuyers(2);
     String first = fixture.freshSeat();
     String second = fixture.freshSeat();
     String meanwhile = fixture.freshSeat();

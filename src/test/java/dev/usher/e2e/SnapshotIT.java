@@ -44,7 +44,7 @@ class SnapshotIT {
 
   @Test
   void aRestoredClusterHasTheSavedBookings(EndToEndFixture fixture) throws Exception {
-    var buyer = fixture.buyers(1).getFirst();
+    var buyer = fixture.sharedBuyers(1).getFirst();
     fixture.confirmed(buyer, buyer.book(fixture.event(), fixture.freshSeat()));
     fixture.settledLedgerTotals();
     Set<String> booked = fixture.bookedSeats();

@@ -15,16 +15,15 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.Logger;
 
 /** The logging configuration of a node, logback.xml. */
+@Isolated("replaces System.err")
 class LogFormatTest {
   private static final String CARD = "4242424242424242";
 
   @Test
-  @ResourceLock(Resources.SYSTEM_ERR)
   void aJsonLineHasMessageAndFailureWithoutCardNumbers() throws Exception {
     var line =
         standardError(
@@ -42,14 +41,12 @@ class LogFormatTest {
   }
 
   @Test
-  @ResourceLock(Resources.SYSTEM_ERR)
   void linesAreTextByDefault() throws Exception {
     assertThat(standardError(Map.of(), context -> context.getLogger("test").info("card {}", CARD)))
         .endsWith(" INFO  test card [digits]\n");
   }
 
   @Test
-  @ResourceLock(Resources.SYSTEM_ERR)
   void aTraceIdIsNotTakenForACardNumber() throws Exception {
     var id = "ab0123456789012345678cdef0123456";
     Lines traced =

@@ -30,12 +30,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /**
  * Pays with every test card, also with invalid requests, while all logging is on. Then searches
  * responses, events, logs and files for card numbers and secrets.
  */
+@Isolated("reads the log")
 class CardNumberLeakTest {
   private static final String WEBHOOK_SECRET = "whsec_a-secret-of-the-tests";
   private static final String CVC = "987";

@@ -18,9 +18,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** Events that were signed by Stripe's Java client. */
+@Isolated("reads the log")
 class StripeWebhookHandlerTest {
   private static final String SECRET = "whsec_a-secret-of-the-tests";
   private static final Instant NOW = Instant.parse("2026-06-01T12:00:00Z");

@@ -32,12 +32,14 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /**
  * Damaged records are not mistaken for a torn tail. The group learns how far its log had reached,
  * and keeps its vote (Protocol-Aware Recovery, FAST '18).
  */
+@Isolated("reads the log")
 class LogDamageTest {
   // An entry with 100 bytes of payload: 8 + 4 + 1 + 8 + 25 + 100, padded.
   private static final int RECORD_BYTES = 152;
