@@ -162,26 +162,31 @@ class ReplicaNodeTest {
             .allMatch(member -> member.directory().isKnown());
   }
 
-  /** Counts the nodes that log that they do not found a group. */
+  /** Counts the nodes that this thread starts and that log that they do not found a group. */
   private static final class RefusalCounter extends AppenderBase<ILoggingEvent> {
     private final Logger logger =
         (Logger) LoggerFactory.getLogger(RaftActor.class.getPackageName());
     final AtomicInteger count = new AtomicInteger();
 
+    /** Nodes of other tests use the same logger. */
+    private static final ThreadLocal<RefusalCounter> OF_THREAD = new InheritableThreadLocal<>();
+
     RefusalCounter() {
+      OF_THREAD.set(this);
       start();
       logger.addAppender(this);
     }
 
     @Override
     protected void append(ILoggingEvent event) {
-      if (event.getFormattedMessage().contains("group not founded")) {
+      if (equals(OF_THREAD.get()) && event.getFormattedMessage().contains("group not founded")) {
         count.incrementAndGet();
       }
     }
 
     void close() {
       logger.detachAppender(this);
+      OF_THREAD.remove();
     }
   }
 
