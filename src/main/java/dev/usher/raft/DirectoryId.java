@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * forgotten its votes and entries, so it must not be counted as the old voter, although its node id
  * is the same (KAFKA-20740).
  *
- * <p>The id also tells how the directory was created. A <b>founder</b> is in its group's first
+ * <p>The id also shows how the directory was created. A <b>founder</b> is in its group's first
  * configuration, which has no directory ids. A <b>joiner</b> is added later, together with its
  * directory id.
  *

@@ -67,8 +67,8 @@ public sealed interface Input {
   // ---- nodes ----
 
   /**
-   * The condition of this node has changed, or another member has told its own. Call it before the
-   * message that came with it.
+   * The condition of this node has changed, or another member has reported its own. Call it before
+   * the message that came with it.
    *
    * @param term of that message; 0 for this node's own condition
    */
@@ -99,7 +99,7 @@ public sealed interface Input {
   /** Answers {@link Output.ReadChunk}. {@code data} is empty only if the file is. */
   record ChunkRead(NodeId to, SnapshotMeta snapshot, long offset, Bytes data) implements Input {}
 
-  /** {@link Output.ReadChunk} failed. The transfer goes on with a newer or a new snapshot. */
+  /** {@link Output.ReadChunk} failed. The transfer continues with a newer or a new snapshot. */
   record ChunkUnreadable(NodeId to, SnapshotMeta snapshot) implements Input {}
 
   /** The chunk of {@link Output.WriteChunk} is written. It need not be durable yet. */

@@ -10,7 +10,7 @@ import java.util.List;
  * it:
  *
  * <table>
- * <caption>Who handles what</caption>
+ * <caption>Handlers by message type</caption>
  * <tr><th>type</th><th>handled by</th></tr>
  * <tr><td>{@link CandidateRequest}</td><td>every role</td></tr>
  * <tr><td>{@link VoterResponse}</td><td>(pre-)candidate</td></tr>
@@ -61,7 +61,7 @@ public sealed interface Message {
    * Asks every voter for the entries after {@code prevIndex}, which a damaged log has lost; see
    * {@code LogRepair}. Answered only by nodes whose log has both entries that it names.
    *
-   * @param knownIndex the next entry that the sender still has, or knows that it had
+   * @param knownIndex the next entry that the sender still has, or knows it once had
    */
   record LostEntriesRequest(
       long term, long prevIndex, long prevTerm, long knownIndex, long knownTerm)

@@ -15,7 +15,7 @@ public sealed interface Output {
    *
    * @param truncateFrom delete the entries from this index on; they conflict with the leader's
    * @param compaction the group has a new snapshot
-   * @param commitIndex entries up to here are committed. Alone it is no reason for a write
+   * @param commitIndex entries up to here are committed. A change of this alone causes no write
    */
   record Persist(
       long sequence,

@@ -6,7 +6,7 @@ import java.util.Optional;
  * The state of one group as one node sees it.
  *
  * @param shouldLead false if another node should lead: this one's disk is full, hung or failed, its
- *     log is damaged, or it is no voter
+ *     log is damaged, or it is not a voter
  */
 public record RaftStatus(
     Role role,
@@ -15,7 +15,7 @@ public record RaftStatus(
     long lastIndex,
     long commitIndex,
     boolean shouldLead) {
-  /** Of a node that may lead. */
+  /** The status of a node that may lead. */
   public RaftStatus(
       Role role, long term, Optional<NodeId> leader, long lastIndex, long commitIndex) {
     this(role, term, leader, lastIndex, commitIndex, true);

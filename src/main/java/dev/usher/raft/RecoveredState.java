@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a node finds on its disk for one group when it starts.
+ * The state of one group that a node recovers from its disk at startup.
  *
  * @param hardState always intact; a node that lost its term or vote must not start
  * @param snapshot the one named by the last {@link Output.Compaction}, complete and intact
@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  *     report it at every start until then.
  * @param damagedTerm the term of the entry at {@code damagedUntil}, by which the node votes until
  *     then; 0 if unknown: it does not vote
- * @param behindDamage intact entries behind the damage, perhaps with gaps
+ * @param behindDamage intact entries after the damage, perhaps with gaps
  * @param commitIndex entries up to here were committed, perhaps more
  */
 public record RecoveredState(

@@ -5,8 +5,8 @@ package dev.usher.replica;
  * Its leader raises it when all members support a later one, so that nodes of two releases can work
  * side by side during an upgrade.
  *
- * <p>Whatever an older release would not understand, or would decide differently, takes effect only
- * from a new version on. A release adds at most one.
+ * <p>Anything that an older release would not understand, or would decide differently, takes effect
+ * only from a new version on. A release adds at most one version.
  */
 public final class ClusterVersion {
   /** Nodes that do not report a version support this one, and logs start with it. */

@@ -42,7 +42,7 @@ public record NodeStatus(
       int clusterVersion,
       Configuration configuration,
       boolean shouldLead) {
-    /** Of a node that may lead. */
+    /** The status of a node that may lead. */
     public GroupStatus(
         GroupId group,
         RaftStatus.Role role,

@@ -6,8 +6,8 @@ import dev.usher.raft.Bytes;
  * A command for a group's log.
  *
  * @param requestKey identifies the request, at most 256 characters. Requests with the same key are
- *     applied once and get the same outcome for 24 hours. Begins with the account and a slash: what
- *     is kept for one account is limited. Empty: not deduplicated
+ *     applied once and get the same outcome for 24 hours. Begins with the account and a slash: the
+ *     results kept per account are limited. Empty: not deduplicated
  * @param fingerprint hash of the request's parameters, at most 64 bytes. The same key with another
  *     fingerprint is rejected
  * @param command in the state machine's encoding, at most 4 MiB

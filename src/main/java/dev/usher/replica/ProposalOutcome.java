@@ -2,7 +2,7 @@ package dev.usher.replica;
 
 import dev.usher.raft.Bytes;
 
-/** What became of a proposal. */
+/** The outcome of a proposal. */
 public sealed interface ProposalOutcome {
   /**
    * Committed and applied.

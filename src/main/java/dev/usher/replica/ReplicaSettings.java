@@ -20,7 +20,7 @@ import java.util.SortedMap;
  * @param tls for connections between the nodes; empty for connections without TLS
  * @param logDirectory used by the log and the snapshots only
  * @param logSegmentBytes size of a log file, at least 8 MiB so that the largest command fits
- * @param diskTimeout after which a disk that does not return from a sync counts as failed
+ * @param diskTimeout after which a hanging sync counts as a disk failure
  * @param leaderPriority groups prefer leaders with a higher one
  */
 public record ReplicaSettings(

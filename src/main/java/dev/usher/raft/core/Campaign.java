@@ -17,7 +17,7 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
     waitForVotes(0);
   }
 
-  /** Waits for an election timeout from now on, and this much longer. */
+  /** Waits for an election timeout from now, plus {@code moreMs}. */
   final void waitForVotes(long moreMs) {
     deadlineMs = state.timeoutClockMs() + state.randomElectionTimeoutMs() + moreMs;
   }
@@ -31,7 +31,7 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
     return Quorum.hasWon(state.configurations.current(), votes);
   }
 
-  /** The leader asked this node to campaign at once (thesis §3.10). */
+  /** The leader asked this node to campaign immediately (thesis §3.10). */
   abstract void timeoutNow();
 
   @Override

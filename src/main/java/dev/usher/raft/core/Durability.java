@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The disk confirms sequence numbers, not indexes: an index can be written, truncated and
  * written again before the first confirmation arrives. Truncated entries stop counting as durable
- * at once, also in writes that are not confirmed yet.
+ * immediately, even in writes that are not confirmed yet.
  */
 final class Durability {
   /** An unconfirmed write; {@code lastIndex} is 0 if it has no entries and no snapshot. */
@@ -62,7 +62,7 @@ final class Durability {
     return newHardState == null && hardStateSequence <= confirmedSequence;
   }
 
-  /** How long the last confirmed write took, from the request on. */
+  /** How long the last confirmed write took, measured from its request. */
   long lastWriteMs() {
     return lastWriteMs;
   }
@@ -91,7 +91,7 @@ final class Durability {
     failed = true;
   }
 
-  /** Writes that a restart begins with this snapshot. */
+  /** Records this snapshot as the starting point for a restart. */
   void compacted(SnapshotMeta snapshot) {
     newSnapshot = snapshot;
   }
@@ -111,8 +111,8 @@ final class Durability {
   }
 
   /**
-   * The log is replaced by a snapshot. What is on disk may conflict with it, so nothing is durable
-   * until the compaction is.
+   * The log is replaced by a snapshot. The entries on disk may conflict with it, so nothing is
+   * durable until the compaction is.
    */
   void replaceLog() {
     durableIndex = 0;

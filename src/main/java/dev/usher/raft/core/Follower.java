@@ -100,9 +100,9 @@ final class Follower extends RoleState {
   }
 
   /**
-   * Campaigns soon if it was the leader, instead of waiting for an election timeout. The voters
-   * take turns by their names, half a heartbeat apart, so that they do not split the vote. If the
-   * leader still runs, its next heartbeat or the pre-vote prevents the election.
+   * Campaigns soon if that node was the leader, instead of waiting for an election timeout. The
+   * voters campaign in the order of their names, half a heartbeat apart, so that they do not split
+   * the vote. If the leader still runs, its next heartbeat or the pre-vote prevents the election.
    */
   @Override
   void disconnected(NodeId node) {
@@ -297,7 +297,7 @@ final class Follower extends RoleState {
       }
     }
 
-    /** A write became durable, and the current term is. */
+    /** A write became durable, and the current term is durable too. */
     void persisted(NodeId leader) {
       if (acknowledgementPending || durableMatch() > acknowledgedIndex) {
         acknowledge(leader);

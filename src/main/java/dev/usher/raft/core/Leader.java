@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leader extends RoleState {
   /**
-   * Disks that are equally slow differ by up to 2: a write may have to wait until the one before it
-   * is finished.
+   * Disks that are equally slow differ by up to a factor of 2: a write may have to wait for the
+   * previous write to finish.
    */
   private static final int SLOWER_DISK_FACTOR = 3;
 
@@ -259,7 +259,7 @@ final class Leader extends RoleState {
     reconfiguration.recordHistory(history, transfer.isPending());
   }
 
-  /** Appends a configuration. It is in effect at once (§6). */
+  /** Appends a configuration. It takes effect immediately (§6). */
   void appendConfiguration(Configuration configuration) {
     append(LogEntry.Kind.CONFIGURATION, configuration.encode());
     replicator.configurationChanged();
@@ -369,8 +369,8 @@ final class Leader extends RoleState {
     }
 
     /**
-     * Ignored if a transfer is pending. Aborts at once if the target is not another voter, or would
-     * hand leadership back because its disk is full.
+     * Ignored if a transfer is pending. Aborts immediately if the target is not another voter, or
+     * would hand leadership back because its disk is full.
      */
     void start(Optional<NodeId> requested) {
       if (target != null) {
@@ -394,7 +394,7 @@ final class Leader extends RoleState {
 
     /**
      * Hands over to a voter whose disk has space, as soon as one has the whole log. Meanwhile this
-     * node accepts no proposals, so that one soon has.
+     * node accepts no proposals, so that a voter soon catches up.
      */
     void startIfDiskFull() {
       if (target != null || !state.isDiskFull(state.self())) {

@@ -11,14 +11,15 @@ import java.util.TreeMap;
  * The leader's source of log time: the latest time that the clocks of a majority have reached. One
  * wrong clock changes nothing, even if it is the leader's own.
  *
- * <p>Voters tell their clocks with their responses, so a new leader has learned a majority's with
- * its votes. A clock is remembered as its distance from this node's monotonic clock, so it counts
- * after its node has stopped. A response that was delayed makes a right clock look late, which can
- * slow log time for a moment, and a corrected one look wrong again until the next response.
+ * <p>Voters report their clocks in their responses, so a new leader has learned a majority's clocks
+ * from the votes. A clock is remembered as its offset from this node's monotonic clock, so it still
+ * counts after its node has stopped. A response that was delayed makes a correct clock look late,
+ * which can slow log time for a moment. It also makes a corrected clock look wrong again until the
+ * next response.
  *
  * <p>Log time never decreases. When it is ahead of the clocks, because they were set back or an
- * entry of an older version followed a wrong one, it advances at half their speed until they have
- * caught up. If it stood still, holds made meanwhile would not end before.
+ * entry of an older version followed a wrong clock, it advances at half their speed until they have
+ * caught up. If it stood still, holds made meanwhile would not expire until then.
  */
 final class LogClock {
   private final RaftState state;
@@ -35,14 +36,14 @@ final class LogClock {
     this.state = state;
   }
 
-  /** A member has told the time of its clock. */
+  /** A member has reported the time of its clock. */
   void reported(NodeId member, long wallMs) {
     offsetsMs.put(member, wallMs - state.monotonicMs());
   }
 
   /**
-   * This node campaigns. The votes tell the clocks anew: what was reported in earlier terms may
-   * have been corrected since, and would then side with this node's clock when that is wrong.
+   * This node campaigns. The votes report the clocks again: a clock reported in an earlier term may
+   * have been corrected since, and its old value could agree with this node's wrong clock.
    */
   void startCampaign() {
     offsetsMs.clear();
@@ -84,7 +85,7 @@ final class LogClock {
 
   /**
    * Without the clocks of a majority, the earliest known one counts, so that nothing expires early.
-   * That happens when the voters change, and with nodes of older versions, which tell no time.
+   * That happens when the voters change, and with nodes of older versions, which report no time.
    */
   private long majorityMs() {
     long reached = Quorum.reached(state.configurations.current(), this::clockMs);

@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * What a node with a damaged log must not do until the damage can do no harm (Protocol-Aware
- * Recovery, FAST '18).
+ * Restricts a node with a damaged log until the damage is harmless (Protocol-Aware Recovery, FAST
+ * '18).
  *
  * <p><b>Why.</b> The node may have acknowledged the entries it lost, and the leader may have
  * committed them with its help. If it voted by the log that is left, a leader could be elected that
@@ -30,16 +30,16 @@ import java.util.TreeMap;
  *   <li>After the damage: the entry is in the present log, and the same argument holds for that.
  * </ul>
  *
- * <p>So the damage of some nodes does not keep a group from electing one that is whole. If only the
- * last index is known and not its term, which is so for damage from before format version 2, the
- * node does not vote.
+ * <p>So the damage of some nodes does not keep a group from electing an intact node. If only the
+ * last index is known and not its term, as with damage from before format version 2, the node does
+ * not vote.
  *
  * <p><b>Without a leader</b> the node restores the log that it had with the help of the others. It
- * names the last entry before the damage and the first one behind it to every voter. By the Log
- * Matching Property (§5.3), whoever has both has exactly what is lost between them. When the log
- * ends with the entry that it had ended with, it is the same log again, as if there had been no
- * damage. So a group recovers even if no node is whole, as long as the others have what each has
- * lost.
+ * names the last entry before the damage and the first one after it to every voter. By the Log
+ * Matching Property (§5.3), any node that has both has exactly the lost entries between them. When
+ * the log ends with the entry that it had ended with, it is the same log again, as if there had
+ * been no damage. So a group recovers even if no node is intact, as long as each node's lost
+ * entries exist on other nodes.
  *
  * <p><b>The repair ends</b> when the durable log equals a leader's up to
  *
@@ -55,11 +55,11 @@ import java.util.TreeMap;
  * that as the end of the damage. It covers everything that may be committed with this node's help:
  *
  * <ul>
- *   <li>What the node acknowledged in this term, it acknowledged to this leader, whose log never
- *       shrinks while it leads. The commit index would not do: acknowledgements sent before the
- *       damage may still arrive and raise it.
- *   <li>What the node acknowledged in earlier terms, if committed, is in the leader's log from the
- *       start (§5.4.3).
+ *   <li>Entries acknowledged in this term were acknowledged to this leader, whose log never shrinks
+ *       while it leads. The commit index would not do: acknowledgements sent before the damage may
+ *       still arrive and raise it.
+ *   <li>Entries acknowledged in earlier terms, if committed, are in the leader's log from the start
+ *       (§5.4.3).
  * </ul>
  *
  * <p><b>The request id is random for each run of the node.</b> A response to an earlier run must
@@ -80,7 +80,7 @@ final class LogRepair {
 
   private final long lostLastTerm;
 
-  /** Intact entries behind the damage, by index. */
+  /** Intact entries after the damage, by index. */
   private final NavigableMap<Long, LogEntry> behindDamage = new TreeMap<>();
 
   private long damagedUntil;
@@ -123,7 +123,7 @@ final class LogRepair {
     }
   }
 
-  /** There is no leader that could repair the log. Asks the other voters for what is lost. */
+  /** There is no leader that could repair the log. Asks the other voters for the lost entries. */
   void electionTimedOut() {
     Map.Entry<Long, LogEntry> next = behindDamage.higherEntry(state.log.lastIndex());
     long knownIndex = next == null ? lostLastIndex : next.getKey();
@@ -162,7 +162,7 @@ final class LogRepair {
       return;
     }
     lost.entries().forEach(state::append);
-    // The next one with the same term continues the log (§5.3).
+    // The next entry with the same term continues the log (§5.3).
     for (LogEntry next = behindDamage.get(log.lastIndex() + 1);
         next != null && next.term() == log.lastTerm();
         next = behindDamage.get(log.lastIndex() + 1)) {

@@ -209,7 +209,7 @@ public final class RaftCore {
         || (message instanceof Message.PreVoteResponse response && response.granted());
   }
 
-  /** Tells the sender of a request from an older term that there is a newer one. */
+  /** Reports the current term to the sender of a request from an older term. */
   private void rejectStale(NodeId from, Message message) {
     long term = state.term();
     switch (message) {

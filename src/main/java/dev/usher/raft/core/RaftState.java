@@ -51,8 +51,9 @@ final class RaftState {
   private long commitIndex;
 
   /**
-   * What the disk says. After a restart {@link #commitIndex} starts at the snapshot and comes from
-   * the leader; until then this protects the log from a leader that lacks committed entries.
+   * The commit index recovered from disk. After a restart {@link #commitIndex} starts at the
+   * snapshot and comes from the leader; until then this protects the log from a leader that lacks
+   * committed entries.
    */
   private final long recoveredCommitIndex;
 
@@ -212,7 +213,7 @@ final class RaftState {
     return now.wallMs();
   }
 
-  /** Goes on during a pause of this process, unlike {@link #timeoutClockMs}. */
+  /** Keeps advancing during a pause of this process, unlike {@link #timeoutClockMs}. */
   long monotonicMs() {
     return now.monotonicMs();
   }
@@ -231,7 +232,7 @@ final class RaftState {
     leaderHeardMs = now.monotonicMs();
   }
 
-  /** The leader has probably ended: this node may vote for another one at once. */
+  /** The leader has probably ended: this node may vote for another candidate immediately. */
   void forgetLeader() {
     leaderHeardMs = now.monotonicMs() - settings.electionTimeoutMinMs();
   }
@@ -256,8 +257,9 @@ final class RaftState {
   }
 
   /**
-   * This node or another member has told its condition. This node's own counts even after a
-   * configuration without it: that may be replaced, and the condition is told only when it changes.
+   * This node or another member has reported its condition. This node's own condition counts even
+   * if the configuration does not include this node: that configuration may be replaced, and the
+   * condition is reported only when it changes.
    */
   void reported(Input.ConditionReported report) {
     if (!report.node().equals(self()) && !configurations.current().isMember(report.node())) {
@@ -270,12 +272,15 @@ final class RaftState {
     }
   }
 
-  /** False if the node said so. A follower then drops entries as if they were lost on the way. */
+  /**
+   * False if the node reported that it takes no entries. A follower then drops entries as if they
+   * were lost on the way.
+   */
   boolean takesEntries(NodeId node) {
     return conditions.getOrDefault(node, NodeCondition.UNKNOWN).takesEntries();
   }
 
-  /** True if the node said so. Its next response tells when it has space again. */
+  /** True if the node reported a full disk. Its next response reports when it has space again. */
   boolean isDiskFull(NodeId node) {
     return conditions.getOrDefault(node, NodeCondition.UNKNOWN).isDiskFull();
   }

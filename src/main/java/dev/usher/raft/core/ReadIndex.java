@@ -7,9 +7,8 @@ import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Linearizable reads without log entries (§8, thesis §6.4). A read may use the commit index of the
- * moment when it was requested, once a majority has confirmed that this node was still the leader
- * then.
+ * Linearizable reads without log entries (§8, thesis §6.4). A read may use the commit index at the
+ * time of its request, once a majority has confirmed that this node was still the leader then.
  *
  * <p>Confirmations are counted in rounds. Every request to the followers carries the current round
  * and every response repeats it. A read waits for a round that starts after it was requested. Only
@@ -35,7 +34,7 @@ final class ReadIndex {
     this.replicator = replicator;
   }
 
-  /** Rejects the read if as many are pending as proposals may be in flight. */
+  /** Rejects the read if pending reads have reached the limit for proposals in flight. */
   void request(@Nullable NodeId requester, long readId) {
     if (beforeFirstCommit.size() + pending.size() >= state.settings.maxInFlightProposals()) {
       reject(requester, readId);
@@ -154,7 +153,7 @@ final class ReadIndex {
       nextRequestId = state.randomRequestId();
     }
 
-    /** Rejects the read if as many are pending as proposals may be in flight. */
+    /** Rejects the read if pending reads have reached the limit for proposals in flight. */
     void forward(NodeId leader, long readId) {
       if (pending.size() >= state.settings.maxInFlightProposals()) {
         state.emit(new Output.ReadRejected(readId));

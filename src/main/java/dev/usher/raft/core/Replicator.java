@@ -167,7 +167,7 @@ final class Replicator {
         .anyMatch(follower -> follower.match() >= index && configuration.isVoter(follower.peer));
   }
 
-  /** True if the disks of a majority have space, as far as their nodes have told. */
+  /** True if the disks of a majority have space, according to their nodes' reports. */
   boolean hasQuorumWithSpace() {
     return Quorum.reached(configuration, voter -> state.isDiskFull(voter) ? 0 : 1) == 1;
   }

@@ -49,8 +49,8 @@ final class Snapshotter {
 
   /**
    * Nodes apply the same log and would all take their snapshots at the same entry, which slows all
-   * disks at once. So each one begins its count at another part of the interval, by its position
-   * among the members.
+   * disks at once. So each one begins its count at a different point in the interval, by its
+   * position among the members.
    *
    * @param origin the node whose snapshot this one continues, null for the first member
    */
@@ -122,8 +122,8 @@ final class Snapshotter {
   }
 
   /**
-   * A follower that installs a snapshot needs the log after it, so the next one waits. Not for
-   * ever: the follower may be unable to finish, and the log fills this node's memory.
+   * A follower that installs a snapshot needs the log after it, so the next one waits. Not forever:
+   * the follower may be unable to finish, and the log fills this node's memory.
    */
   private boolean isDelayedByTransfer() {
     return !requested

@@ -28,8 +28,8 @@ public interface Disk {
     void write(ByteBuffer source, long position) throws IOException;
 
     /**
-     * Makes everything written before durable (fsync). If this fails, the file must not be used any
-     * more: a second call may succeed although the operating system has dropped the data.
+     * Makes everything written before durable (fsync). If this fails, the file must no longer be
+     * used: a second call may succeed although the operating system has dropped the data.
      */
     void force() throws IOException;
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * this group are missing. The group is then <b>in doubt</b> until a record shows that its last
  * entry is still the one before the hole, or an entry follows that has the next index and the same
  * term. By the Log Matching Property (§5.3), nothing of the group is missing then. Other entries
- * are recovered only as those behind the damage.
+ * are recovered only as entries after the damage.
  */
 final class GroupRecovery {
   private RecoveredState.HardState hardState = RecoveredState.HardState.INITIAL;
@@ -66,7 +66,7 @@ final class GroupRecovery {
     }
   }
 
-  /** Durable records are damaged here. They may have been of this group. */
+  /** Durable records are damaged here. They may have belonged to this group. */
   void hole() {
     inDoubt = true;
     hasHoleAfterLastEntry = true;

@@ -78,7 +78,7 @@ final class GroupWriter {
     target.add(new LogRecord.Reached(group, end(), commitIndex));
   }
 
-  /** The end of the log, or of what it had before the damage if that was more. */
+  /** The end of the log, or its end before the damage if that was later. */
   private LogRecord.LogEnd end() {
     var end = new LogRecord.LogEnd(lastIndex, Math.max(lastTerm, LogRecord.LogEnd.UNKNOWN_TERM));
     return damagedUntil == null ? end : end.later(damagedUntil);

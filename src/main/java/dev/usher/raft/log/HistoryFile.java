@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /**
  * The identity of the history that a data directory belongs to. The log has it too; this copy is
- * there when the log is damaged, and before it is read. Safe for any thread.
+ * available when the log is damaged, and before it is read. Safe for any thread.
  */
 public final class HistoryFile {
   static final String NAME = "history-id";

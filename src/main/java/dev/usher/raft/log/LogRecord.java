@@ -54,7 +54,7 @@ sealed interface LogRecord {
    * is known exactly: by the Log Matching Property, a group that still has its last entry has lost
    * nothing.
    *
-   * @param end of the log; during a repair, at least of what it had before the damage
+   * @param end of the log; during a repair, at least its end before the damage
    * @param commitIndex entries up to here are committed
    */
   record Reached(GroupId group, LogEnd end, long commitIndex) implements GroupRecord {}

@@ -60,12 +60,12 @@ final class LogRecovery {
     return groups;
   }
 
-  /** What the older segments contain, oldest first. */
+  /** The last indexes of the older segments, oldest first. */
   List<Segment.LastIndexes> sealed() {
     return sealed;
   }
 
-  /** What the segment to continue in contains. */
+  /** The last indexes of the segment in which the log continues. */
   Segment.LastIndexes current() {
     return current;
   }

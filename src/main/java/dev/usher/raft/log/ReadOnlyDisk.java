@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The real file system without changes: writes, renames and deletions do nothing. So the log and
- * the snapshots of a stopped node, or of a backup, can be read by the same code that a node uses.
+ * A read-only view of the real file system: writes, renames and deletions do nothing. So the log
+ * and the snapshots of a stopped node, or of a backup, can be read by the same code that a node
+ * uses.
  */
 public final class ReadOnlyDisk implements Disk {
   private final FileDisk disk = new FileDisk();

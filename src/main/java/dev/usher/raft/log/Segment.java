@@ -22,10 +22,10 @@ import java.util.zip.CRC32C;
 final class Segment implements Closeable {
   static final int HEADER_BYTES = 32;
 
-  /** What a disk writes completely or not at all. Larger sectors are multiples of this. */
+  /** The unit that a disk writes atomically. Larger sectors are multiples of this. */
   private static final int SECTOR_BYTES = 512;
 
-  /** At least so much is free behind a batch in its last sector. */
+  /** Minimum free space after a batch in its last sector. */
   private static final int MIN_FREE_BYTES = 32;
 
   private static final long MAGIC = 0x5553484552_57414cL; // "USHERWAL"
@@ -175,7 +175,8 @@ final class Segment implements Closeable {
    * Finds the records in a segment, and distinguishes a torn tail from damage (Protocol-Aware
    * Recovery, FAST '18).
    *
-   * <p>An invalid record has been <b>damaged</b> if its batch was completely written. That is so if
+   * <p>An invalid record has been <b>damaged</b> if its batch was completely written. That is the
+   * case if
    *
    * <ul>
    *   <li>a later batch follows, since a batch is written only after the fsync of the previous one,

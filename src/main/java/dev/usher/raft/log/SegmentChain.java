@@ -32,7 +32,7 @@ final class SegmentChain implements Closeable {
   private CompletableFuture<Segment> spare;
   private boolean isLowOnSpace;
 
-  // Segments are deleted oldest first. After a failure no more are, or the log would have a gap.
+  // Segments are deleted oldest first. Deletion stops after a failure, or the log would have a gap.
   private CompletableFuture<Void> deleting = CompletableFuture.completedFuture(null);
 
   /** Continues the recovered log in {@code current}. */
@@ -107,7 +107,7 @@ final class SegmentChain implements Closeable {
     spare = prepareSpare();
   }
 
-  /** How many of the oldest segments no group needs any more. */
+  /** The number of oldest segments that no group still needs. */
   int countDeletable(ToLongFunction<GroupId> baseIndex) {
     int count = 0;
     for (Segment.LastIndexes segment : sealed) {
@@ -149,7 +149,7 @@ final class SegmentChain implements Closeable {
 
   /**
    * True from when the next segment cannot be allocated and the current one is half full, until the
-   * next one is there: an attempt to allocate it is no space yet.
+   * next segment exists: an allocation in progress does not count as space.
    */
   boolean isLowOnSpace() {
     boolean hasFailed = spare.isCompletedExceptionally();

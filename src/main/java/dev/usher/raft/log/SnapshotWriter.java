@@ -14,8 +14,8 @@ import java.util.zip.CRC32C;
  */
 public final class SnapshotWriter implements Closeable {
   /**
-   * How much is written between two forces. One force of a large file at the end would hold up the
-   * log, which is on the same disk.
+   * Bytes written between two forces. One force of a large file at the end would hold up the log,
+   * which is on the same disk.
    */
   static final int FORCE_INTERVAL_BYTES = 4 << 20;
 

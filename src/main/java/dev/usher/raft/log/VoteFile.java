@@ -19,10 +19,10 @@ import java.util.zip.CRC32C;
  * A second copy of every group's term and vote. If the log is damaged, lost entries can be fetched
  * from the peers, but a lost vote cannot (Protocol-Aware Recovery, FAST '18).
  *
- * <p>The file has two slots of fixed size, which are overwritten in turn. So a full disk does not
- * prevent a vote, and a crash during a write leaves the other slot intact. Format of a slot: u64
- * sequence, u32 length, u32 CRC32C of both and the body; the body has, for each group, its id, u64
- * term and the node id of the vote.
+ * <p>The file has two slots of fixed size, which are overwritten alternately. So a full disk does
+ * not prevent a vote, and a crash during a write leaves the other slot intact. Format of a slot:
+ * u64 sequence, u32 length, u32 CRC32C of both and the body; the body has, for each group, its id,
+ * u64 term and the node id of the vote.
  */
 final class VoteFile implements Closeable {
   static final String NAME = "votes";

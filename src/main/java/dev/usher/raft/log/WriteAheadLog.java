@@ -130,11 +130,12 @@ public final class WriteAheadLog implements Closeable {
       SegmentChain chain = new SegmentChain(disk, directory, settings, recovery, current);
       WriteAheadLog log = new WriteAheadLog(lock, directoryId, chain, votes, recovery);
       if (recovery.hasHoles()) {
-        // A torn write right behind the damage would hide it.
+        // A torn write right after the damage would hide it.
         log.writeReached();
       }
       if (!log.hardStates().equals(votes.states())) {
-        // A crash came between the log and the copy. The vote counts from now on, so it needs both.
+        // A crash occurred between writing the log and the copy. The vote counts from now on, so
+        // both must have it.
         votes.write(log.hardStates());
       }
       return log;
@@ -279,7 +280,7 @@ public final class WriteAheadLog implements Closeable {
 
   /**
    * Begins a new segment if there is space for one. The older ones can be deleted as soon as every
-   * group has a snapshot of what it has appended so far.
+   * group has a snapshot of everything it has appended so far.
    */
   public void startNextSegment() throws LogFailedException {
     sync();

@@ -66,9 +66,9 @@ public record ClusterView(List<NodeStatus> nodes) {
   }
 
   /**
-   * The voter that should lead the group instead of {@code leader}. Not a draining one, nor one
-   * that should not lead; preferably one that has caught up, then one with a high priority, then
-   * one that leads few groups.
+   * The voter that should lead the group instead of {@code leader}. Excludes voters that are
+   * draining or should not lead. Prefers one that has caught up, then one with a high priority,
+   * then one that leads few groups.
    */
   Optional<NodeId> successor(GroupId group, NodeId leader) {
     Configuration members = configurations().getOrDefault(group, Configuration.EMPTY);

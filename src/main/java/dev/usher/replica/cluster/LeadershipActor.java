@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the {@link ClusterView#transfers} of leaderships from this node to others, one at a time.
  *
- * <p>While the node drains, at once, until it leads nothing, and again whenever an election makes
- * it leader. Otherwise only the first transfer of the whole cluster, and after several checks in a
- * row have asked for it: a short failure moves nothing, and two nodes do not move leaders at once.
+ * <p>A draining node transfers immediately, until it leads no group, and again whenever an election
+ * makes it leader. Otherwise a node makes only the first transfer of the whole cluster, and only
+ * after several consecutive checks have asked for it. So a short failure moves nothing, and two
+ * nodes do not move leaders at the same time.
  */
 public final class LeadershipActor {
   sealed interface Command {}
@@ -113,7 +114,7 @@ public final class LeadershipActor {
 
   /**
    * Whether this node drains: it leads no group and its edge sends clients to other nodes, so that
-   * it can be stopped without failed requests. Not remembered over a restart. Thread-safe.
+   * it can be stopped without failed requests. Not kept across restarts. Thread-safe.
    */
   public static final class DrainStatus {
     private final List<Consumer<Boolean>> listeners = new CopyOnWriteArrayList<>();

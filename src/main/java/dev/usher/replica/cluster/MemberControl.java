@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
  * node. Thread-safe.
  */
 public interface MemberControl {
-  /** What became of a change. */
+  /** The outcome of a change. */
   sealed interface MemberOutcome {
     /** All groups are as requested, by this call or an earlier one. */
     record Done() implements MemberOutcome {}
@@ -20,7 +20,7 @@ public interface MemberControl {
     /** The change is not possible now. Some groups may have been changed. */
     record Rejected(String reason) implements MemberOutcome {}
 
-    /** The time was up. The same call continues where this one stopped. */
+    /** The call timed out. Repeating it continues where it stopped. */
     record Incomplete(String reason) implements MemberOutcome {}
   }
 

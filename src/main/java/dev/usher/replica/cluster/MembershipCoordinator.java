@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * is as requested.
  */
 final class MembershipCoordinator implements MemberControl {
-  /** Limit of one request, after which the group may have another leader. */
+  /** Timeout of one request, after which the group may have another leader. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(3);

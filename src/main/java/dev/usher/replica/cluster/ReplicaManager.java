@@ -227,7 +227,6 @@ final class ReplicaManager {
     return directoryId;
   }
 
-  /** Empty if the node was not started with this group. */
   SortedMap<GroupId, Long> requestTableBytes() {
     SortedMap<GroupId, Long> bytes = new TreeMap<>();
     groups.forEach((id, group) -> bytes.put(id, group.requestTableBytes().getAsLong()));
@@ -244,7 +243,7 @@ final class ReplicaManager {
             () -> new IllegalArgumentException("this node was not started with group " + id));
   }
 
-  /** Another node has closed its connection; perhaps it led groups. */
+  /** Another node has closed its connection; it may have been the leader of some groups. */
   void disconnected(NodeId peer) {
     RaftActor.Command input = new RaftActor.EngineInput(new Input.Disconnected(peer));
     groups.values().forEach(group -> group.raft().tell(input));
@@ -260,7 +259,7 @@ final class ReplicaManager {
     return localControl;
   }
 
-  /** What this node answers to itself and to its peers. */
+  /** Answers requests from this node and from its peers. */
   private final class LocalNodeControl implements NodeControl {
     @Override
     public CompletableFuture<NodeStatus> getStatus() {

@@ -31,11 +31,11 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public final class GroupReplica<V> implements Replica<V> {
   /**
-   * What a replica works with.
+   * Dependencies of a replica.
    *
    * @param progress of the state machine
    * @param callbacks completes the callers' futures
-   * @param maxInFlight limit for proposals, and the same again for reads
+   * @param maxInFlight limit for proposals, and separately for reads
    */
   record Dependencies(
       GroupId group,

@@ -45,8 +45,8 @@ final class HistoryGuard {
   }
 
   /**
-   * True for a message that could make this node help to elect the first leader of the group,
-   * although it must not. The message must then be dropped, as if it were lost on the network.
+   * True for a message that could make this node help to elect the first leader of the group, when
+   * it must not. The message must then be dropped, as if it were lost on the network.
    */
   boolean refuses(Message message) {
     boolean isFounding =
@@ -86,8 +86,8 @@ final class HistoryGuard {
   }
 
   /**
-   * Tells the node's connections how far the history is known and, once it is committed, its
-   * identity. It counts when it is committed, so there is never more than one.
+   * Reports to the node's connections how far the history is known, and its identity once
+   * committed. Only a committed identity counts, so there is never more than one.
    *
    * @return an input for the core that gives the history an identity, if this leader should: it has
    *     none, and all members can read it

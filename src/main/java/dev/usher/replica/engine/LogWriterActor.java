@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * confirms: appends that arrive during a sync share the next one. Blocks on the disk, so it needs a
  * thread of its own.
  *
- * <p>After a failed write or sync nothing is confirmed any more: every group is notified, and
- * {@code onFatal} ends the process.
+ * <p>After a failed write or sync nothing more is confirmed: every group is notified, and {@code
+ * onFatal} ends the process.
  */
 public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Command> {
   public sealed interface Command {}
@@ -41,10 +41,12 @@ public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Comman
   record Append(GroupId group, Output.Persist persist, ActorRef<Reply> replyTo)
       implements Command {}
 
-  /** The group has fetched again what was damaged in its log. */
+  /** The group has refetched the damaged part of its log. */
   record LogRepaired(GroupId group) implements Command {}
 
-  /** Sent to self with the first append, so it is handled after all that are in the mailbox. */
+  /**
+   * Sent to self with the first append, so it is handled after all appends already in the mailbox.
+   */
   private enum Flush implements Command {
     NOW
   }
@@ -64,7 +66,7 @@ public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Comman
   /** Everything of the group up to this sequence number is durable. */
   record Persisted(long sequence) implements Reply {}
 
-  /** The log has failed and confirms nothing any more. */
+  /** The log has failed and confirms no further writes. */
   record Failed() implements Reply {}
 
   /** Old segments cannot be removed before this group takes a snapshot. */
@@ -78,7 +80,7 @@ public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Comman
   public record LogWriter(ActorRef<Command> actor, BooleanSupplier isDiskFull) {}
 
   /**
-   * What the log writer works with.
+   * Dependencies of the log writer.
    *
    * @param isDiskFull set by this actor, read by any thread
    * @param maxOldSegments above which groups must take snapshots
@@ -109,7 +111,7 @@ public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Comman
   private final Map<GroupId, ActorRef<Reply>> groups = new HashMap<>();
   private Set<GroupId> snapshotRequested = Set.of();
 
-  /** Until no old segments are left. */
+  /** True until no old segments are left. */
   private boolean isReplacing;
 
   private boolean isFlushScheduled;
@@ -130,7 +132,7 @@ public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Comman
    * Starts the log writer and its watchdog as children of the context's actor. The log is closed
    * when they stop.
    *
-   * @param syncTimeout after which a disk that does not return from a sync counts as failed
+   * @param syncTimeout after which a hanging sync counts as a disk failure
    */
   public static LogWriter start(
       ActorContext<?> context,
@@ -214,7 +216,7 @@ public final class LogWriterActor extends AbstractBehavior<LogWriterActor.Comman
     dependencies.syncMonitor().begin(log.file());
     log.sync();
     dependencies.syncMonitor().end();
-    // Before the groups hear of this write, or they would fill the last segment with further ones.
+    // Check before confirming this write, or the groups would fill the last segment with more.
     checkDiskSpace();
     unconfirmed.forEach((replyTo, sequence) -> replyTo.tell(new Persisted(sequence)));
     unconfirmed.clear();

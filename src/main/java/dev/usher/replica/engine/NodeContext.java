@@ -54,7 +54,7 @@ public record NodeContext(
     }
   }
 
-  /** The other nodes and the ways to them. */
+  /** The other nodes and the connections to them. */
   public record Peers(KnownNodes nodes, PeerTransport transport, ProposalForwarder forwarder) {}
 
   /**

@@ -34,7 +34,7 @@ final class PendingProposals {
   /** Committed entries whose outcomes are not known yet. */
   private final AtomicInteger applying = new AtomicInteger();
 
-  /** The size of all committed entries that are not applied yet, whoever proposed them. */
+  /** The size of all committed entries that are not applied yet, from any proposer. */
   private final AtomicLong applyingBytes = new AtomicLong();
 
   private final int max;
@@ -57,7 +57,7 @@ final class PendingProposals {
     return byIndex.size() + applying.get() >= max || isBehind();
   }
 
-  /** True if the state machine has so much to apply that its mailbox should not grow any more. */
+  /** True if the state machine is so far behind that its mailbox should not grow further. */
   boolean isBehind() {
     return applyingBytes.get() > maxApplyingBytes;
   }

@@ -36,7 +36,7 @@ final class RetryActor extends AbstractBehavior<RetryActor.Command> {
 
   record ReadRejected(ReadCall<?, ?> call, int attempt) implements Command {}
 
-  /** Checks deadlines and retries what waits: periodically, and when the leader changes. */
+  /** Checks deadlines and retries waiting calls: periodically, and when the leader changes. */
   enum Sweep implements Command {
     NOW
   }
@@ -151,8 +151,8 @@ final class RetryActor extends AbstractBehavior<RetryActor.Command> {
   }
 
   /**
-   * True if the current attempt will hardly get a result: it timed out, or a proposal's leader lost
-   * its leadership. A proposal that must not be repeated can only wait.
+   * True if the current attempt is unlikely to get a result: it timed out, or a proposal's leader
+   * lost its leadership. A proposal that must not be repeated can only wait.
    */
   private boolean isAttemptLost(ReplicaCall call, long nowMs) {
     NodeId node = call.attemptNode();

@@ -59,9 +59,9 @@ final class SnapshotActor extends AbstractBehavior<SnapshotActor.Command> {
   record RemoveOld(SnapshotMeta current) implements Command {}
 
   /**
-   * What the actor works with.
+   * Dependencies of the actor.
    *
-   * @param blocking runs what blocks on the disk for long
+   * @param blocking runs long operations on the disk
    */
   record Dependencies(
       GroupId group,
@@ -291,7 +291,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotActor.Command> {
     }
   }
 
-  /** After this actor has stopped nothing writes to the directory any more. */
+  /** After this actor has stopped there are no further writes to the directory. */
   private Behavior<Command> stopped() {
     isStopping = true;
     takeLock.lock();

@@ -54,7 +54,7 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   record Export(RaftStatus.AppliedPosition position, Consumer<Optional<StateExport>> reply)
       implements Command {}
 
-  /** Replaces the state by a verified snapshot, then closes the reader. */
+  /** Replaces the state with a verified snapshot, then closes the reader. */
   record Install(SnapshotMeta snapshot, SnapshotReader reader, ActorRef<RaftActor.Command> replyTo)
       implements Command {}
 
@@ -65,7 +65,7 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   record Installed(SnapshotMeta snapshot) implements RaftActor.Command {}
 
   /**
-   * How far the state machine is, readable by any thread.
+   * The state machine's progress, readable by any thread.
    *
    * @param clusterVersion of the group, see {@link dev.usher.replica.ClusterVersion}
    * @param nextDeadlineMs log time at which the state changes without a command
@@ -77,11 +77,11 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   }
 
   /**
-   * What an actor starts with; subclasses only pass it on.
+   * The actor's constructor argument; subclasses only pass it on.
    *
    * @param host empty, or restored from a snapshot
    * @param progress updated before proposers get their outcomes
-   * @param maxPendingReads one more is refused
+   * @param maxPendingReads further reads are refused
    */
   public record Setup<V>(
       ActorContext<Command> context,
@@ -126,14 +126,14 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   }
 
   /**
-   * Applies the next entry. What an override does after {@code super.applyEntry} happens before
-   * reads see the entry and before its proposer is answered.
+   * Applies the next entry. An override's code after {@code super.applyEntry} runs before reads see
+   * the entry and before its proposer is answered.
    */
   protected ProposalOutcome applyEntry(LogEntry entry) {
     return host.apply(entry);
   }
 
-  /** Replaces the state by that of a snapshot. */
+  /** Restores the state from a snapshot. */
   protected void restore(Iterator<Bytes> pieces) {
     host.restore(pieces);
   }

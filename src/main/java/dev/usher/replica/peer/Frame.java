@@ -6,7 +6,7 @@ import dev.usher.raft.Message;
 import dev.usher.raft.NodeCondition;
 import java.util.Optional;
 
-/** What is sent on the stream from one node to another. */
+/** A message on the stream from one node to another. */
 public sealed interface Frame {
   GroupId group();
 

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The nodes that this one knows and their addresses. Members are those of the groups'
  * configurations, as this node's logs have them. A node without a configuration waits to be added
- * and accepts every caller. Of several addresses the node's own report counts first, then the one
- * in the log, then the one in the configuration file. Safe for any thread.
+ * and accepts every caller. Addresses take precedence in this order: the node's own report, the
+ * log, the configuration file. Safe for any thread.
  */
 public final class KnownNodes implements PeerIdentity.Members {
   /** Relation of this node to its cluster, as far as it can tell. */
@@ -56,8 +56,8 @@ public final class KnownNodes implements PeerIdentity.Members {
   private final Map<NodeId, MemberAddress> reportedAddresses = new ConcurrentHashMap<>();
 
   /**
-   * Callers that are no members in this node's logs, but are ahead of them, so they may have been
-   * added meanwhile. Their commit indexes.
+   * Commit indexes of callers that are not members in this node's logs but are ahead of those logs,
+   * and so may have been added meanwhile.
    */
   private final Map<NodeId, Long> callersAhead = new ConcurrentHashMap<>();
 
@@ -250,7 +250,10 @@ public final class KnownNodes implements PeerIdentity.Members {
     }
   }
 
-  /** This node has caught up with them, so its configurations tell whether they are members. */
+  /**
+   * This node has caught up with these callers, so its configurations show whether they are
+   * members.
+   */
   private synchronized void removeCallersAhead(long caughtUpWith) {
     if (callersAhead.values().removeIf(index -> index <= caughtUpWith)) {
       listener.accept(addresses());
@@ -275,8 +278,8 @@ public final class KnownNodes implements PeerIdentity.Members {
   }
 
   /**
-   * Peer addresses of the members, and of callers that this node must answer: while it waits all,
-   * later those that are ahead of it.
+   * Peer addresses of the members, and of callers that this node must answer: all callers while it
+   * waits to be added, later only those that are ahead of it.
    */
   SortedMap<NodeId, PeerAddress> addresses() {
     SortedSet<NodeId> nodes = members();

@@ -44,8 +44,8 @@ import scala.concurrent.duration.FiniteDuration;
 
 /**
  * One thread for a node's connections to its peers and for the Raft actors of all its groups. A
- * frame is read, handled and answered without a change of threads, which every commit would pay
- * for. Nothing on it may block: the disk and the state machines have threads of their own.
+ * frame is read, handled and answered without switching threads, which would slow every commit.
+ * Nothing on it may block: the disk and the state machines have threads of their own.
  *
  * <p>With credentials, both sides of a connection show a certificate, and the caller checks that it
  * names the node that it means to call. {@link PeerServer} checks the caller.
@@ -57,8 +57,8 @@ public final class PeerEventLoop implements AutoCloseable {
   private static final int THROUGHPUT = 64;
 
   /**
-   * Unsent bytes that the kernel takes from a connection. What it has taken is sent in order, so
-   * this is what a heartbeat waits for: 10 ms at 100 Mbit/s. The default is megabytes.
+   * Unsent bytes that the kernel buffers for a connection. They are sent in order, so this bounds
+   * the delay of a heartbeat: 10 ms at 100 Mbit/s. The default is megabytes.
    */
   private static final long MAX_UNSENT_BYTES = 128 << 10;
 
@@ -115,7 +115,7 @@ public final class PeerEventLoop implements AutoCloseable {
     return () -> ticks.cancel(false);
   }
 
-  /** Ends the thread when it has had nothing to do for two seconds. Does not wait for that. */
+  /** Ends the thread once it has been idle for two seconds. Does not block. */
   @Override
   public void close() {
     var unused = group.shutdownGracefully();

@@ -110,7 +110,7 @@ public record PeerIdentity(
   /**
    * True if the caller is a member, or may be one: this node is behind it, and so does not know the
    * latest members. One of them may lead, and this node could not catch up without it. A removed
-   * node is not ahead of those that know of its removal.
+   * node is not ahead of the nodes that know of its removal.
    */
   boolean isMember(Hello hello) {
     return members.isKnown(new NodeId(hello.getFromNode()))

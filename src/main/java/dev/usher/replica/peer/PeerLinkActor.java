@@ -28,7 +28,7 @@ public final class PeerLinkActor {
    *     LinkTimeout}
    * @param connectTimeout the same for a new connection
    * @param minBackoff before the first attempt to reconnect
-   * @param maxBackoff limit for later attempts; each waits twice as long as the one before
+   * @param maxBackoff limit for later attempts; the backoff doubles with each attempt
    */
   public record LinkTiming(
       Duration keepAliveInterval,
@@ -71,7 +71,7 @@ public final class PeerLinkActor {
   record LinkLoss(boolean wasUp, boolean closedByPeer, boolean notMember) {}
 
   /**
-   * What a link needs.
+   * Dependencies of a link.
    *
    * @param activeStream set by the link while the peer acknowledges, else null; read by any thread
    */
@@ -269,7 +269,7 @@ public final class PeerLinkActor {
       this.timing = timing;
     }
 
-    /** Starts anew for a new connection. */
+    /** Starts over for a new connection. */
     void reset() {
       ticks = 0;
       ticksUp = 0;

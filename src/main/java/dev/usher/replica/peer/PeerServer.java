@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerServer {
   private static final Logger log = LoggerFactory.getLogger(PeerServer.class);
 
-  /** Limit for one frame, which ends its stream; the largest that a peer sends is a bit smaller. */
+  /** Limit for one frame; a larger frame ends its stream. Peers send slightly less at most. */
   private static final int MAX_FRAME_BYTES = 40 << 20;
 
   /** Acknowledgements only keep the link up, so there is no need for one per frame. */
@@ -61,12 +61,14 @@ public final class PeerServer {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-  /** Status for callers that are not members, or no longer; all other rejections have another. */
+  /**
+   * Status for callers that are not members, or were removed; other rejections use other statuses.
+   */
   static final Status NOT_A_MEMBER = Status.NOT_FOUND;
 
   private static final int MAX_LOGGED_REJECTIONS = 100;
 
-  /** Who starts a stream. Set only while that starts, so that its frames do not pay for it. */
+  /** The stream's caller. Set only while the stream starts, to avoid a cost per frame. */
   private static final Context.Key<Hello> CALLER = Context.key("caller");
 
   private final PeerIdentity identity;
@@ -118,7 +120,7 @@ public final class PeerServer {
     return server.getPort();
   }
 
-  /** Stops listening and ends all calls. Does not wait for that. */
+  /** Stops listening and ends all calls. Does not block. */
   public void shutdown() {
     server.shutdownNow();
   }
@@ -133,9 +135,7 @@ public final class PeerServer {
     }
   }
 
-  /**
-   * Rejects calls without a valid {@link Hello}, and except for handshakes those of non-members.
-   */
+  /** Rejects calls without a valid {@link Hello}, and calls from non-members except handshakes. */
   private final class HelloCheck implements ServerInterceptor {
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
@@ -375,10 +375,10 @@ public final class PeerServer {
           && members.hasOtherDisk(peer, directory);
     }
 
-    /** Ends the stream of a node that was removed meanwhile, so that it learns of it. */
+    /** Ends the stream of a node that was removed meanwhile, so that it learns of its removal. */
     private void requireMember() throws StatusException {
       if (!identity.isMember(hello)) {
-        throw rejection(NOT_A_MEMBER, peer.value(), "node '" + peer + "' is not a member any more");
+        throw rejection(NOT_A_MEMBER, peer.value(), "node '" + peer + "' is no longer a member");
       }
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to a peer. Keep-alives have a stream of frames, and each group has its own: HTTP/2
- * sends them in turns, so the large entries of one group do not delay the heartbeats of another.
+ * interleaves them, so the large entries of one group do not delay the heartbeats of another.
  * {@link #send} writes on the caller's thread; frames that the connection does not accept yet are
  * queued, and beyond {@link #MAX_QUEUED_FRAMES} the group's oldest are dropped. Safe for any
  * thread; never blocks.

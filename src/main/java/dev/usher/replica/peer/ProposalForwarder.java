@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Sends this node's proposals to the leaders on other nodes and matches the results. Callers {@link
- * #cancel} what they no longer wait for, which bounds the table. Safe for any thread.
+ * #cancel} proposals that they no longer wait for, which bounds the table. Safe for any thread.
  */
 public final class ProposalForwarder {
   private record InFlightProposal(NodeId to, Consumer<ProposalAttemptResult> reply) {}

@@ -28,18 +28,18 @@ public interface StateMachine<V> {
 
   /**
    * Whether this result of {@link #apply} refuses the command without a change of the state. It is
-   * not kept for repeated requests: they are decided anew.
+   * not kept for repeated requests: they are decided again.
    */
   boolean isRefusal(Bytes result);
 
   /**
    * The group's version was raised at this position of the log, or the state was restored from a
-   * snapshot of that version. Before the first call it is {@link ClusterVersion#V1}. What older
-   * releases would decide differently must take effect only from a later version on.
+   * snapshot of that version. Before the first call it is {@link ClusterVersion#V1}. Anything that
+   * older releases would decide differently must take effect only from a later version on.
    */
   default void clusterVersion(int version) {}
 
-  /** Advances log time, which never goes back: expires what is due at {@code timeMs}. */
+  /** Advances log time, which never goes back: expires everything due at {@code timeMs}. */
   void advance(long index, long timeMs);
 
   /** The next log time at which {@link #advance} would change the state. */
@@ -53,7 +53,7 @@ public interface StateMachine<V> {
   Iterator<Bytes> snapshot();
 
   /**
-   * Replaces the state by that of a {@link #snapshot}. If it throws, the state is undefined.
+   * Restores the state from a {@link #snapshot}. If it throws, the state is undefined.
    *
    * @throws IllegalArgumentException if the pieces are not those of this state machine
    * @throws UnknownFieldCheck.NewerVersionException if a newer version wrote them

@@ -127,7 +127,7 @@ public final class StateMachineHost<V> {
   }
 
   /**
-   * Replaces the state by that of a {@link #snapshot}.
+   * Restores the state from a {@link #snapshot}.
    *
    * @throws IllegalArgumentException if the pieces are not those of a snapshot; the state is
    *     undefined then
@@ -144,7 +144,10 @@ public final class StateMachineHost<V> {
     timeMs = header.getTimeMillis();
   }
 
-  /** Of the state machine; from {@link ClusterVersion#V2} on, of the group's version, too. */
+  /**
+   * The state machine's digest; from {@link ClusterVersion#V2} on, it covers the group's version
+   * too.
+   */
   public Bytes digest() {
     return clusterVersion == ClusterVersion.V1
         ? stateMachine.digest()
@@ -185,7 +188,7 @@ public final class StateMachineHost<V> {
    *
    * <p>Results are kept for {@link #RETENTION_MS} of log time, so all nodes drop them at the same
    * entry. When the table or the account is full, new requests are refused: dropping results early
-   * would break the promise of 24 hours.
+   * would break the 24-hour guarantee.
    */
   static final class RequestTable {
     static final long RETENTION_MS = 24L * 60 * 60 * 1000;
@@ -193,7 +196,9 @@ public final class StateMachineHost<V> {
     /** Memory for all results, some 250,000 holds. One result may exceed it. */
     static final long MAX_BYTES = 128L << 20;
 
-    /** Memory for the results of one account, some 35,000 scanned tickets. One may exceed it. */
+    /**
+     * Memory for the results of one account, some 35,000 scanned tickets. One result may exceed it.
+     */
     static final long MAX_ACCOUNT_BYTES = 16L << 20;
 
     /** Objects around the key, fingerprint and result, in a heap with compressed references. */
@@ -212,7 +217,7 @@ public final class StateMachineHost<V> {
 
     private final Map<String, Long> accountBytes = new HashMap<>();
 
-    /** Of all results. Other threads read it, too. */
+    /** Size of all results. Other threads read it, too. */
     private final AtomicLong bytes = new AtomicLong();
 
     long bytes() {

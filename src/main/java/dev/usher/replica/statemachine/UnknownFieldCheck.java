@@ -17,8 +17,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class UnknownFieldCheck {
   /**
-   * Where a message type can have something unknown inside. Reading all its fields by reflection
-   * would take half the time of a restore.
+   * The fields of a message type that can contain unknown fields or values. Reading all its fields
+   * by reflection would take half the time of a restore.
    *
    * @param fields of message or enum type, outside of the oneofs
    */

@@ -1,6 +1,7 @@
 /**
- * What a group replicates. Start reading with {@link dev.usher.replica.statemachine.StateMachine}.
- * {@link dev.usher.replica.statemachine.StateMachineHost} applies log entries to one, and {@link
+ * The state machine that a group replicates. Start reading with {@link
+ * dev.usher.replica.statemachine.StateMachine}. {@link
+ * dev.usher.replica.statemachine.StateMachineHost} applies log entries to one, and {@link
  * dev.usher.replica.statemachine.SnapshotContent} is its snapshot format.
  *
  * <p>May depend on {@code raft} and {@code replica}. No actors, no I/O, no clocks.
