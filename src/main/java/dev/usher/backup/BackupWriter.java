@@ -68,7 +68,8 @@ public final class BackupWriter implements Closeable {
       case CHUNK -> openContent().write(part.getChunk().getData().asReadOnlyByteBuffer());
       case END -> finish(part.getEnd());
       case PART_NOT_SET ->
-          throw new IOException("a node of a newer version sent it: use that version of usher");
+          throw new IOException(
+              "it was sent by a node with a newer version: use that version of usher");
     }
   }
 

@@ -25,15 +25,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Saves everything that one stopped node has, for a cluster that has lost its majority. Applies the
- * node's whole log, also entries that it did not know to be committed: any of them may have been
+ * Saves all data of one stopped node, for a cluster that has lost its majority. Applies the node's
+ * whole log, including entries that it did not know to be committed: any of them may have been
  * acknowledged. Changes nothing in the node's data directory.
  */
 public final class OfflineExport {
   private OfflineExport() {}
 
   /**
-   * What was saved of one group.
+   * Summary of one exported group.
    *
    * @param index last log entry in the snapshot
    * @param timeMs log time of that entry, milliseconds since 1970
@@ -77,7 +77,7 @@ public final class OfflineExport {
     AppliedPosition end = applyEntries(host, log.entries(), snapshot);
     if (end.index() == 0) {
       throw new IOException(
-          "the node has no data of group " + group + ": use that of another node");
+          "the node has no data for group " + group + ": use the data of another node");
     }
     var state = new StateExport(group, end, host.timeMs(), host.snapshot());
     for (var parts = new SnapshotMessages("", state); parts.hasNext(); ) {
@@ -104,7 +104,7 @@ public final class OfflineExport {
         host.restore(SnapshotContent.readPieces(reader.content()));
         return new AppliedPosition(name.index(), name.term(), reader.meta().configuration());
       } catch (SnapshotReader.CorruptSnapshotException e) {
-        // An older one is better than none. What it lacks is reported as lost.
+        // An older snapshot is better than none. Missing entries are reported as lost.
       }
     }
     return new AppliedPosition(0, 0, Configuration.EMPTY);

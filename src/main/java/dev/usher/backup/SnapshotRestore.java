@@ -166,7 +166,7 @@ public final class SnapshotRestore {
               + cluster.name()
               + " too: set a new usher.cluster.name in the configuration of every node, so that"
               + " nodes of the old cluster cannot connect to the new one; or use"
-              + " --keep-cluster-name if none of them exists any more");
+              + " --keep-cluster-name if none of them still exists");
     }
   }
 

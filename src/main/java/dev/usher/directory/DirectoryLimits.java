@@ -34,7 +34,7 @@ public final class DirectoryLimits {
 
   public static final int MAX_ROLES_PER_USER = 20;
 
-  /** Failures in a row that lock the account, up to {@code ClusterVersion.V2}. */
+  /** Consecutive failures that lock the account, up to {@code ClusterVersion.V2}. */
   public static final int LOGIN_FAILURES_BEFORE_LOCKOUT = 5;
 
   /** The first lockout; each further failure doubles it. */
@@ -63,8 +63,8 @@ public final class DirectoryLimits {
   public static final long MAX_JOURNAL_BYTES = 256L << 20;
 
   /**
-   * The part of it that events with an expiry may take, from cluster version 3 on. Conversations
-   * have one and bookings do not, so nobody can stop the sale by chatting.
+   * The share of that memory available to events with an expiry, from cluster version 3 on.
+   * Conversations expire and bookings do not, so chat traffic cannot block sales.
    */
   public static final long MAX_EXPIRING_JOURNAL_BYTES = MAX_JOURNAL_BYTES / 4;
 
@@ -74,7 +74,9 @@ public final class DirectoryLimits {
    */
   public static final Duration EMPTY_JOURNAL_RETENTION = Duration.ofHours(1);
 
-  /** The same for a short-lived actor, such as a saga, which may soon begin at 1 again. */
+  /**
+   * The same for a short-lived actor, such as a saga, which may soon restart at sequence number 1.
+   */
   public static final Duration SHORT_LIVED_JOURNAL_RETENTION = Duration.ofMinutes(5);
 
   private DirectoryLimits() {}

@@ -150,7 +150,7 @@ public final class DirectoryModel implements StateMachine<DirectoryView> {
 
   /**
    * See {@code directory_snapshot.proto}. The tables copy their references now; the pieces are
-   * serialized as they are taken, possibly on another thread.
+   * serialized lazily, possibly on another thread.
    */
   @Override
   public Iterator<Bytes> snapshot() {

@@ -3,7 +3,7 @@ package dev.usher.directory;
 import dev.usher.directory.proto.DirectoryRefusal;
 import dev.usher.replica.ProposalOutcome;
 
-/** What became of a directory command. */
+/** The outcome of a directory command. */
 public sealed interface DirectoryOutcome {
   /**
    * @param revision log index of the command

@@ -2,7 +2,7 @@ package dev.usher.directory;
 
 /** Why a directory command was refused. The names are the values of a refusal's {@code reason}. */
 public enum DirectoryReason {
-  /** Not a command, or one that breaks a rule which needs no state. */
+  /** Not a command, or one that fails a stateless check. */
   MALFORMED_COMMAND,
   /** No such account, session or payment method, or it belongs to another user. */
   RESOURCE_NOT_FOUND,

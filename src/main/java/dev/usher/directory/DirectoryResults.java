@@ -7,7 +7,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.raft.Bytes;
 import java.util.Optional;
 
-/** Results of directory commands, and the checks that need no state. */
+/** Results of directory commands, and stateless checks. */
 final class DirectoryResults {
   private static final DirectoryResult DONE =
       DirectoryResult.newBuilder().setDone(DirectoryDone.getDefaultInstance()).build();

@@ -133,7 +133,7 @@ public interface DirectoryView {
   }
 
   /**
-   * @param expireTimeMs end of the session, however much it is used
+   * @param expireTimeMs end of the session, regardless of use
    * @param idleLifetimeMs the session also ends this long after its last use; 0 for never
    */
   record Session(
@@ -166,7 +166,7 @@ public interface DirectoryView {
    * Private keys: Ed25519, 32 bytes. Must not be logged.
    *
    * @param signing signs tickets now
-   * @param old were replaced, and their tickets are still valid
+   * @param old replaced keys whose tickets are still valid
    */
   record TicketKeys(Bytes signing, List<OldKey> old) {
     public record OldKey(Bytes privateKey, long expireTimeMs) {}

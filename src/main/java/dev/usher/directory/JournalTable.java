@@ -41,15 +41,15 @@ final class JournalTable implements DirectoryView.JournalView {
 
   private final TimedQueue<String> expiries = new TimedQueue<>();
 
-  // Actors that have no row any more.
+  // Actors that no longer have a row.
   private final EmptyActors longLived = new EmptyActors(DirectoryLimits.EMPTY_JOURNAL_RETENTION);
   private final EmptyActors shortLived =
       new EmptyActors(DirectoryLimits.SHORT_LIVED_JOURNAL_RETENTION);
 
-  /** Of the rows, without {@link EmptyActors}. */
+  /** Size of the rows, excluding {@link EmptyActors}. */
   private long rowBytes;
 
-  /** Of the rows that expire: those of conversations. */
+  /** Size of the rows that expire: those of conversations. */
   private long expiringBytes;
 
   private boolean limitsExpiring;
@@ -311,7 +311,7 @@ final class JournalTable implements DirectoryView.JournalView {
     return rowBytes;
   }
 
-  /** Copies references to immutable rows; the pieces are made as they are taken. */
+  /** Copies references to immutable rows; the pieces are created lazily. */
   Stream<DirectorySnapshotPiece> snapshot() {
     var rowsNow = List.copyOf(rows.values());
     var pendingNow = List.copyOf(pendingActors);
@@ -578,11 +578,14 @@ final class JournalTable implements DirectoryView.JournalView {
     }
   }
 
-  /** Actors without events and snapshots, each for the same time. */
+  /** Actors without events and snapshots, all retained for the same duration. */
   private static final class EmptyActors {
     private final long retentionMs;
 
-    /** In log order. Log time never decreases, so those that are empty for longest come first. */
+    /**
+     * In log order. Log time never decreases, so the actors that have been empty longest come
+     * first.
+     */
     private final LinkedHashMap<String, EmptyActor> actors = new LinkedHashMap<>();
 
     private long bytes;

@@ -233,7 +233,7 @@ final class SessionTable {
             .setCreateTimeMillis(session.createTimeMs())
             .setExpireTimeMillis(session.expireTimeMs())
             .setNumber(row.number());
-    // Releases that support up to version 2 know neither field, and no session that is ever idle.
+    // Releases that support up to version 2 know neither field, nor idle timeouts.
     return session.idleLifetimeMs() == 0
         ? state.build()
         : state

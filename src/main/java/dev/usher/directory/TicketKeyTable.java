@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
-/** The key that signs tickets, and those before it whose tickets are still valid. */
+/** The key that signs tickets, and earlier keys whose tickets are still valid. */
 final class TicketKeyTable {
   private static final int KEY_BYTES = 32;
 
   private CreateTicketKey signing = CreateTicketKey.getDefaultInstance();
 
-  /** The first to expire first. */
+  /** Ordered by expiry, earliest first. */
   private final List<OldTicketKeyState> old = new ArrayList<>();
 
   /** The first key is kept, so that all nodes can propose one. */

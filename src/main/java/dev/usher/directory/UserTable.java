@@ -186,7 +186,7 @@ final class UserTable {
     return DirectoryResults.done();
   }
 
-  /** A session must not go on with roles for which its login may have been too weak. */
+  /** A session must not continue with roles for which its login may have been too weak. */
   static boolean needsNewLogin(User before, User after) {
     return after.account().getDisabled() || !before.roles().containsAll(after.roles());
   }
@@ -243,7 +243,7 @@ final class UserTable {
                         + " of 32 bytes"));
   }
 
-  /** Checks what the proposer has checked against an older state, and uses up the code. */
+  /** Confirms credentials that the proposer checked against an older state; consumes the code. */
   Optional<DirectoryResult> use(User user, CheckedCredentials checked) {
     var outdated = checkVersion(user, checked.getVersion());
     if (outdated.isPresent()) {
@@ -260,7 +260,8 @@ final class UserTable {
         : checked.getTotpStep() <= account.getTotpStep()) {
       return Optional.of(
           DirectoryResults.refused(
-              DirectoryReason.TOTP_CODE_INVALID, "This code was used before; wait for the next."));
+              DirectoryReason.TOTP_CODE_INVALID,
+              "This code was already used; wait for the next one."));
     }
     put(
         user.withAccount(

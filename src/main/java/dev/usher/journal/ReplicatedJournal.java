@@ -35,7 +35,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * The journal plugin {@code usher.journal}. An {@link AtomicWrite} is in one log entry, which it
  * may share with others of the same actor.
  *
- * <p>An event that cannot be serialized or exceeds a limit is rejected, and the actor goes on. If
+ * <p>An event that cannot be serialized or exceeds a limit is rejected, and the actor continues. If
  * no quorum confirms the write, or another instance of the actor has written, the write fails and
  * Pekko stops the actor.
  */
@@ -47,7 +47,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   private final JournalClient log;
   private final Batcher<EventRange, Done> deletions;
 
-  /** The operation of each actor that later ones have to wait for. */
+  /** Each actor's latest operation, which later operations must wait for. */
   private final Map<String, CompletionStage<?>> lastOperations = new ConcurrentHashMap<>();
 
   private final Executor executor;
@@ -157,7 +157,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
     return results.thenApply(Collections::unmodifiableList);
   }
 
-  /** Returns why the log rejects these writes; if it has no room for all, it takes none. */
+  /** Returns why the log rejects these writes; it accepts all of them or none. */
   private CompletionStage<Optional<Exception>> append(List<EncodedWrite> writes) {
     var events = writes.stream().flatMap(write -> write.events().stream()).toList();
     if (events.isEmpty()) {
@@ -182,7 +182,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   }
 
   /**
-   * Starts an operation when the actor's previous one has ended, even if Pekko has given that up.
+   * Starts an operation when the actor's previous one has ended, even if Pekko has abandoned it.
    * Called by the journal actor only.
    */
   private <T> CompletionStage<T> inOrder(
@@ -211,8 +211,8 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   }
 
   /**
-   * "All events" means those written before, so the range gets an end before it is proposed. A
-   * later write waits for that.
+   * "All events" means the events written so far, so the end of the range is determined before the
+   * deletion is proposed. A later write waits for this.
    */
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
@@ -244,7 +244,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
 
   /**
    * Linearizable, except for the persistence ids in {@code local-recovery}. Waits for writes of an
-   * earlier instance of the actor that are still under way on this node.
+   * earlier instance of the actor that are still in flight on this node.
    */
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
@@ -256,7 +256,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
             () -> isShortLived(persistenceId) ? log.readStale(query) : log.read(query)));
   }
 
-  /** Whether the actor tolerates an old state, and to begin at 1 again. */
+  /** Whether the actor tolerates stale state, and sequence numbers that restart at 1. */
   private boolean isShortLived(String persistenceId) {
     return localRecovery.stream().anyMatch(persistenceId::startsWith);
   }

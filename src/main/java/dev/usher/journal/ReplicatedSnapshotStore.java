@@ -69,7 +69,7 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
     }
   }
 
-  /** Pekko passes the timestamp 0 when it does not know it; then any matches. */
+  /** Pekko passes the timestamp 0 when it does not know it; then any timestamp matches. */
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
     long timestamp = metadata.timestamp();

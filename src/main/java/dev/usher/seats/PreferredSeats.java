@@ -14,12 +14,13 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Chooses seats by a preference that {@link BestSeats} in the log does not have. A reader chooses
- * them from its copy and then holds them by name, so they may be taken in between; then choose
- * again. Avoids orphans like {@link SeatChooser}. Immutable; made for one reading of the seats.
+ * Chooses seats by a preference that {@link BestSeats} in the log does not support. A reader
+ * chooses them from its copy and then holds them by name, so they may be taken in the meantime; the
+ * reader must then choose again. Avoids orphans like {@link SeatChooser}. Immutable; made for one
+ * reading of the seats.
  */
 public final class PreferredSeats {
-  /** Where in the hall. All but {@link #NEAREST} prefer the middle of a row. */
+  /** The preferred part of the venue. All but {@link #NEAREST} prefer the middle of a row. */
   public enum Place {
     /** Near the middle of the stage, as the log chooses. */
     NEAREST,
@@ -28,7 +29,7 @@ public final class PreferredSeats {
     BACK
   }
 
-  /** How much a place aside counts against a row further away. */
+  /** Weight of a seat's sideways offset, relative to the distance of its row. */
   private static final double ASIDE = 0.05;
 
   /**

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** Limits of a seat group. A command above a limit is refused. */
 public final class SeatLimits {
-  /** More than the largest concert halls and the seated floors of arenas have. */
+  /** Exceeds the capacity of the largest concert halls and of the seated floors of arenas. */
   public static final int MAX_SEATS_PER_PLAN = 20_000;
 
   public static final int MAX_CATEGORIES_PER_PLAN = 100;
@@ -32,7 +32,7 @@ public final class SeatLimits {
 
   public static final Duration UNUSED_HOLDS_RETENTION = Duration.ofDays(1);
 
-  /** Users with such holds. Above this, the first is forgotten early. */
+  /** Users with such holds. Above this, the first record is purged early. */
   public static final int MAX_UNUSED_HOLDS = 100_000;
 
   /** Characters in an id, the last segment of a resource name. */
@@ -53,7 +53,7 @@ public final class SeatLimits {
   public static final Duration DEFAULT_HOLD_TTL = Duration.ofMinutes(15);
   public static final Duration MAX_HOLD_TTL = Duration.ofHours(2);
 
-  /** What a buyer has at least to pay a hold with another card after a decline. */
+  /** Minimum time left on a hold after a decline, so that the buyer can try another card. */
   public static final Duration MIN_HOLD_AFTER_DECLINE = Duration.ofMinutes(2);
 
   /**
@@ -80,7 +80,7 @@ public final class SeatLimits {
   /** Above this, the settled bookings that changed least recently are archived early. */
   public static final int MAX_SETTLED_BOOKINGS = 50_000;
 
-  /** An event with unsettled bookings is tried again after this time. */
+  /** Archiving an event with unsettled bookings is retried after this time. */
   public static final Duration ARCHIVE_RETRY = Duration.ofDays(1);
 
   private SeatLimits() {}

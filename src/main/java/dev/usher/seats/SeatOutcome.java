@@ -7,7 +7,7 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 
-/** What became of a seat command. */
+/** The outcome of a seat command. */
 public sealed interface SeatOutcome {
   /**
    * @param revision log index of the command
@@ -23,7 +23,7 @@ public sealed interface SeatOutcome {
   /** The command may or may not be applied. Propose it again with the same request key. */
   record Unknown() implements SeatOutcome {}
 
-  /** Reads what the state machine returned for an entry. */
+  /** Parses the state machine's result for an entry. */
   static SeatResult parse(Bytes result) {
     try {
       return SeatResult.parseFrom(result.unsafeArray());

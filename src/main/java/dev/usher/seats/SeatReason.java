@@ -5,7 +5,7 @@ package dev.usher.seats;
  * that come with each are listed after the semicolon.
  */
 public enum SeatReason {
-  /** Not a command, or one that breaks a rule which needs no state; field. */
+  /** Not a command, or one that fails a stateless check; field. */
   MALFORMED_COMMAND,
   /** No such venue, event, seat, hold or booking, or it belongs to another user; name. */
   RESOURCE_NOT_FOUND,

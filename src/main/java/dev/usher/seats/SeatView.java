@@ -56,7 +56,7 @@ public interface SeatView {
   Optional<BookingRecord> findSoldBooking(String bookingId);
 
   /**
-   * What the seats or the hold of a commit would cost now, or why it would be refused. The other
+   * The current price of a commit's seats or hold, or the reason why it would be refused. The other
    * fields of the command are ignored.
    */
   Quote quote(CommitBooking commit);
@@ -113,7 +113,7 @@ public interface SeatView {
    */
   record SeatChanges(long revision, List<Seat> seats) {}
 
-  /** What can be pending for a booking. */
+  /** The kinds of settlement that can be pending for a booking. */
   enum SettlementKind {
     CAPTURE,
     VOID,
@@ -185,7 +185,7 @@ public interface SeatView {
       VisitorInfo info) {}
 
   /**
-   * What visitors ask; empty or 0 where it is not known.
+   * Information for visitors; a field is empty or 0 if unknown.
    *
    * @param accessibility how to get in with a wheelchair
    * @param durationMinutes of an event, with intervals

@@ -28,7 +28,7 @@ public final class EntityClient<M> {
   /**
    * @param localSystem outlives the clustered system
    * @param entities empty while this node is not in a cluster
-   * @param replyMargin the entity gets this much less time than its caller, so that its reply
+   * @param replyMargin the entity gets its caller's timeout minus this margin, so that its reply
    *     arrives before the caller's timeout
    */
   public EntityClient(
@@ -43,7 +43,7 @@ public final class EntityClient<M> {
   /**
    * Sends a request to an entity, on whatever node it lives.
    *
-   * @param entityId names the entity, once the cluster is there
+   * @param entityId names the entity, once this node has joined the cluster
    * @param request makes the message from the entity's timeout and the address for its reply
    * @return fails with {@link NotInClusterException} if this node did not join a cluster in time,
    *     and with another {@link TimeoutException} if no reply came

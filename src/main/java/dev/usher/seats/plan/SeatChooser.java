@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /**
  * Chooses the best free seats for a request (docs/booking.md §6). Considers all blocks of seats
- * side by side in one row and takes the best, by these criteria in turn:
+ * side by side in one row and takes the best, by these criteria in order:
  *
  * <ol>
  *   <li>It leaves no orphan, a single free seat between others.
@@ -56,7 +56,7 @@ public final class SeatChooser {
     this.matching = matching(rows, free, request);
   }
 
-  /** Seats for wheelchair users and companions are left to them, unless their category is named. */
+  /** Excludes seats for wheelchair users and companions, unless their category is named. */
   private static BitSet matching(SeatRows rows, BitSet free, BestSeats request) {
     var matching =
         request.getCategory().isEmpty()
@@ -71,7 +71,7 @@ public final class SeatChooser {
     return matching;
   }
 
-  /** Companions do not sit there alone. */
+  /** An accessible block must include a wheelchair place, not only companion seats. */
   private boolean isAllowed(int from, int to) {
     return !request.getAccessible() || rows.hasWheelchair(from, to);
   }

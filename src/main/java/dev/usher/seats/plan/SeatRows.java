@@ -60,7 +60,7 @@ public final class SeatRows {
   }
 
   /**
-   * @param measure of how far a seat is from where it should be, in the order of 1
+   * @param measure a seat's distance from the preferred place, on the order of 1
    */
   public SeatRows(List<PlanSeat> plan, ToDoubleFunction<PlanSeat> measure) {
     var blocks = blocks(plan);
@@ -158,7 +158,7 @@ public final class SeatRows {
     return both;
   }
 
-  /** Those for wheelchair users and companions. */
+  /** The seats for wheelchair users and companions. */
   BitSet accessible(BitSet ranks) {
     var all = (BitSet) wheelchairs.clone();
     all.or(companions);

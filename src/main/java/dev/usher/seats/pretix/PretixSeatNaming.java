@@ -24,7 +24,7 @@ final class PretixSeatNaming {
       ignoringCase("wheelchair|accessib|rollstuhl|barrierefrei");
   private static final Pattern COMPANION = ignoringCase("companion|carer|begleit");
 
-  /** For both, as in "Wheelchair and companion". */
+  /** Matches names that cover both, as in "Wheelchair and companion". */
   private static final Pattern WITH_COMPANION =
       ignoringCase("(\\b(and|with|und|mit)\\b|[&+/,])\\W*\\w*(companion|carer|begleit)");
 
@@ -136,7 +136,7 @@ final class PretixSeatNaming {
     return Pattern.compile(names, Pattern.CASE_INSENSITIVE);
   }
 
-  /** The format has no field for it, so venues say it in the names of zones and categories. */
+  /** The format has no field for it, so venues put it in the names of zones and categories. */
   private static SeatAccess access(String name) {
     if (COMPANION.matcher(name).find() && !WITH_COMPANION.matcher(name).find()) {
       return SeatAccess.SEAT_ACCESS_COMPANION;
@@ -237,7 +237,7 @@ final class PretixSeatNaming {
       return new Slug(slug + "-" + ordinal(nth), nth);
     }
 
-    /** Removes accents and replaces everything else by dashes. The result may be empty. */
+    /** Removes accents and replaces all other characters with dashes. The result may be empty. */
     static String slugify(String text) {
       var plain = MARKS.matcher(Normalizer.normalize(text, Normalizer.Form.NFKD)).replaceAll("");
       var lower = plain.toLowerCase(Locale.ROOT).replace("ß", "ss").replace("æ", "ae");

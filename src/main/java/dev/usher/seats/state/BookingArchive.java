@@ -32,11 +32,11 @@ import java.util.stream.StreamSupport;
 
 /**
  * Settled bookings on disk, in blocks of up to {@link #MAX_BLOCK_BOOKINGS} of one event. A block is
- * kept as the bytes that it has in snapshots, so it is encoded once. The indexes lead to blocks and
- * are on disk too; the heap has about one byte for a booking.
+ * kept as the bytes that it has in snapshots, so it is encoded once. The indexes point to blocks
+ * and are on disk too; a booking takes about one byte of heap.
  *
  * <p>Blocks never change. A booking that changes is kept in {@link BookingTable} again, which then
- * takes precedence. If it is archived again, the later block does.
+ * takes precedence. If it is archived again, the later block takes precedence.
  */
 final class BookingArchive {
   /** Limits the work for one log entry. */
@@ -93,7 +93,7 @@ final class BookingArchive {
     flush();
   }
 
-  /** Adds the piece of a snapshot that has this block. Call {@link #flush} after the last one. */
+  /** Adds the snapshot piece that contains this block. Call {@link #flush} after the last one. */
   void addPiece(Bytes piece, ArchivedBookings block) {
     if (block.getBookingsCount() > MAX_BLOCK_BOOKINGS) {
       throw new IllegalArgumentException(block.getBookingsCount() + " bookings in a block");
@@ -211,7 +211,7 @@ final class BookingArchive {
     }
   }
 
-  /** A booking counts each time that it was archived. */
+  /** A booking that was archived repeatedly is counted each time. */
   int size() {
     return count;
   }
@@ -226,13 +226,13 @@ final class BookingArchive {
     return blocks.diskBytes() + indexPages.diskBytes();
   }
 
-  /** Throws if a read or a snapshot has met a damaged file. */
+  /** Throws if a read or a snapshot has encountered a damaged file. */
   void requireIntact() {
     blocks.requireIntact();
     indexPages.requireIntact();
   }
 
-  /** The blocks so far, read as they are taken. Fails after {@link #close}. */
+  /** The blocks so far, read lazily. Fails after {@link #close}. */
   Stream<Bytes> snapshot() {
     return StreamSupport.stream(
         Spliterators.spliteratorUnknownSize(blocks.records(), Spliterator.ORDERED), false);

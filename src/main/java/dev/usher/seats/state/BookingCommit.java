@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Books seats or a hold, or rejects the booking. Both are recorded together with what has to happen
- * to the authorization: a pending capture or a pending void (G2, docs/booking.md §2 T4).
+ * Books seats or a hold, or rejects the booking. Both are recorded together with the settlement of
+ * the authorization: a pending capture or a pending void (G2, docs/booking.md §2 T4).
  */
 final class BookingCommit {
   private sealed interface Decision {}
@@ -157,7 +157,7 @@ final class BookingCommit {
     };
   }
 
-  /** Everything but the price. */
+  /** Checks everything except the price. */
   private Decision decideSeats(long index, long timeMs, CommitBooking command) {
     var found = events.find(command.getEventId());
     if (found.isEmpty()) {

@@ -35,14 +35,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The bookings of the group, indexed by user and by pending settlement. Settled ones move to the
  * {@link BookingArchive}, which all reads include: after their event, or earlier when there are too
- * many. One that changes afterwards is kept here again and hides the archived one.
+ * many. A booking that changes afterwards is kept here again and hides its archived state.
  *
  * <p>A rejected or fenced booking is purged {@link SeatLimits#REFUSED_BOOKING_RETENTION} after its
  * last change, unless a settlement is pending.
  */
 final class BookingTable {
   /**
-   * A booking as it is kept: encoded, because few are read again.
+   * A stored booking: encoded, because few are read again.
    *
    * @param key with the event id that all bookings of the event share
    * @param encoded the {@link BookingRecord} without the ids that are in the key
@@ -89,7 +89,7 @@ final class BookingTable {
   }
 
   /**
-   * What a row has until the booking is settled or purged.
+   * The part of a row that is needed until the booking is settled or purged.
    *
    * @param refusal of a REJECTED booking, returned again when the commit is repeated
    * @param purgeMs log time at which the row is deleted, or {@link #NEVER}
@@ -222,7 +222,7 @@ final class BookingTable {
     return keys == null ? Stream.empty() : keys.values().stream();
   }
 
-  /** The archived booking, or what it has changed to. */
+  /** The archived booking, or its current state if it has changed since. */
   private Sold current(Sold archived) {
     var row = rows.get(archived.key());
     return row == null ? archived : row.sold();
@@ -406,7 +406,7 @@ final class BookingTable {
   }
 
   /**
-   * Archives one block of a past event's settled bookings; its seats, when no booking is left.
+   * Archives one block of a past event's settled bookings, or its seats if no booking is left.
    * Postpones the rest while settlements are pending.
    */
   void archivePast(EventTable.LiveEvent event, long timeMs) {
@@ -479,12 +479,12 @@ final class BookingTable {
     purgeQueue.drainDue(timeMs, rows::remove);
   }
 
-  /** Without archived ones. */
+  /** Excludes archived bookings. */
   int size() {
     return rows.size();
   }
 
-  /** Without archived ones. */
+  /** Excludes archived bookings. */
   long bytes() {
     return ROW_BYTES * rows.size();
   }
@@ -558,7 +558,7 @@ final class BookingTable {
     purgeQueue.clear();
   }
 
-  /** Without archived ones. */
+  /** Excludes archived bookings. */
   void digest(StateDigest digest) {
     digest.add(rows.size());
     rows.values().stream()

@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * What happens to a booking after {@link BookingCommit}: settlement, cancellation, redemption of
- * its tickets.
+ * Transitions of a booking after {@link BookingCommit}: settlement, cancellation, redemption of its
+ * tickets.
  *
  * <pre>
  *   COMMITTED             capture → CONFIRMED, release → RELEASED
@@ -275,7 +275,7 @@ final class BookingTransitions {
             SeatResults.refusal(
                 SeatReason.REFUND_WINDOW_CLOSED,
                 nameOf(booking)
-                    + " cannot be cancelled any more: its event is archived. Refund the payment at"
+                    + " can no longer be cancelled: its event is archived. Refund the payment at"
                     + " the payment provider.",
                 "name",
                 nameOf(booking)));
@@ -295,7 +295,7 @@ final class BookingTransitions {
     return cancelled;
   }
 
-  /** The capture failed for good: frees the seats. */
+  /** The capture failed permanently: frees the seats. */
   SeatResult release(long index, long timeMs, ReleaseUnpaid command) {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     return change(
@@ -318,7 +318,7 @@ final class BookingTransitions {
             });
   }
 
-  /** The state of the returned booking tells whether the fence or the commit came first. */
+  /** The state of the returned booking shows whether the fence or the commit came first. */
   SeatResult fence(long index, long timeMs, Fence command) {
     var malformed =
         SeatCommandChecks.ids(

@@ -159,7 +159,7 @@ final class EventTable {
     return Optional.ofNullable(events.get(eventId));
   }
 
-  /** The id as the string that the event itself has, to save memory. */
+  /** The event's own instance of the id string, to save memory. */
   String sharedId(String eventId) {
     var event = events.get(eventId);
     return event == null ? eventId : event.definition().getEventId();
@@ -290,7 +290,7 @@ final class EventTable {
       return definition.getEventId();
     }
 
-    /** Whether the event is long past, so that no seat changes any more. */
+    /** Whether the event is long past, so that its seats no longer change. */
     boolean isArchived() {
       return isArchived;
     }
@@ -326,8 +326,8 @@ final class EventTable {
     static final int NO_LIMIT = Integer.MAX_VALUE;
 
     /**
-     * Seats that one user can hold and book together. Without a limit of the organizer there is one
-     * only where seats are free of charge, and one user could take them all.
+     * Seats that one user can hold and book together. If the organizer sets no limit, one applies
+     * only where seats are free of charge, because one user could take them all.
      */
     int userSeatLimit() {
       int limit = definition.getSeatLimitPerUser();
@@ -415,7 +415,7 @@ final class EventTable {
           SeatView.VisitorInfo.of(definition.getInfo()));
     }
 
-    /** Copies mutable state now; the pieces are serialized as they are taken. */
+    /** Copies mutable state now; the pieces are serialized lazily. */
     Stream<SeatSnapshotPiece> snapshot(int planIndex, int clusterVersion) {
       var event =
           EventState.newBuilder()

@@ -138,8 +138,8 @@ final class HoldTable {
   private static Refusal tooManyUnused(Duration wait) {
     return SeatResults.refusal(
         SeatReason.SEAT_LIMIT_PER_USER,
-        "You held seats of this event for hours without booking them. You can book free seats at"
-            + " once, or hold some again in "
+        "You held seats of this event for hours without booking them. You can book free seats"
+            + " now, or hold seats again in "
             + (wait.toHours() + 1)
             + " hours.",
         "retryAfterSeconds",
@@ -147,7 +147,7 @@ final class HoldTable {
   }
 
   /**
-   * Refuses a user more seats than the event allows, held and booked together.
+   * Enforces the event's limit on a user's seats, held and booked together.
    *
    * @param wanted seats to be held, or to be booked without a hold
    */
@@ -190,7 +190,7 @@ final class HoldTable {
                     + held
                     + " seats of this event; at most "
                     + limit
-                    + " are possible at once. Book or release them first.",
+                    + " can be held at a time. Book or release them first.",
                 "limit",
                 Integer.toString(limit),
                 "held",
@@ -447,7 +447,7 @@ final class HoldTable {
         .reduce(Stream.empty(), Stream::concat);
   }
 
-  /** Copies references now; the pieces are made as they are taken. */
+  /** Copies references now; the pieces are created lazily. */
   private static Stream<SeatSnapshotPiece> snapshot(
       TimedQueue<ResourceKey> queue, Map<ResourceKey, HoldRecord> holds, boolean expired) {
     List<HoldRecord> holdsNow = new ArrayList<>(queue.size());
@@ -529,7 +529,7 @@ final class HoldTable {
 
     record Found(List<String> seatIds) implements Result {}
 
-    /** These of the named seats are not free. */
+    /** The named seats that are not free. */
     record Taken(List<String> seatIds) implements Result {}
 
     record Unavailable(Refusal refusal) implements Result {}

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks of commands that need no state. The edge makes the same checks with better messages; these
- * protect the state from whatever else is proposed.
+ * Stateless checks of commands. The edge makes the same checks with better messages; these protect
+ * the state from proposals from other sources.
  */
 public final class SeatCommandChecks {
   private static final Optional<Refusal> VALID = Optional.empty();

@@ -50,7 +50,7 @@ final class SeatInventory {
   // By rank, see SeatRows.
   private final BitSet free;
 
-  /** Of the last change to any seat; 0 unless the inventory is compact. */
+  /** Revision of the last change to any seat; 0 unless the inventory is compact. */
   private long compactRevision;
 
   /**
@@ -251,7 +251,7 @@ final class SeatInventory {
     return compactRevision > 0;
   }
 
-  /** Of the last change to any seat; 0 unless the inventory is compact. */
+  /** Revision of the last change to any seat; 0 unless the inventory is compact. */
   long compactRevision() {
     return compactRevision;
   }
@@ -303,7 +303,7 @@ final class SeatInventory {
     free.set(plan.rows().rank(i), state == SeatState.FREE);
   }
 
-  /** Copies mutable state now; the pieces are serialized as they are taken. None if compact. */
+  /** Copies mutable state now; the pieces are serialized lazily. None if compact. */
   Stream<SeatSnapshotPiece> snapshot() {
     var revisionsNow = changedRevisions.clone();
     int pieces = (revisionsNow.length + MAX_SEATS_PER_PIECE - 1) / MAX_SEATS_PER_PIECE;

@@ -36,9 +36,9 @@ import java.util.stream.Stream;
  * log is applied in three steps:
  *
  * <ol>
- *   <li>{@link #advance} moves log time on, expires holds and archives bookings;
+ *   <li>{@link #advance} advances log time, expires holds and archives bookings;
  *   <li>{@link #apply} executes the command, if the entry has one;
- *   <li>{@link #publishChanges} notifies watches of all changes at once.
+ *   <li>{@link #publishChanges} notifies watches of all changes together.
  * </ol>
  */
 public final class SeatModel implements StateMachine<SeatView> {
@@ -156,7 +156,7 @@ public final class SeatModel implements StateMachine<SeatView> {
     };
   }
 
-  /** Tells this node's watches what changed since the last call. Not part of the state. */
+  /** Notifies this node's watches of the changes since the last call. Not part of the state. */
   public void publishChanges() {
     watches.publish(revision, eventId -> events.get(eventId).seats());
   }
@@ -173,8 +173,7 @@ public final class SeatModel implements StateMachine<SeatView> {
 
   /**
    * See {@code seat_snapshot.proto}. The tables copy their references now; the pieces are
-   * serialized as they are taken, possibly on another thread. Archived bookings are serialized
-   * already.
+   * serialized lazily, possibly on another thread. Archived bookings are serialized already.
    */
   @Override
   public Iterator<Bytes> snapshot() {
@@ -286,7 +285,7 @@ public final class SeatModel implements StateMachine<SeatView> {
       holds.digest(digest);
       digest.add(archive.digest());
     } else {
-      // As older nodes compute it, which takes reading the whole archive.
+      // As older nodes compute it, which requires reading the whole archive.
       events.digest(digest, (event, seatId) -> archive.holderOf(event, seatId).key().id());
       holds.digest(digest);
       archive.snapshot().forEachOrdered(digest::add);

@@ -1,6 +1,6 @@
 package dev.usher.seats.state;
 
-/** Resource names (AIP-122) of what a seat group holds. */
+/** Resource names (AIP-122) of a seat group's resources. */
 final class SeatResourceName {
   /**
    * Identifies a hold or booking. Ordered by its own id first, so that equal ids of different

@@ -92,7 +92,7 @@ public final class SeatStateMachine extends StateMachineActor<SeatView> {
      * Starts a watch.
      *
      * @param afterRevision the last revision that the consumer knows; may be ahead of this replica
-     * @param missed changes since then, delivered at once
+     * @param missed changes since then, delivered immediately
      */
     Subscription subscribe(
         String eventId, long afterRevision, SeatChanges missed, Consumer<SeatChanges> consumer) {
@@ -121,7 +121,7 @@ public final class SeatStateMachine extends StateMachineActor<SeatView> {
         this.consumer = consumer;
       }
 
-      /** Cancels the watch if its consumer throws, so that the log goes on. */
+      /** Cancels the watch if its consumer throws, so that entries continue to be applied. */
       void deliver(SeatChanges changes) {
         if (changes.revision() <= afterRevision) {
           return;

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How long each user has kept the seats of an event from others without booking them. Who has done
- * so for {@link SeatLimits#MAX_UNUSED_HOLD_TIME} with all seats of a booking has to wait, so nobody
- * can hold seats again and again.
+ * How long each user has kept the seats of an event from others without booking them. A user who
+ * has done so for {@link SeatLimits#MAX_UNUSED_HOLD_TIME} with all seats of a booking must wait
+ * before the next hold, so nobody can hold seats indefinitely.
  */
 final class UnusedHoldTable {
   private static final long ROW_BYTES = 300;
@@ -53,7 +53,7 @@ final class UnusedHoldTable {
     forgetQueue.add(use.forgetMs(), key);
   }
 
-  /** How long a user has to wait before the next hold; empty if it need not. */
+  /** How long a user has to wait before the next hold; empty if there is no wait. */
   Optional<Duration> waitingTime(EventTable.LiveEvent event, String userId, long timeMs) {
     var use = uses.get(new ResourceKey(event.definition().getEventId(), userId));
     long limitMs = event.seatLimit() * SeatLimits.MAX_UNUSED_HOLD_TIME.toMillis();

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Finds addresses by the hash of a key. The caller compares the keys of what is found.
+ * Finds addresses by the hash of a key. The caller compares the keys of the results.
  *
  * <p>A B+ tree with its leaves in a {@link ScratchFile}. An entry is a {@code long} with the hash
  * in the upper half and the address in the lower, so the entries of a hash are neighbours and a
@@ -34,7 +34,7 @@ public final class HashIndex {
 
   private final ScratchFile file;
 
-  /** By the smallest entry that belongs into the page. */
+  /** By the smallest entry that belongs in the page. */
   private final TreeMap<Long, Page> pages = new TreeMap<>();
 
   // Entries are written in sorted batches, so that a restore does not write a page for each one.
@@ -67,7 +67,7 @@ public final class HashIndex {
     return (long) hash << Integer.SIZE | address;
   }
 
-  /** Writes what was added. Otherwise the next lookup has to. */
+  /** Writes the added entries. Otherwise the next lookup writes them. */
   public void flush() {
     Arrays.sort(batch, 0, batchCount);
     int from = 0;

@@ -37,7 +37,7 @@ public final class ScratchFile implements AutoCloseable {
   public interface Factory {
     FileChannel create() throws IOException;
 
-    /** On Unix the files lose their names at once, so a crash leaves nothing behind. */
+    /** On Unix the files are unlinked immediately, so a crash leaves nothing behind. */
     static Factory in(Path directory) {
       return () ->
           FileChannel.open(
@@ -92,7 +92,7 @@ public final class ScratchFile implements AutoCloseable {
     return Math.addExact(address, Math.ceilDiv(HEADER_BYTES + record.size(), UNIT_BYTES));
   }
 
-  /** Replaces a record by one of the same size. */
+  /** Replaces a record with one of the same size. */
   void replace(int address, Bytes record) {
     boolean wasFailing = !unwritten.isEmpty();
     if (unwritten.put(address, record) == null) {
@@ -164,7 +164,9 @@ public final class ScratchFile implements AutoCloseable {
     return buffer.flip();
   }
 
-  /** Includes the address, to detect a misplaced record. That of zeroed space is never zero. */
+  /**
+   * Includes the address, to detect a misplaced record. The checksum of zeroed space is never zero.
+   */
   static int checksum(int address, Bytes record) {
     var crc = new CRC32C();
     crc.update(record.unsafeArray());
@@ -220,7 +222,7 @@ public final class ScratchFile implements AutoCloseable {
     return position(endAddress);
   }
 
-  /** Of the records that wait for the disk. */
+  /** Size of the records that are not written yet. */
   public long heapBytes() {
     return unwrittenBytes;
   }
