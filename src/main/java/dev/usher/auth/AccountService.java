@@ -50,7 +50,7 @@ final class AccountService {
   /** Long enough for a weekend. */
   private static final Duration TEMPORARY_PASSWORD_LIFETIME = Duration.ofDays(3);
 
-  /** Accounts that one read looks at, since it holds up the group. */
+  /** Limit of accounts scanned per read, because a read blocks the group. */
   private static final int MAX_SCANNED = 10_000;
 
   private final Directory directory;

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  */
 public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
   /**
-   * @param sessionLifetime how long a session lasts, however much it is used
+   * @param sessionLifetime how long a session lasts, regardless of use
    * @param sessionIdleLifetime how long it lasts without being used
    * @param maxInFlight above this, requests are refused with OVERLOADED
    */

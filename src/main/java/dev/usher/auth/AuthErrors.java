@@ -46,7 +46,7 @@ final class AuthErrors {
   static Refused totpCodeInvalid() {
     return new Refused(
         "TOTP_CODE_INVALID",
-        "Wrong one-time code, or one that was used before; send the next code.",
+        "Wrong one-time code, or one that was already used; send the next code.",
         NO_RETRY);
   }
 

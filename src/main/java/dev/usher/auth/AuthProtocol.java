@@ -31,10 +31,10 @@ public final class AuthProtocol {
   }
 
   /**
-   * What a user sends to log in.
+   * A user's login credentials.
    *
    * @param totpCode a one-time code or recovery code; empty for none
-   * @param clientAddress where the request comes from; failures are counted by it
+   * @param clientAddress where the request comes from; failures are counted per address
    */
   public record Credentials(String email, Secret password, Secret totpCode, String clientAddress) {}
 
@@ -99,7 +99,7 @@ public final class AuthProtocol {
 
   public record FoundUser(DirectoryView.User user) implements GetUserReply, AccountReply {}
 
-  /** A request for the life of an account. Each names the reply that it gets, or is refused. */
+  /** An account management request. Each gets the reply named in its Javadoc, or is refused. */
   public sealed interface AccountRequest extends Request {
     Duration timeout();
 
@@ -131,7 +131,7 @@ public final class AuthProtocol {
    */
   public record UserPage(List<DirectoryView.User> users, String next) implements AccountReply {}
 
-  /** Changes what is present. Reply: {@link FoundUser}. */
+  /** Updates the fields that are present. Reply: {@link FoundUser}. */
   public record UpdateUser(
       String userId,
       Optional<Set<Role>> roles,
@@ -149,7 +149,7 @@ public final class AuthProtocol {
   /**
    * Reply: {@link Done}.
    *
-   * @param caller the session that goes on if it is one of the account
+   * @param caller the session that stays valid if it belongs to the account
    */
   public record ChangePassword(
       Credentials credentials,
@@ -200,7 +200,7 @@ public final class AuthProtocol {
   /**
    * Reply: {@link Done}.
    *
-   * @param password of the account; empty when an operator does it for somebody else
+   * @param password of the account; empty when an operator does it for another user
    */
   public record DisableTotp(
       String userId,

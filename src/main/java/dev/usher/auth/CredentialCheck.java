@@ -13,18 +13,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Checks passwords and one-time codes, and slows down guessers.
+ * Checks passwords and one-time codes, and throttles guessing.
  *
- * <p>Wrong passwords are counted by address of the account and of the client. So a guesser
- * elsewhere cannot lock the owner out, and unknown accounts are treated like others. Wrong one-time
- * codes are counted by account alone: only somebody who has the password can send one. Safe for any
- * thread.
+ * <p>Wrong passwords are counted per email address and client address. So an attacker elsewhere
+ * cannot lock the owner out, and unknown accounts are treated like others. Wrong one-time codes are
+ * counted per account only, because sending one requires the password. Safe for any thread.
  */
 final class CredentialCheck {
   /** Scripts and shared computers may log in at the same time. */
   static final int FREE_PASSWORDS = 10;
 
-  /** Short, because the owner may share the client's address with the guesser. */
+  /** Short, because the owner may share the client's address with the attacker. */
   static final Duration MAX_PASSWORD_DELAY = Duration.ofMinutes(1);
 
   static final int FREE_CODES = 5;
@@ -48,8 +47,8 @@ final class CredentialCheck {
   }
 
   /**
-   * Fails with {@link RefusedException} if the account is unknown, password or code are wrong, the
-   * account is disabled, or the client must wait.
+   * Fails with {@link RefusedException} if the account is unknown, the password or code is wrong,
+   * the account is disabled, or the client must wait.
    */
   CompletionStage<Checked> check(Credentials credentials, DirectoryCall directory) {
     return checkPassword(credentials, directory)

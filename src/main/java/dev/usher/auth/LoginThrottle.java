@@ -7,11 +7,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Slows down whoever guesses. Some attempts are free; then each must wait twice as long as the one
- * before, up to a maximum. A success clears the record.
+ * Throttles repeated failed logins. The first attempts are not delayed; then the delay doubles with
+ * each attempt, up to a maximum. A success clears the record.
  *
- * <p>Attempts are counted when they begin, so that many at the same time are slowed down as well.
- * Every node counts for itself and forgets at a restart. Safe for any thread.
+ * <p>Attempts are counted when they begin, so that concurrent attempts are throttled as well.
+ * Counts are per node and are lost on restart. Safe for any thread.
  */
 final class LoginThrottle {
   static final Duration FIRST_DELAY = Duration.ofSeconds(1);
@@ -19,7 +19,7 @@ final class LoginThrottle {
   /** After this time without an attempt the record is forgotten. */
   static final Duration MEMORY = Duration.ofHours(1);
 
-  /** Above this, the record whose last attempt is the oldest is forgotten. */
+  /** Above this limit, the record with the oldest last attempt is evicted. */
   static final int MAX_RECORDS = 100_000;
 
   private record Attempts(int count, long lastMs) {}
@@ -43,7 +43,7 @@ final class LoginThrottle {
     this.clock = clock;
   }
 
-  /** Counts an attempt, or returns how long it must wait. Zero: go on. */
+  /** Counts an attempt, or returns how long it must wait. Zero means that it may proceed. */
   synchronized Duration begin(String key) {
     long nowMs = clock.millis();
     var before = byKey.get(key);

@@ -120,7 +120,7 @@ public final class OperatorAccountActor extends AbstractBehavior<OperatorAccount
       case Refused refused ->
           switch (refused.reason()) {
             case "USER_EXISTS" -> {
-              // Another node was faster, or somebody else has registered the address.
+              // Another node was faster, or another user has registered the address.
               isAddressTaken = true;
               yield lookUp();
             }

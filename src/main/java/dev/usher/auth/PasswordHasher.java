@@ -44,7 +44,7 @@ public final class PasswordHasher {
   }
 
   /**
-   * @param memoryKib for new hashes; tests that are not about hashing save their time with less
+   * @param memoryKib for new hashes; tests that are not about hashing use less to run faster
    */
   PasswordHasher(Executor executor, int maxPending, SecureRandom random, int memoryKib) {
     this.executor = executor;

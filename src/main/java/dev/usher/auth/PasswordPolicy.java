@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Which passwords are allowed, after NIST SP 800-63B: a minimum length, and none that guessers try
- * first. No rules about kinds of characters, which only make passwords harder to remember.
+ * Password rules, following NIST SP 800-63B: a minimum length, and no easily guessed passwords. No
+ * rules about kinds of characters, which only make passwords harder to remember.
  */
 final class PasswordPolicy {
   static final int MIN_LENGTH = 8;
@@ -45,7 +45,7 @@ final class PasswordPolicy {
     }
   }
 
-  /** Whether a password can be that of an account. Others are not hashed. */
+  /** Whether the password has a valid length. Other passwords are not hashed. */
   static boolean hasValidLength(Secret password) {
     int length = length(password);
     return length >= MIN_LENGTH && length <= MAX_LENGTH;
@@ -54,7 +54,7 @@ final class PasswordPolicy {
   /** In characters. Very long input is not counted to its end. */
   private static int length(Secret password) {
     var text = password.value();
-    // A character has at most two chars.
+    // A code point takes at most two chars.
     return text.length() > 2 * MAX_LENGTH ? text.length() : text.codePointCount(0, text.length());
   }
 
@@ -89,7 +89,7 @@ final class PasswordPolicy {
     if (COMMON.contains(text) || text.equals(email) || text.codePoints().distinct().count() == 1) {
       return Optional.of(
           AuthErrors.passwordWeak(
-              "is one of the first that a guesser would try; choose another, for example several"
+              "is too easy to guess; choose another, for example several"
                   + " words"));
     }
     return Optional.empty();

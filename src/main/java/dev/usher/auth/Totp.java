@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.util.encoders.Base32;
 
 /**
- * One-time codes by time (RFC 6238), with the parameters that every authenticator app knows:
+ * Time-based one-time codes (RFC 6238), with the parameters that every authenticator app supports:
  * HMAC-SHA-1, six digits, 30 s. Recovery codes replace them when the device is lost.
  */
 final class Totp {
@@ -32,7 +32,7 @@ final class Totp {
   /** RFC 4226 §4 recommends 160 bits. */
   private static final int SECRET_BYTES = 20;
 
-  /** Codes of so many steps before and after the current one are accepted, for wrong clocks. */
+  /** Codes this many steps before or after the current step are accepted, for clock skew. */
   private static final int TOLERATED_STEPS = 1;
 
   private static final Pattern CODE = Pattern.compile("[0-9]{6}");
@@ -40,7 +40,7 @@ final class Totp {
 
   private static final int RECOVERY_CODES = 10;
 
-  /** In base32, 16 characters. Too many to guess, so a plain digest protects them. */
+  /** In base32, 16 characters. Too long to guess, so a plain digest is enough. */
   private static final int RECOVERY_CODE_BYTES = 10;
 
   private Totp() {}
@@ -49,7 +49,7 @@ final class Totp {
     return new Secret(base32(random, SECRET_BYTES));
   }
 
-  /** The bytes of a secret; empty if it has another form than {@link #newSecret}. */
+  /** The bytes of a secret; empty if its format differs from that of {@link #newSecret}. */
   static Optional<ByteString> decode(Secret secret) {
     return BASE32.matcher(secret.value()).matches()
         ? Optional.of(ByteString.copyFrom(Base32.decode(secret.value())))
@@ -89,7 +89,7 @@ final class Totp {
     return String.format(Locale.ROOT, "%06d", number % MODULUS);
   }
 
-  /** Adds what the code proves to {@code checked}. False if it is not a code of the account. */
+  /** Records the verified code in {@code checked}. False if it is not valid for the account. */
   static boolean check(
       AccountState account, Secret code, long timeMs, CheckedCredentials.Builder checked) {
     var typed = normalize(code);

@@ -63,10 +63,10 @@ import org.apache.pekko.actor.typed.Props;
  * The actors between the replicated groups and the client port: accounts, bookings, money, chat.
  */
 final class ApplicationActors {
-  /** Password hashes in progress or queued; above it logins fail with OVERLOADED. */
+  /** Password hashes in progress or queued; above this limit, logins fail with OVERLOADED. */
   private static final int MAX_PENDING_PASSWORDS = 64;
 
-  /** A node that starts needs its CPU to catch up and to serve buyers. */
+  /** Delayed, because a starting node needs its CPU to catch up and to serve buyers. */
   private static final Duration LANGUAGES_DELAY = Duration.ofSeconds(30);
 
   private static final RecoveryTask.Timing ORPHAN_TIMING =

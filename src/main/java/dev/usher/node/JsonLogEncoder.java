@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
  * card number, as the text format does. Used by logback.xml.
  */
 public final class JsonLogEncoder extends JsonEncoder {
-  /** A trace id (group 1) is kept: one in a hundred has as many digits in a row. */
+  /** A trace id (group 1) is kept: one in a hundred contains that many consecutive digits. */
   private static final Pattern TRACE_ID_OR_CARD_NUMBER =
       Pattern.compile("(\"" + TraceContext.LOG_KEY + "\": ?\"[0-9a-f]{32}\")|\\d{14,19}");
 

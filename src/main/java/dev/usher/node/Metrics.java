@@ -68,7 +68,7 @@ public final class Metrics implements AutoCloseable {
           TimeUnit.SECONDS,
           new ArrayBlockingQueue<>(MAX_WAITING_SCRAPES),
           Thread.ofPlatform().name("metrics").daemon().factory());
-  // Fields, because the registry has only weak references to what it observes.
+  // Fields, because the registry has only weak references to the objects it observes.
   private LongSupplier bytesWritten = () -> 0;
   private LongSupplier uptimeSeconds = () -> 0;
   private BooleanSupplier ready = () -> false;
@@ -156,7 +156,7 @@ public final class Metrics implements AutoCloseable {
   /**
    * {@link #scrape} on a thread of its own.
    *
-   * @throws java.util.concurrent.RejectedExecutionException if 8 others are waiting
+   * @throws java.util.concurrent.RejectedExecutionException if 8 other scrapes are waiting
    */
   CompletionStage<String> scrapeLater() {
     return CompletableFuture.supplyAsync(this::scrape, scraper);
@@ -222,7 +222,7 @@ public final class Metrics implements AutoCloseable {
     gauge(
         "usher.request.table",
         "bytes",
-        "Memory for the results that repeated requests get again.",
+        "Memory for the results kept for repeated requests.",
         replication.node().requestTableBytes().entrySet().stream()
             .map(group -> row(Tags.of("group", group.getKey().value()), group.getValue()))
             .toList());
@@ -251,7 +251,7 @@ public final class Metrics implements AutoCloseable {
 
   /**
    * @param nowMs this node's clock. The backlog has log time, from the leader's clock, so ages are
-   *     as exact as the clocks agree
+   *     accurate only as far as the clocks agree
    */
   void setPendingSettlements(
       Map<GroupId, Map<SettlementKind, SettlementBacklog>> backlogs, long nowMs) {

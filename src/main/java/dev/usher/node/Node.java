@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One node: starts its parts in the order of their dependencies and stops them in reverse. If one
- * cannot be started, those before it are stopped again. {@link #run} is the node as a process.
+ * One node: starts its parts in the order of their dependencies and stops them in reverse. If a
+ * part fails to start, the parts already started are stopped. {@link #run} is the node as a
+ * process.
  */
 public final class Node {
   /** Start failed: the configuration, a port or the disk. */

@@ -109,7 +109,7 @@ public record NodeSettings(
   }
 
   /**
-   * Reads a node's file; settings that it lacks have the defaults of conf/usher.conf.
+   * Reads a node's file; missing settings take their defaults from conf/usher.conf.
    *
    * @throws ConfigurationException if the file cannot be read or a setting is invalid
    */
@@ -134,7 +134,7 @@ public record NodeSettings(
     boolean isStripe = providerUrl.getHost().endsWith("stripe.com");
     if (isStripe && !providerUrl.getScheme().equals("https")) {
       throw new ConfigurationException(
-          "usher.payment.base-url must begin with https://, because requests have the secret key");
+          "usher.payment.base-url must begin with https://, because requests carry the secret key");
     }
     return new NodeSettings(
         self,
@@ -235,7 +235,7 @@ public record NodeSettings(
     return duration;
   }
 
-  /** The directory refuses longer sessions, so nobody could log in. */
+  /** The directory refuses longer sessions, so a larger value would make every login fail. */
   private static Duration sessionLifetime(Config config, String key) {
     var lifetime = positive(config, key);
     if (lifetime.compareTo(DirectoryLimits.MAX_SESSION_LIFETIME) > 0) {
@@ -274,7 +274,7 @@ public record NodeSettings(
     throw new ConfigurationException("usher." + setting + " is not an http or https URL: " + text);
   }
 
-  /** Every buyer's browser gets it, so a secret key must not be taken for it. */
+  /** This key is sent to every buyer's browser, so a secret key must be rejected. */
   private static String publishableKey(String text) {
     if (!text.matches("pk_[A-Za-z0-9_]{1,250}")) {
       throw new ConfigurationException(
@@ -355,7 +355,7 @@ public record NodeSettings(
       }
       if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
         throw new ConfigurationException(
-            "every user of this machine may read " + file + "; run: chmod o= " + file);
+            "every user of this machine can read " + file + "; run: chmod o= " + file);
       }
       return text;
     } catch (IOException e) {

@@ -15,16 +15,16 @@ import java.util.function.Supplier;
 
 /**
  * The operations port: {@code /live} (the process runs), {@code /ready} (200 if the node serves
- * clients, otherwise 503 with the reason), {@code /metrics} (Prometheus text format). A request has
- * a thread of its own, so those that are never completed do not delay others; they are closed after
- * {@value #MAX_REQUEST_SECONDS} s.
+ * clients, otherwise 503 with the reason), {@code /metrics} (Prometheus text format). Each request
+ * has its own thread, so incomplete requests do not delay others; they are closed after {@value
+ * #MAX_REQUEST_SECONDS} s.
  */
 public final class OperationsServer implements AutoCloseable {
   private static final String MAX_REQUEST_SECONDS = "10";
   private static final String MAX_CONNECTIONS = "256";
 
   static {
-    // The JDK's server reads these when it is used first.
+    // The JDK's server reads these on first use.
     System.setProperty("sun.net.httpserver.maxReqTime", MAX_REQUEST_SECONDS);
     System.setProperty("sun.net.httpserver.maxRspTime", MAX_REQUEST_SECONDS);
     System.setProperty("jdk.httpserver.maxConnections", MAX_CONNECTIONS);

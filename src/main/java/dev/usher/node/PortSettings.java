@@ -67,7 +67,7 @@ public record PortSettings(
       }
     }
 
-    /** Reads a setting of {@code listen}; what it lacks is taken from the advertised address. */
+    /** Reads a setting of {@code listen}; missing parts are taken from the advertised address. */
     static Address listen(Config listen, String name, Address advertised) {
       String text = listen.getString(name);
       if (text.isEmpty()) {
@@ -145,7 +145,7 @@ public record PortSettings(
               + name
               + " port would listen on "
               + address
-              + " without TLS, and whoever reaches it controls the cluster"
+              + " without TLS, and anyone who can reach it could control the cluster"
               + NEXT_STEP);
     }
   }

@@ -141,7 +141,7 @@ public final class ReplicatedGroups {
     return live.size() * 2 > members.size() ? live : Set.of();
   }
 
-  /** Size of the log directory on disk; files that are deleted meanwhile count as 0. */
+  /** Size of the log directory on disk; files that are deleted concurrently count as 0. */
   long logBytes() {
     try (var files = Files.walk(logDirectory(settings))) {
       return files.map(Path::toFile).filter(File::isFile).mapToLong(File::length).sum();

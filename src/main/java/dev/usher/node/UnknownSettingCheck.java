@@ -10,7 +10,7 @@ import java.util.TreeSet;
 
 /** Finds misspelt settings: those that conf/usher.conf does not have. */
 final class UnknownSettingCheck {
-  /** In conf/usher.conf they are comments, since they have no default. */
+  /** Settings without a default, which are commented out in conf/usher.conf. */
   private static final Set<String> REQUIRED =
       Set.of(
           "node.id",
@@ -44,7 +44,8 @@ final class UnknownSettingCheck {
    * Checks the content of a file.
    *
    * @param usher the file's settings over the defaults
-   * @throws NodeSettings.ConfigurationException for the first unknown name, with the nearest one
+   * @throws NodeSettings.ConfigurationException for the first unknown name, with the most similar
+   *     known name
    */
   static void check(Config usher, Config defaults) {
     var known = new TreeSet<>(REQUIRED);

@@ -7,17 +7,17 @@ import java.time.Duration;
  * its own way, with an actor's timer, a sleeping thread or a simulated clock.
  */
 public record Backoff(Duration first, Duration max) {
-  /** Reaches three weeks from a millisecond, and cannot overflow. */
+  /** Enough to grow from a millisecond to three weeks, without overflow. */
   private static final int MAX_DOUBLINGS = 31;
 
-  /** The pause after this number of failures in a row; zero without any. */
+  /** The pause after this number of consecutive failures; zero if there were none. */
   public Duration after(int failures) {
     return failures <= 0
         ? Duration.ZERO
         : limit(first.multipliedBy(1L << Math.min(failures - 1, MAX_DOUBLINGS)));
   }
 
-  /** The pause that follows this one; the first follows zero. */
+  /** The pause that follows the given one; {@code first} follows zero. */
   public Duration next(Duration pause) {
     return limit(pause.isZero() ? first : pause.multipliedBy(2));
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * What the code on a ticket says. Its text is a number in base 36, because a QR code holds digits
+ * The content of a ticket's code. Its text is a number in base 36, because a QR code holds digits
  * and upper-case letters in two thirds of the space of other text. The bytes of the number:
  *
  * <pre>
@@ -27,7 +27,7 @@ public record TicketCode(String eventId, String bookingId, String seatId) {
   private static final Pattern BOOKING_ID = Pattern.compile("b[0-9a-f]{32}");
   private static final int RADIX = 36;
 
-  /** With the longest ids there are. */
+  /** Allows for the longest possible ids. */
   private static final int MAX_CHARACTERS = 1_500;
 
   private static final Pattern TEXT = Pattern.compile("[0-9A-Z]{1," + MAX_CHARACTERS + "}");
@@ -38,13 +38,13 @@ public record TicketCode(String eventId, String bookingId, String seatId) {
   /** Issued by the cluster. Only the cluster knows whether it was cancelled or redeemed since. */
   public record Genuine(TicketCode ticket) implements Verification {}
 
-  /** Signed with none of the keys: made up, changed, or of another cluster. */
+  /** Signed with none of the keys: fabricated, altered, or from another cluster. */
   public record Forged() implements Verification {}
 
   /** Not the text of a ticket, or only a part of it. */
   public record Unreadable() implements Verification {}
 
-  /** The text for the QR code. The same ticket always has the same. */
+  /** The text for the QR code. The same ticket always yields the same text. */
   public String sign(TicketSigner signer) {
     if (!BOOKING_ID.matcher(bookingId).matches()) {
       throw new IllegalArgumentException("not the id of a booking: " + bookingId);

@@ -8,7 +8,7 @@ import org.bouncycastle.math.ec.rfc8032.Ed25519;
  * 15 times as fast as the JDK, and a booking may have 100 tickets.
  */
 public final class TicketSigner {
-  /** Of the private key, and of the public one. */
+  /** Length of the private key, and of the public key. */
   public static final int BYTES = Ed25519.SECRET_KEY_SIZE;
 
   static final int SIGNATURE_BYTES = Ed25519.SIGNATURE_SIZE;
@@ -45,12 +45,12 @@ public final class TicketSigner {
     return publicKey.clone();
   }
 
-  /** Writes the signature of the first {@code length} bytes behind them. */
+  /** Writes the signature of the first {@code length} bytes directly after them. */
   void sign(byte[] message, int length) {
     Ed25519.sign(privateKey, 0, publicKey, 0, message, 0, length, message, length);
   }
 
-  /** Whether the signature behind the first {@code length} bytes was made with this key. */
+  /** Whether the signature after the first {@code length} bytes was made with this key. */
   static boolean verify(byte[] publicKey, byte[] message, int length) {
     return publicKey.length == Ed25519.PUBLIC_KEY_SIZE
         && Ed25519.verify(message, length, publicKey, 0, message, 0, length);

@@ -38,8 +38,8 @@ import org.bouncycastle.util.IPAddress;
 
 /**
  * Issues the certificates of a cluster's nodes and clients. Its own files are {@code ca.crt} and
- * {@code ca.key}, in the directory of those that it issues. Only {@code ca.crt} is needed to accept
- * certificates; whoever has {@code ca.key} can join the cluster.
+ * {@code ca.key}, in the same directory as the certificates it issues. Only {@code ca.crt} is
+ * needed to accept certificates; anyone with {@code ca.key} can join the cluster.
  */
 public final class CertificateAuthority {
   /** Usual lifetime of an authority. */
@@ -112,7 +112,7 @@ public final class CertificateAuthority {
             "missing "
                 + file
                 + "; create the authority with `usher cert create-ca`, or name the directory that"
-                + " has it");
+                + " contains it");
       }
     }
     var key = PemFiles.privateKey(keyFile, PemFiles.read(keyFile));
@@ -125,8 +125,8 @@ public final class CertificateAuthority {
   }
 
   /**
-   * Issues a certificate with which a node identifies itself to other nodes and to clients. It also
-   * counts for localhost.
+   * Issues a certificate with which a node identifies itself to other nodes and to clients. It is
+   * also valid for localhost.
    *
    * @param node the node's id, {@code usher.node.id}
    * @param hosts host names and IP addresses at which nodes and clients reach it

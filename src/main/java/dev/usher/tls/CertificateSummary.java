@@ -13,9 +13,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A certificate file for people to read.
+ * A human-readable summary of a certificate file.
  *
- * @param names host names and IP addresses for which it counts
+ * @param names host names and IP addresses for which it is valid
  * @param problem why it cannot be used; empty if it can
  */
 public record CertificateSummary(
@@ -37,7 +37,7 @@ public record CertificateSummary(
       return certificates.stream().map(file -> of(file, authorities, now)).toList();
     } catch (IOException e) {
       throw new TlsException(
-          "cannot read the directory " + directory + "; name that of the certificates with --dir",
+          "cannot read the directory " + directory + "; name the certificate directory with --dir",
           e);
     }
   }

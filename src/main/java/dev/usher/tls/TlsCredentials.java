@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A certificate with its private key, and the authorities whose certificates are accepted. Changed
- * files count for new connections within {@link #CHECK_INTERVAL}; while they do not fit together,
- * the old ones stay in use. Thread-safe.
+ * files apply to new connections within {@link #CHECK_INTERVAL}; while they do not match each
+ * other, the old ones stay in use. Thread-safe.
  */
 public final class TlsCredentials implements AutoCloseable {
   /**
@@ -238,7 +238,7 @@ public final class TlsCredentials implements AutoCloseable {
     }
   }
 
-  /** Offers the one key to everybody. */
+  /** Offers the same key to every peer. */
   private final class CurrentKey extends X509ExtendedKeyManager {
     private static final String ALIAS = "usher";
 

@@ -77,7 +77,7 @@ public final class CallTracer implements AutoCloseable {
       Optional<String> traceparent,
       Function<Throwable, String> errorType,
       Supplier<CompletionStage<T>> call) {
-    // Without tracestate: it is a stranger's text, and would be in every span.
+    // Without tracestate: it is untrusted text, and would be in every span.
     var caller =
         W3CTraceContextPropagator.getInstance()
             .extract(

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
 /**
- * The span for which a thread works. Stages that this class returns are completed in the context
+ * The span that a thread is working in. Stages that this class returns are completed in the context
  * that asked for them, so a trace follows a chain of stages from thread to thread. An actor keeps
  * its context in a field. Log lines have the trace's id.
  *
@@ -61,9 +61,9 @@ public final class TraceContext {
 
   /**
    * Records the wait for another part, such as a Raft group. The request is made outside the trace,
-   * because that part may go on to work for other calls.
+   * because that part may then work for other calls.
    *
-   * @param target with {@code operation} the span's name, so one of a few values
+   * @param target with {@code operation} the span's name, so it must have few distinct values
    */
   public static <T> CompletionStage<T> waitFor(
       String operation, String target, Supplier<CompletionStage<T>> request) {

@@ -14,11 +14,11 @@ import java.util.Optional;
 
 /**
  * Checks that no line of an {@link AuditLog} was changed, added or removed since it was written.
- * Cannot find removed lines at both ends, nor a chain that was computed anew: for that, compare
- * {@link #lastSha256} with a copy kept elsewhere.
+ * Cannot detect lines removed from either end, or a recomputed chain: for that, compare {@link
+ * #lastSha256} with a copy kept elsewhere.
  *
  * @param firstTime of the oldest record that rotation has left; empty without records
- * @param lastSha256 of the last line; the next one will have it
+ * @param lastSha256 of the last line; the next line will contain it
  * @param problem file and line of the first break; empty if the log is intact
  */
 public record AuditCheck(
@@ -76,7 +76,7 @@ public record AuditCheck(
         Optional.of(file + ", line " + line + " " + what));
   }
 
-  /** Of a line without its end. One character is one byte. */
+  /** Hashes a line without its terminator. One character is one byte. */
   static String sha256(String line) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");

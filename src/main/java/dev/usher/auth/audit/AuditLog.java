@@ -27,21 +27,22 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Appends records to files of JSON lines. Each line has the SHA-256 of the line before it, so a
- * changed or missing line is found ({@link AuditCheck}).
+ * changed or missing line is detected ({@link AuditCheck}).
  *
  * <p>No record is dropped: callers {@linkplain #reserve reserve} a place before they act, and are
- * refused when there is none, or when the disk does not take the records. A writer thread appends
- * them and forces many at once. What cannot be written stays in memory and is tried again. Only a
- * process that ends in this state loses records, and its log says how many. Safe for any thread.
+ * refused when there is none, or when the disk cannot be written. A writer thread appends the
+ * records and forces them in batches. Records that cannot be written stay in memory and are
+ * retried. Only a process that ends in this state loses records, and its log says how many. Safe
+ * for any thread.
  */
 public final class AuditLog implements AutoCloseable {
-  /** Records that wait for the disk, of at most about 2 KiB. */
+  /** Limit of records waiting to be written, each at most about 2 KiB. */
   static final int MAX_PENDING = 4096;
 
-  /** Characters of a value; longer ones are cut. */
+  /** Maximum characters in a value; longer values are truncated. */
   private static final int MAX_VALUE_LENGTH = 300;
 
-  /** The log's size is that of so many full files. The oldest are deleted for a new one. */
+  /** The log's size is divided into this many files. The oldest are deleted to make room. */
   static final int MAX_FILES = 16;
 
   private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
@@ -53,11 +54,11 @@ public final class AuditLog implements AutoCloseable {
       JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
   /**
-   * What happened.
+   * One audited action.
    *
    * @param actor resource name of the caller; empty if unknown
    * @param action the API method
-   * @param subject what it was done to; empty if there is nothing more to say
+   * @param subject the target of the action; empty if there is none to name
    * @param clientAddress where the call came from
    * @param outcome OK or an error reason
    */
@@ -115,8 +116,8 @@ public final class AuditLog implements AutoCloseable {
   }
 
   /**
-   * Reserves a place for one record, which must follow. False if the disk does not take records, or
-   * too many wait for it: then the action must not begin.
+   * Reserves a place for one record, which must follow. False if the disk cannot be written or too
+   * many records are pending; the action must then not begin.
    */
   public boolean reserve() {
     return !isFailing && !isClosed && places.tryAcquire();
@@ -178,7 +179,7 @@ public final class AuditLog implements AutoCloseable {
     return isFailing;
   }
 
-  /** Writes what was appended, unless the disk does not take it. */
+  /** Writes the pending records, unless the disk cannot be written. */
   @Override
   public void close() {
     isClosed = true;
@@ -195,7 +196,7 @@ public final class AuditLog implements AutoCloseable {
     }
   }
 
-  /** The files of one log, {@code 00000001.jsonl} and so on. For one thread. */
+  /** The files of one log, {@code 00000001.jsonl} and so on. Not thread-safe. */
   static final class AuditFiles {
     private static final String SUFFIX = ".jsonl";
 
@@ -237,7 +238,7 @@ public final class AuditLog implements AutoCloseable {
       return files;
     }
 
-    /** Without the last line if its end is missing. One byte is one character. */
+    /** Omits the last line if it has no terminator. One byte is one character. */
     static String completeLines(Path path) throws IOException {
       var content = Files.readString(path, StandardCharsets.ISO_8859_1);
       return content.substring(0, content.lastIndexOf('\n') + 1);
@@ -268,7 +269,7 @@ public final class AuditLog implements AutoCloseable {
     /**
      * Appends the first records, up to the end of the file, and forces them to the disk.
      *
-     * @return how many. After a failure none is in the file
+     * @return the number of records appended. After a failure none of them is in the file
      */
     private int append(List<Pending> records, long maxBytes) throws IOException {
       if (bytes >= maxBytes) {

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 /**
  * The two audit logs of a node.
  *
- * @param access sign-ups, logins and refused calls. Anybody can cause them, so they have a log of
- *     their own: a flood of them must not push out the others
- * @param changes what users with a session changed: accounts, and everything that staff does
+ * @param access sign-ups, logins and refused calls. Anyone can cause them, so they have a log of
+ *     their own: a flood of them must not push out other records
+ * @param changes changes made by users with a session: account changes, and all staff actions
  */
 public record AuditLogs(AuditLog access, AuditLog changes) implements AutoCloseable {
   /**

@@ -3,7 +3,7 @@
  *
  * <p>Start with {@link dev.usher.auth.audit.AuditLog}; {@link dev.usher.auth.audit.AuditCheck}
  * finds changed files. Depends on no other package. Records have no passwords, tokens, names or
- * e-mail addresses, so an account can be erased without touching them.
+ * email addresses, so an account can be erased without touching them.
  */
 @NullMarked
 package dev.usher.auth.audit;

@@ -49,7 +49,7 @@ final class ClusterMembershipActor {
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(2);
 
-  /** A minute, after which a clustered system that others have accepted is started anew. */
+  /** After this many timeouts (one minute), an accepted clustered system is restarted. */
   private static final int MAX_JOIN_TIMEOUTS = 30;
 
   private static final Duration PEER_CHECK_INTERVAL = Duration.ofSeconds(2);
@@ -175,7 +175,7 @@ final class ClusterMembershipActor {
       return seeking();
     }
     // Joining is accepted. Becoming Up waits for the unreachable members of the cluster. But if the
-    // others have removed this node meanwhile, they tell it nothing any more.
+    // others have removed this node meanwhile, they no longer notify it.
     joinTimeouts++;
     timers.startSingleTimer(new JoinTimeout(), JOIN_TIMEOUT);
     return instance.isLost() || joinTimeouts == MAX_JOIN_TIMEOUTS
@@ -262,8 +262,8 @@ final class ClusterMembershipActor {
     static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * Limit for a clustered system to terminate. Long, because the machine may be too busy for
-     * heartbeats: ending the process would cost it more, and stop replicas that work.
+     * Timeout for a clustered system to terminate. Long, because the machine may be too busy for
+     * heartbeats: ending the process would add load and stop healthy replicas.
      */
     static final Duration TERMINATION_TIMEOUT = Duration.ofMinutes(2);
 

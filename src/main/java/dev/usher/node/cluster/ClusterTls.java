@@ -13,7 +13,7 @@ import scala.Option;
 
 /**
  * Mutual TLS for Pekko's remoting. Accepts members of the cluster only, by the names in their
- * certificates. Which of them it is does not matter here: they share all shards.
+ * certificates. The member's identity does not matter here: all members share all shards.
  */
 public class ClusterTls implements SSLEngineProvider {
   private final SSLContext context;
@@ -53,6 +53,7 @@ public class ClusterTls implements SSLEngineProvider {
     Set<String> names = TlsCredentials.peerNames(session);
     return names.stream().filter(NodeId::isValid).map(NodeId::new).anyMatch(isMember)
         ? Option.empty()
-        : Option.apply(new SSLException("the certificate for " + names + " is not of a member"));
+        : Option.apply(
+            new SSLException("the certificate for " + names + " does not belong to a member"));
   }
 }

@@ -93,7 +93,7 @@ public final class ClusteredSystem {
     }
   }
 
-  /** What this node knows about the others, from Raft. A failed stage means unknown. */
+  /** This node's view of the other nodes, from Raft. A failed stage means unknown. */
   public interface ClusterPeers {
     /** Cluster addresses in the status of the other nodes. */
     CompletionStage<List<String>> clusterAddresses();
@@ -272,7 +272,7 @@ public final class ClusteredSystem {
 
   /** One incarnation of the clustered actor system. */
   record ClusterSystemInstance(ActorSystem<Void> system, Cluster cluster) {
-    /** Twice as long as Pekko waits for messages that are on the way. */
+    /** Twice as long as Pekko waits for messages in flight. */
     private static final Duration STREAMS_TIMEOUT = Duration.ofSeconds(2);
 
     /**
@@ -305,8 +305,8 @@ public final class ClusteredSystem {
     }
 
     /**
-     * Pekko closes its port after the streams of all its connections have ended. With TLS, one may
-     * miss the signal to end, and live as long as the other node (decision 98).
+     * Pekko closes its port after the streams of all its connections have ended. With TLS, a stream
+     * may miss the signal to end, and live as long as the other node (decision 98).
      */
     private static CompletionStage<Done> endStreamsLater(ActorSystem<Void> system) {
       var streams = Adapter.toClassic(system).actorSelection("/system/Materializers/*");
