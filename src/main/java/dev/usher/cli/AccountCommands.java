@@ -48,7 +48,7 @@ final class AccountCommands {
       header = "Create an account.",
       description = {
         "",
-        "Passwords have 8 to 128 characters, and at least 15 for other roles than customer.",
+        "Passwords have 8 to 128 characters, and at least 15 for roles other than customer.",
       },
       footer = {
         "",
@@ -150,7 +150,7 @@ final class AccountCommands {
         cli.terminal().out().println(session.getToken());
         return ExitCode.OK;
       }
-      // Without the token: terminals and CI systems keep what is printed.
+      // Omit the token: terminals and CI systems record output.
       return print(
           session.toBuilder().clearToken().build(),
           () -> "Logged in as " + email + ". Session saved in " + cli.sessions().file());

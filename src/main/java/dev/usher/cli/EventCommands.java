@@ -232,14 +232,14 @@ final class EventCommands {
     @Option(
         names = "--minutes",
         paramLabel = "N",
-        description = "How long the performance lasts, with intervals.",
+        description = "Length of the performance, including intervals.",
         order = 8)
     int minutes;
 
     @Option(
         names = "--doors",
         paramLabel = "TIME",
-        description = "When visitors are let in, like --start.",
+        description = "Time the doors open, in the same format as --start.",
         order = 9)
     Optional<String> doors = Optional.empty();
 
@@ -404,7 +404,7 @@ final class EventCommands {
     @Option(
         names = "--accessibility",
         paramLabel = "TEXT",
-        description = "How to get in with a wheelchair.",
+        description = "Information on wheelchair access.",
         order = 5)
     Optional<String> accessibility = Optional.empty();
 

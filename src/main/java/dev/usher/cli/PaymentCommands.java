@@ -297,7 +297,7 @@ final class PaymentCommands {
   static CommandGroup settlementGroup(CliContext cli) {
     return CommandGroup.of(
         "settlement",
-        "Captures, voids and refunds of bookings that are still to be made.",
+        "Manage pending captures, voids and refunds of bookings.",
         new ListSettlements(cli),
         new WriteOffSettlement(cli));
   }
@@ -307,7 +307,7 @@ final class PaymentCommands {
       header = "List pending settlements, oldest first.",
       description = {
         "",
-        "They are made automatically. A refund that the buyer's bank returned is not: pay the buyer"
+        "They run automatically, except refunds that the buyer's bank returned: pay the buyer"
             + " another way, then write it off.",
         "",
         "Requires the role finance or operator."
@@ -347,7 +347,7 @@ final class PaymentCommands {
 
   @Command(
       name = "write-off",
-      header = "End a void or refund that cannot be made.",
+      header = "Write off a void or refund that cannot be completed.",
       description = {"", "Moves no money. Requires the role finance."},
       footer = {
         "",
@@ -362,7 +362,7 @@ final class PaymentCommands {
         names = "--reason",
         paramLabel = "TEXT",
         required = true,
-        description = "Why it is not made; kept with the booking.")
+        description = "Reason for the write-off; stored with the booking.")
     String reason = "";
 
     WriteOffSettlement(CliContext cli) {

@@ -71,7 +71,8 @@ final class PaymentOptions {
   /**
    * The payment method's name. Creates the payment method if a new card was given.
    *
-   * @param requestId the command's, so that a repeated command creates the card only once
+   * @param requestId the command's request id, so that a repeated command creates the card only
+   *     once
    */
   String resolve(CliContext cli, UsherClient client, String requestId) {
     if (choice.paymentMethod.isPresent()) {

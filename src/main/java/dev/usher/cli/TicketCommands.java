@@ -53,7 +53,7 @@ final class TicketCommands {
   @Command(
       name = "tickets",
       header = "Show the tickets of a booking with their codes.",
-      description = {"", "A code is the text of the ticket's QR code. Whoever has it can enter."},
+      description = {"", "A code is the text of the ticket's QR code. Anyone who has it can enter."},
       footer = {"", "Example:", "  usher tickets events/hamlet/bookings/b52…"})
   static final class ListTickets extends ApiCommand {
     @Mixin
@@ -135,7 +135,7 @@ final class TicketCommands {
                   cli, client, BookingServiceGrpc.getRedeemTicketMethod(), request.build()));
         }
       } finally {
-        // Also when a later ticket was rejected.
+        // Runs even if a later ticket was rejected.
         if (!redeemed.isEmpty()) {
           print(redeemed, () -> text(redeemed));
         }
@@ -184,7 +184,7 @@ final class TicketCommands {
       header = "Save the public keys for `usher ticket verify`.",
       description = {
         "",
-        "The keys are no secret. Copy the file to the devices that have to verify tickets."
+        "The keys are not secret. Copy the file to the devices that verify tickets."
       })
   static final class SaveKeys extends ApiCommand {
     SaveKeys(CliContext cli) {
@@ -220,8 +220,8 @@ final class TicketCommands {
       header = "Sign tickets with a new key.",
       description = {
         "",
-        "Tickets that buyers have saved or printed stay valid until the events that exist now are"
-            + " over. Run `usher ticket keys` again for the devices that verify tickets.",
+        "Tickets that buyers have saved or printed stay valid until all existing events are over."
+            + " Run `usher ticket keys` again for the devices that verify tickets.",
         "",
         "Requires the role operator."
       })
@@ -229,8 +229,8 @@ final class TicketCommands {
     @Option(
         names = "--revoke",
         description =
-            "Make all saved and printed tickets invalid at once, because somebody may have read a"
-                + " key. Buyers have to open their tickets again.")
+            "Invalidate all saved and printed tickets immediately, if a key may have leaked."
+                + " Buyers have to open their tickets again.")
     boolean revoke;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -258,8 +258,8 @@ final class TicketCommands {
           .filter(TicketKey::hasExpireTime)
           .map(TicketKey::getExpireTime)
           .max(Timestamps.comparator())
-          .map(last -> "New key. Tickets with an older one are valid until " + Times.text(last))
-          .orElse("New key. Tickets with an older one are not valid any more.");
+          .map(last -> "New key. Tickets signed with an older key are valid until " + Times.text(last))
+          .orElse("New key. Tickets signed with an older key are no longer valid.");
     }
   }
 
@@ -268,8 +268,8 @@ final class TicketCommands {
       header = "Verify the code of a ticket without a connection.",
       description = {
         "",
-        "Tells whether the cluster issued the ticket, and for which event and seat. Whether it was"
-            + " cancelled or redeemed since then, only `usher redeem` knows.",
+        "Checks whether the cluster issued the ticket, and for which event and seat. Only `usher"
+            + " redeem` can detect that it has since been cancelled or redeemed.",
         "",
         "Needs the keys that `usher ticket keys` saves. Exit code 3: the ticket is not genuine."
       })
@@ -282,7 +282,7 @@ final class TicketCommands {
     @Option(
         names = "--keys",
         paramLabel = "FILE",
-        description = "Saved keys (default: those of `usher ticket keys`).")
+        description = "Saved keys (default: those saved by `usher ticket keys`).")
     Optional<Path> keys = Optional.empty();
 
     private final CliContext cli;
@@ -310,11 +310,11 @@ final class TicketCommands {
         case TicketCode.Forged forged ->
             throw new CliException(
                 ExitCode.REFUSED,
-                "not genuine: the code was signed with none of the saved keys. If the cluster is"
-                    + " new, repeat usher ticket keys");
+                "not genuine: the code was not signed with any saved key. If the cluster is new,"
+                    + " run usher ticket keys again");
         case TicketCode.Unreadable unreadable ->
             throw new CliException(
-                ExitCode.REFUSED, "not the complete code of a ticket; scan it again");
+                ExitCode.REFUSED, "not a complete ticket code; scan it again");
       };
     }
 

@@ -36,7 +36,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code usher user …}: the life of an account. */
+/** {@code usher user …}: account management. */
 final class UserCommands {
   private static final String ME = "me";
 
@@ -60,7 +60,7 @@ final class UserCommands {
         new Erase(cli));
   }
 
-  /** The name of an account that is given by email address, id, name or {@code me}. */
+  /** Resolves an email address, id, name or {@code me} to the account's resource name. */
   private static String resolve(UsherClient client, String user) {
     if (!user.contains("@")) {
       return ShortNames.expand("users", user);
@@ -157,7 +157,7 @@ final class UserCommands {
     }
   }
 
-  /** A command for one account; by default that of the caller. */
+  /** A command for one account; by default the caller's. */
   abstract static class OwnOrOther extends ApiCommand {
     @Parameters(
         arity = "0..1",
@@ -220,8 +220,9 @@ final class UserCommands {
       header = "Replace the roles of an account.",
       description = {
         "",
-        "If the account gets a new role, its sessions end. Accounts with other roles than customer"
-            + " need a password of 15 characters or a second factor; the next login asks for it.",
+        "If the account gets a new role, its sessions end. Accounts with roles other than"
+            + " customer need a password of 15 characters or a second factor; the next login asks"
+            + " for it.",
       },
       footer = {"", "Example:", "  usher user roles gate@example.org gate,box-office"})
   static final class Roles extends Update {
@@ -271,7 +272,7 @@ final class UserCommands {
 
   @Command(
       name = "change-password",
-      header = "Replace your password, also a temporary one.",
+      header = "Change your password, or replace a temporary one.",
       description = {"", "Ends your other sessions."},
       footer = {
         "",
@@ -297,7 +298,7 @@ final class UserCommands {
 
     @Override
     protected int run(UsherClient client) {
-      // Whoever is logged in need not type the address.
+      // A logged-in user need not type the address.
       if (credentials.email.isEmpty()) {
         credentials.email = cli.sessions().load().map(SessionStore.SavedSession::email);
       }
@@ -396,7 +397,7 @@ final class UserCommands {
 
   @Command(
       name = "end-sessions",
-      header = "End the sessions of an account, but not the one of this command.",
+      header = "End the sessions of an account, except the current session.",
       footer = {"", "Example:", "  usher user end-sessions ada@example.org"})
   static final class EndSessions extends OwnOrOther {
     @Option(
@@ -438,10 +439,10 @@ final class UserCommands {
 
   @Command(
       name = "enable-totp",
-      header = "Protect your logins with one-time codes of an authenticator app.",
+      header = "Protect your logins with one-time codes from an authenticator app.",
       description = {
         "",
-        "Any app for TOTP will do. Logins then need a code, or one of the recovery codes that this"
+        "Any TOTP app works. Logins then need a code, or one of the recovery codes that this"
             + " command prints.",
       })
   static final class EnableTotp extends ApiCommand {
@@ -472,9 +473,9 @@ final class UserCommands {
                   AccountCommands.CredentialOptions.read(cli, passwordFile, "Your password: "))
               .setTotpCode(
                   cli.terminal()
-                      .ask("Code that the app shows: ")
+                      .ask("Code from the app: ")
                       .or(cli.terminal()::readLine)
-                      .orElseThrow(() -> CliException.usage("missing code of the app")));
+                      .orElseThrow(() -> CliException.usage("missing code from the app")));
       var enabled = client.call(AuthServiceGrpc.getEnableTotpMethod(), request.build());
       return print(
           enabled,
@@ -488,7 +489,7 @@ final class UserCommands {
 
   @Command(
       name = "disable-totp",
-      header = "Remove the second factor, for example of a lost device.",
+      header = "Remove the second factor, for example after losing a device.",
       description = {"", "Needs your password for your own account."})
   static final class DisableTotp extends OwnOrOther {
     @Option(
@@ -521,15 +522,15 @@ final class UserCommands {
       description = {
         "",
         "Deletes email address, name, password, sessions and saved cards. Bookings stay valid and"
-            + " counted, but belong to nobody known. The log and old backups keep the data for some"
-            + " time: see docs/operations.md.",
+            + " are still counted, but become anonymous. The log and old backups keep the data"
+            + " for some time: see docs/operations.md.",
       },
       footer = {"", "Example:", "  usher user erase ada@example.org"})
   static final class Erase extends ApiCommand {
     @Parameters(paramLabel = "USER", description = "Email address or id, or me.")
     String user = "";
 
-    @Option(names = "--yes", description = "Do not ask.", order = 1)
+    @Option(names = "--yes", description = "Do not ask for confirmation.", order = 1)
     boolean yes;
 
     Erase(CliContext cli) {
@@ -541,7 +542,7 @@ final class UserCommands {
       var name = resolve(client, user);
       if (!yes
           && !cli.terminal()
-              .ask("Erase " + user + " for good? Type yes: ")
+              .ask("Erase " + user + " permanently? Type yes: ")
               .equals(Optional.of("yes"))) {
         throw CliException.usage("nothing was erased; confirm with 'yes' or --yes");
       }

@@ -80,7 +80,7 @@ public final class UsherCli {
   /**
    * Runs one command line in this process.
    *
-   * @param tools constructors of further commands, listed last in the help
+   * @param tools constructors of additional commands, listed last in the help
    * @return the exit code, see {@link ExitCode}
    */
   public static int run(String[] args, List<Function<CliContext, Object>> tools) {
@@ -124,8 +124,8 @@ public final class UsherCli {
   }
 
   /**
-   * Only the command that the arguments begin with, because picocli reads annotations slowly.
-   * Without one, all are needed for the help and for suggestions.
+   * Builds only the command named by the arguments, because picocli reads annotations slowly. If
+   * none is named, all are needed for help and suggestions.
    */
   private static Map<String, List<Object>> neededFor(String[] args, Map<String, List<Object>> all) {
     for (var section : all.entrySet()) {

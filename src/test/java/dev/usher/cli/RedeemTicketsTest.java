@@ -145,7 +145,7 @@ class RedeemTicketsTest {
                 request -> request.getRevokeOldKeys() ? revoked : rotated))) {
       assertThat(run(node, "", "ticket", "rotate-key").out()).contains("are valid until 2030-03-1");
       assertThat(run(node, "", "ticket", "rotate-key", "--revoke").out())
-          .contains("not valid any more");
+          .contains("no longer valid");
     }
   }
 

@@ -34,14 +34,15 @@ public final class CallFailedException extends RuntimeException {
   private final transient Optional<Duration> retryDelay;
 
   /**
-   * Reasons for failures without an answer. No other node can help, unless it is set up otherwise.
+   * Reasons for failures without a response. Another node helps only if it is configured
+   * differently.
    */
   static final String CERTIFICATE_NOT_TRUSTED = "CERTIFICATE_NOT_TRUSTED";
 
   static final String TLS_NOT_SUPPORTED = "TLS_NOT_SUPPORTED";
   static final String TLS_REQUIRED = "TLS_REQUIRED";
 
-  /** How Netty reports an alert of TLS where it expected HTTP/2. */
+  /** How Netty reports a TLS alert where it expected HTTP/2. */
   private static final String TLS_RECORD = "Hex dump for first 5 bytes: 1503";
 
   /** An error in one field of the request, or at one position of an imported file. */
@@ -135,7 +136,7 @@ public final class CallFailedException extends RuntimeException {
     if (description == null) {
       return status.getCode().name();
     }
-    // gRPC's own text has the state of its connections.
+    // gRPC's own message includes the state of its connections.
     return description.contains("CallOptions deadline") ? "no answer in time" : description;
   }
 
@@ -177,7 +178,7 @@ public final class CallFailedException extends RuntimeException {
     return retryDelay;
   }
 
-  /** Whether TLS is set up differently here and at the node, so that a later retry cannot help. */
+  /** Whether the TLS settings of client and node differ, so that retrying cannot help. */
   boolean isTlsProblem() {
     return reason.equals(CERTIFICATE_NOT_TRUSTED)
         || reason.equals(TLS_NOT_SUPPORTED)

@@ -27,7 +27,7 @@ public final class NodeChannels implements AutoCloseable {
   private final Optional<SslContext> tls;
   private final ClientTls settings;
 
-  /** With TLS to other machines only. */
+  /** Uses TLS only for nodes on other machines. */
   public NodeChannels(List<NodeAddress> nodes) {
     this(nodes, ClientTls.DEFAULT);
   }

@@ -5,7 +5,7 @@ import dev.usher.cli.term.Terminal;
 import java.util.Map;
 
 /**
- * What every command gets from its process.
+ * The process environment that every command receives.
  *
  * @param environment the environment variables
  * @param clock times calls and retries

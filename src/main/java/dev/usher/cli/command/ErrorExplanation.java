@@ -52,7 +52,7 @@ public record ErrorExplanation(
           Map.entry("TOTP_CODE_INVALID", "Wait for the next code, or use a recovery code"),
           Map.entry("PASSWORD_EXPIRED", "Choose a new password: usher user change-password"),
           Map.entry("USER_DISABLED", "Ask an operator: usher user enable USER"),
-          Map.entry("LAST_OPERATOR", "Name another operator first: usher user roles USER operator"),
+          Map.entry("LAST_OPERATOR", "Appoint another operator first: usher user roles USER operator"),
           Map.entry("SESSION_REQUIRED", "Log in: usher login"),
           Map.entry("SESSION_EXPIRED", "Log in again: usher login"),
           Map.entry("SESSION_REVOKED", "Log in again: usher login"),
@@ -68,12 +68,12 @@ public record ErrorExplanation(
           Map.entry("MEMBER_NOT_POSSIBLE", "Check the members: usher cluster status"),
           Map.entry("NO_LEADER", "Try again in a moment. To see the nodes: usher cluster status"),
           Map.entry("PROVIDER_UNAVAILABLE", "Try again in a moment"),
-          Map.entry("TLS_REQUIRED", "Name the certificate of the cluster's authority: --ca FILE"),
+          Map.entry("TLS_REQUIRED", "Specify the certificate of the cluster's authority: --ca FILE"),
           Map.entry("TLS_NOT_SUPPORTED", "Call these nodes without TLS: --tls=off"),
           Map.entry(
               "CERTIFICATE_NOT_TRUSTED",
-              "Name the certificate of the cluster's authority with --ca FILE, and call the node by"
-                  + " a host name in its certificate"));
+              "Specify the certificate of the cluster's authority with --ca FILE, and call the"
+                  + " node by a host name in its certificate"));
 
   public static ErrorExplanation of(CallFailedException e) {
     var details = new ArrayList<String>();
@@ -87,7 +87,7 @@ public record ErrorExplanation(
         exitCode(e), e.reason(), String.valueOf(e.getMessage()), List.copyOf(details), nextStep(e));
   }
 
-  /** When another buyer took the seat; empty for other errors. */
+  /** Describes when another buyer took the seat; empty for other errors. */
   private static Optional<String> receipt(Map<String, String> metadata) {
     var later = metadata.getOrDefault("laterMillis", "");
     if (!later.matches("[0-9]{1,18}")) {
@@ -125,8 +125,8 @@ public record ErrorExplanation(
     }
     return switch (e.code()) {
       case UNAVAILABLE, DEADLINE_EXCEEDED ->
-          "Start a local cluster with bin/start-node.sh, or name a running one with --nodes, and"
-              + " with --ca if it uses TLS";
+          "Start a local cluster with bin/start-node.sh, or specify a running one with --nodes,"
+              + " and with --ca if it uses TLS";
       case UNAUTHENTICATED -> "Log in: usher login";
       case UNIMPLEMENTED -> "Use the same version of usher as the nodes";
       default -> "";

@@ -38,7 +38,7 @@ public final class TlsOptions {
   @Option(names = "--key", paramLabel = "FILE", description = "Private key of --cert.", order = 106)
   Optional<Path> key = Optional.empty();
 
-  /** Throws IllegalArgumentException if the options do not fit together. */
+  /** Throws IllegalArgumentException if the options are inconsistent. */
   public ClientTls settings(Map<String, String> environment) {
     return new ClientTls(
         always.map(value -> value == Switch.ON),

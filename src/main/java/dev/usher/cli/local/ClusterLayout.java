@@ -247,7 +247,7 @@ public record ClusterLayout(
     return memberNodes().stream().map(ProcessSpec::clientAddress).toList();
   }
 
-  /** The sandbox and the {@link #memberNodes}, in the order of their start. */
+  /** The sandbox and the {@link #memberNodes}, in start order. */
   public List<ProcessSpec> processes() {
     return Stream.concat(Stream.of(sandbox), memberNodes().stream()).toList();
   }

@@ -61,7 +61,7 @@ public final class LocalCluster implements AutoCloseable {
    * Starts the sandbox and all nodes that are not running, and waits until they are ready. If one
    * fails, stops everything that this call started.
    *
-   * @param progress receives what the start is waiting for
+   * @param progress receives what startup is waiting for
    * @throws LocalClusterException if a process fails to start
    */
   public void start(Consumer<String> progress) {
@@ -275,7 +275,7 @@ public final class LocalCluster implements AutoCloseable {
                 names.add(spec.name());
                 process.destroy();
                 if (isFrozen(spec)) {
-                  resume(spec); // or it would not see the signal
+                  resume(spec); // otherwise it would not receive the signal
                 }
                 stopping.add(process);
               });

@@ -107,8 +107,8 @@ public record ProcessLauncher(
   }
 
   /**
-   * Starts a process without input. It writes and rotates its log itself; what the JVM prints goes
-   * to the same file.
+   * Starts a process without input. It writes and rotates its log itself; the JVM's output goes to
+   * the same file.
    */
   Process start(ProcessSpec spec, Path workDir) {
     try {

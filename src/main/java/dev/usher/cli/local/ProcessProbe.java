@@ -125,7 +125,7 @@ final class ProcessProbe {
     }
 
     /**
-     * CPU time of a process's live threads by their names, of which Linux keeps 15 characters.
+     * CPU time of a process's live threads by thread name, which Linux truncates to 15 characters.
      * Threads with the same name are added up.
      */
     static Map<String, Duration> threadCpu(long pid) {

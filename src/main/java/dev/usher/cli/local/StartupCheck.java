@@ -12,7 +12,7 @@ import java.util.Map;
 
 /** Preconditions checked before any process is started. */
 final class StartupCheck {
-  /** A node preallocates its log; with less space it would fail soon after its start. */
+  /** A node preallocates its log; with less space it would fail soon after startup. */
   static final long MIN_FREE_BYTES_PER_PROCESS = 200L * 1024 * 1024;
 
   private StartupCheck() {}

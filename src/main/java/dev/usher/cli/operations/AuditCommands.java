@@ -35,9 +35,10 @@ public final class AuditCommands {
       header = "Check that no record of an audit log was changed or removed.",
       description = {
         "",
-        "Reads the files on this machine; the node may run. Each record has the SHA-256 of the one"
-            + " before it. Keep the last one elsewhere: without it, nobody can see whether records"
-            + " at the end are missing, or whether all were written anew.",
+        "Reads the files on this machine; the node may be running. Each record contains the"
+            + " SHA-256 of the previous record. Store the last hash elsewhere: without it, you"
+            + " cannot detect that records at the end are missing or that the whole log was"
+            + " rewritten.",
         "",
         "Exit codes: 0 all logs are intact, 3 one is not.",
       },
@@ -75,7 +76,7 @@ public final class AuditCommands {
             var files = directory.resolve("audit").resolve(log);
             if (!Files.isDirectory(files)) {
               throw CliException.usage(
-                  "no audit log in " + directory + "; name the data directory of a node");
+                  "no audit log in " + directory + "; specify the data directory of a node");
             }
             checks.put(files, AuditCheck.of(files));
           }
@@ -84,7 +85,7 @@ public final class AuditCommands {
         throw new CliException(ExitCode.FAILED, "cannot read the audit log: " + e);
       }
       if (checks.isEmpty()) {
-        throw CliException.usage("no node has data here; name its data directory");
+        throw CliException.usage("no node has data here; specify its data directory");
       }
       cli.terminal().out().println(common.json() ? json(checks) : text(checks));
       return checks.values().stream().allMatch(check -> check.problem().isEmpty())
@@ -115,7 +116,7 @@ public final class AuditCommands {
       return text.append(
               checks.values().stream().allMatch(check -> check.problem().isEmpty())
                   ? "All records are intact."
-                  : "Records from there on cannot be trusted.")
+                  : "Records from that point on cannot be trusted.")
           .toString();
     }
 

@@ -102,8 +102,8 @@ public final class CertificateCommands {
       header = "Create the cluster's certificate authority.",
       description = {
         "",
-        "Writes ca.crt, which every node and client needs, and ca.key. Whoever has ca.key can join"
-            + " the cluster: keep it off the nodes.",
+        "Writes ca.crt, which every node and client needs, and ca.key. Anyone who has ca.key can"
+            + " join the cluster: keep it off the nodes.",
       })
   static final class CreateAuthority extends CertificateCommand {
     @Option(
@@ -130,8 +130,8 @@ public final class CertificateCommands {
       header = "Create the certificate of a node.",
       description = {
         "",
-        "Other nodes check the node's id in it, clients the host that they call. It also counts for"
-            + " localhost. Needs ca.crt and ca.key in the same directory.",
+        "Other nodes verify the node id in the certificate; clients verify the host name. It is"
+            + " also valid for localhost. Needs ca.crt and ca.key in the same directory.",
       },
       footer = {
         "",

@@ -240,8 +240,9 @@ public final class ClusterCommands {
       header = "Move the leader of a Raft group to another node.",
       description = {
         "",
-        "The nodes spread leaders evenly by themselves, so it may move on after some seconds. To"
-            + " keep leaders away from a node, drain it or lower its usher.raft.leader-priority.",
+        "The nodes spread leaders evenly automatically, so the leader may move again after a few"
+            + " seconds. To keep leaders away from a node, drain it or lower its"
+            + " usher.raft.leader-priority.",
       },
       footer = {
         "",

@@ -71,8 +71,8 @@ public final class NodesCommands {
       description = {
         "",
         "Starts the nodes and the payment sandbox and waits until they are ready. Processes that"
-            + " already run are left alone. If one fails to start, all processes started by this"
-            + " command are stopped. Each process writes its log to its data directory.",
+            + " are already running are left alone. If one fails to start, all processes started"
+            + " by this command are stopped. Each process writes its log to its data directory.",
         "",
         "bin/start-node.sh does the same."
       })

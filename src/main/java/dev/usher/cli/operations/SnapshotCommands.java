@@ -69,9 +69,9 @@ public final class SnapshotCommands {
             + " backup contains password hashes, so only its owner can read it. A failed save"
             + " leaves nothing behind. Requires the role operator.",
         "",
-        "With --offline, saves what one stopped node has, for a cluster that has lost the majority"
-            + " of its nodes for good (docs/operations.md). Needs no running cluster and no login,"
-            + " and changes nothing in the node's data directory.",
+        "With --offline, saves the state of one stopped node, for a cluster that has permanently"
+            + " lost the majority of its nodes (docs/operations.md). Needs no running cluster and"
+            + " no login, and changes nothing in the node's data directory.",
       },
       footer = {
         "",
@@ -137,8 +137,8 @@ public final class SnapshotCommands {
     }
 
     /**
-     * The seat groups first, then {@code system}: so every account that a saved booking names is in
-     * the backup.
+     * Seat groups first, then {@code system}, so that the backup contains every account that a
+     * saved booking refers to.
      */
     private static List<String> allGroups(UsherClient client) {
       var status =
@@ -201,7 +201,7 @@ public final class SnapshotCommands {
           doubts.append(
               "- %s: entries after %d are included, but a majority may not have had them. Their%n"
                       .formatted(group.group(), group.committedIndex())
-                  + "  clients may have got an error.\n");
+                  + "  clients may have received an error.\n");
         }
         if (group.lostUntil() > group.index()) {
           doubts.append(
@@ -215,11 +215,11 @@ public final class SnapshotCommands {
         }
       }
       return table.render()
-          + "Saved what this node has to "
+          + "Saved this node's state to "
           + backup
           + """
           .
-          What it cannot promise:
+          Limitations:
           - Changes that only other nodes had are missing, acknowledged or not. So save every node that
             is left: `usher snapshot restore` takes several backups and uses the newest of each group.
           """
@@ -353,8 +353,8 @@ public final class SnapshotCommands {
         paramLabel = "BACKUP",
         arity = "1..*",
         description =
-            "Written by `usher snapshot save`. Of several, the newest snapshot of each group is"
-                + " used.")
+            "Written by `usher snapshot save`. If several are given, the newest snapshot of each"
+                + " group is used.")
     List<Path> backups = new ArrayList<>();
 
     @Option(
@@ -374,7 +374,7 @@ public final class SnapshotCommands {
 
     @Option(
         names = "--keep-cluster-name",
-        description = "Allow the old cluster's name. Only safe if none of its nodes runs any more.",
+        description = "Allow the old cluster's name. Only safe if none of its nodes is still running.",
         order = 3)
     boolean keepName;
 

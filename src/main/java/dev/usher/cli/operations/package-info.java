@@ -1,6 +1,6 @@
 /**
- * The commands of operators: members, certificates, snapshots, audit log, configuration of nodes,
- * and faults of the payment sandbox. Each class is one group of {@code bin/usher}. Start with
+ * Operator commands: members, certificates, snapshots, audit log, node configuration, and payment
+ * sandbox faults. Each class is one group of {@code bin/usher}. Start with
  * {@link dev.usher.cli.operations.ClusterCommands}.
  */
 @NullMarked

@@ -173,7 +173,7 @@ class SnapshotCommandsTest {
 
     assertThat(saved.code()).as(saved.err()).isEqualTo(ExitCode.OK);
     assertThat(saved.out())
-        .containsSubsequence("seats-0", "10", "all", "cannot promise", "only other nodes had")
+        .containsSubsequence("seats-0", "10", "all", "Limitations:", "only other nodes had")
         .doesNotContain("DAMAGED");
     assertThat(run(List.of(), "snapshot", "inspect", rescued).code()).isZero();
   }
