@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the errors of the public API (AIP-193): a status code, a message, an {@code ErrorInfo} with
- * the domain {@code usher} and an {@link ErrorReason}, and {@code RetryInfo} or {@code BadRequest}
- * where they apply.
+ * Builds the errors of the public API (AIP-193): a status code, a message, an {@code ErrorInfo}
+ * with the domain {@code usher} and an {@link ErrorReason}, and {@code RetryInfo} or
+ * {@code BadRequest} where they apply.
  */
 public final class ApiErrors {
   static final String DOMAIN = "usher";
@@ -254,7 +254,7 @@ public final class ApiErrors {
         .build();
   }
 
-  /** An error as the client gets it. Has no stack trace: under load most calls may end in one. */
+  /** An error as sent to the client. Has no stack trace: under load most calls may end in one. */
   public static final class CallException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -295,8 +295,8 @@ public final class ApiErrors {
     private static final String MORE_SUFFIX = "_more";
 
     /**
-     * Shortens what does not fit. Comma-separated lists lose whole items, and message and metadata
-     * say how many; other texts are cut off.
+     * Truncates text that does not fit. Comma-separated lists lose whole items, and message and
+     * metadata say how many; other texts are cut off.
      */
     static TruncatedError truncate(String message, Map<String, String> metadata) {
       var full = new TruncatedError(message, metadata);

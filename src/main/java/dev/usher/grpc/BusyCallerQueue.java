@@ -11,12 +11,12 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * Handles the requests of busy addresses on a thread of their own, so that those of others do not
- * queue behind them. When the queue is full the response is a plain 429, which gRPC clients see as
+ * Handles requests from busy addresses on a separate thread, so that other requests do not queue
+ * behind them. When the queue is full the response is a plain 429, which gRPC clients see as
  * UNAVAILABLE.
  */
 public final class BusyCallerQueue implements RequestRouter.Handler {
-  /** With the largest bodies that arrive in one piece, 128 KiB, these take 64 MiB. */
+  /** A full queue takes 64 MiB if every body has 128 KiB, the most that arrives in one piece. */
   static final int MAX_WAITING = 512;
 
   private static final HttpResponse FULL =

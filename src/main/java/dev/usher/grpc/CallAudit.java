@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * and the client tries another one.
  */
 public final class CallAudit {
-  /** Fields that say what a message is about, the best first. */
+  /** Fields that identify the subject of a message, in order of preference. */
   private static final List<String> SUBJECT_FIELDS =
       List.of("name", "parent", "booking", "group", "venue_id", "event_id");
 
@@ -76,7 +76,7 @@ public final class CallAudit {
         .thenCompose(result -> result);
   }
 
-  /** Records a call that was refused because the caller lacks a role. Waits for nothing. */
+  /** Records a call that was refused because the caller lacks a role. Does not wait. */
   void refused(String method, CallContext call) {
     if (logs.access().reserve()) {
       var unused = logs.access().append(record(method, "", call, ErrorReason.ROLE_REQUIRED.name()));
@@ -93,7 +93,7 @@ public final class CallAudit {
     try {
       return body.get();
     } catch (RuntimeException e) {
-      // The reserved place needs its record.
+      // The reserved slot must still get its record.
       return CompletableFuture.failedStage(e);
     }
   }
@@ -118,7 +118,7 @@ public final class CallAudit {
         : ErrorReason.INTERNAL.name();
   }
 
-  /** The name of the resource, which may be in a message inside, such as {@code user.name}. */
+  /** The name of the resource, which may be in a nested message, such as {@code user.name}. */
   private static Optional<String> subject(Message message) {
     return Stream.concat(
             SUBJECT_FIELDS.stream().map(field -> text(message, field)),
@@ -139,8 +139,8 @@ public final class CallAudit {
   }
 
   /**
-   * Tells which account somebody tried to log in to. Not the address itself, which has to disappear
-   * when the account is erased.
+   * Identifies the account of a login attempt. Avoids the email address itself, which must
+   * disappear when the account is erased.
    */
   private static Optional<String> emailDigest(Message request) {
     return Optional.of(text(request, "email").strip().toLowerCase(Locale.ROOT))

@@ -58,7 +58,7 @@ public final class CallAuthorizer {
     this.tracer = tracer;
   }
 
-  /** Runs a method that changes nothing. Late: DEADLINE_EXCEEDED. */
+  /** Runs a method that changes nothing. After the deadline it fails with DEADLINE_EXCEEDED. */
   public <T> CompletionStage<T> read(
       String method, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
     return unary(
@@ -70,7 +70,10 @@ public final class CallAuthorizer {
         body);
   }
 
-  /** Runs a method that changes something. Late: UNAVAILABLE (OUTCOME_UNKNOWN). */
+  /**
+   * Runs a method that changes something. After the deadline it fails with UNAVAILABLE
+   * (OUTCOME_UNKNOWN).
+   */
   public <T> CompletionStage<T> write(
       String method, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
     return unary(
@@ -82,7 +85,7 @@ public final class CallAuthorizer {
         body);
   }
 
-  /** As {@link #write}, and in the audit log if staff makes the call or it is about accounts. */
+  /** As {@link #write}, but audited if the caller is staff or the call concerns accounts. */
   public <T> CompletionStage<T> audited(
       String method,
       Metadata metadata,
@@ -98,7 +101,7 @@ public final class CallAuthorizer {
    * As {@link #write}, but the client may allow more than a minute. The method has to stop its work
    * when the call {@linkplain CallContext#isExpired is expired}.
    *
-   * @param isAudited whether the call is in the audit log
+   * @param isAudited whether the call is recorded in the audit log
    */
   public <T> CompletionStage<T> longRunning(
       String method,
@@ -119,7 +122,7 @@ public final class CallAuthorizer {
                 : body.apply(call));
   }
 
-  /** As {@link #stream}, and its start is in the audit log. */
+  /** As {@link #stream}, but its start is recorded in the audit log. */
   public <T> Source<T, NotUsed> auditedStream(
       String method,
       Metadata metadata,
@@ -159,7 +162,7 @@ public final class CallAuthorizer {
 
   /**
    * Runs work that takes milliseconds of processor time, such as a password hash or a response with
-   * all seats. An address does one such thing at a time.
+   * all seats. Each address runs one such task at a time.
    */
   public <T> CompletionStage<T> inTurn(CallContext call, Supplier<CompletionStage<T>> work) {
     if (!call.client().isLimited()) {

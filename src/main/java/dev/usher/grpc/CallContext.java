@@ -30,7 +30,7 @@ public record CallContext(
     return caller.isPresent() && caller.get().has(role);
   }
 
-  /** Whether unpublished events exist for the caller; for others they are NOT_FOUND. */
+  /** Whether the caller can see unpublished events; for other callers they are NOT_FOUND. */
   public boolean canSeeDrafts() {
     return has(Role.ORGANIZER) || has(Role.OPERATOR);
   }
@@ -55,7 +55,7 @@ public record CallContext(
     static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Upper limit, whatever the client allows. */
+    /** Upper limit, regardless of the client's timeout. */
     static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
 
     /** Upper limit of {@link CallAuthorizer#longRunning}. */
@@ -96,7 +96,9 @@ public record CallContext(
       return Duration.ofNanos(Math.max(0, atNanos - nanoTime.getAsLong()));
     }
 
-    /** The remaining time less a tenth, or 100 ms, for the response; at least 1 ms. */
+    /**
+     * The remaining time minus a margin for the response (a tenth, at most 100 ms); at least 1 ms.
+     */
     Duration stepTimeout() {
       var remaining = remaining();
       var tenth = remaining.dividedBy(10);

@@ -83,7 +83,7 @@ public final class DrainControl {
     }
   }
 
-  /** Makes the response to a rejected request. */
+  /** Builds the response to a rejected request. */
   @FunctionalInterface
   interface RejectionHandler {
     CompletionStage<HttpResponse> reject(HttpRequest request, ApiErrors.CallException error);

@@ -83,7 +83,7 @@ public enum ErrorReason {
   SESSION_EXISTS(Code.ALREADY_EXISTS),
   PAYMENT_METHOD_EXISTS(Code.ALREADY_EXISTS),
 
-  // Temporary. Clients retry UNAVAILABLE by themselves, and no other code.
+  // Temporary. Clients retry UNAVAILABLE automatically, and no other code.
   NO_LEADER(Code.UNAVAILABLE, true),
   DISK_FULL(Code.UNAVAILABLE, true),
   DRAINING(Code.UNAVAILABLE, true),

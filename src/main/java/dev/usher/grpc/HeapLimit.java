@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 /**
  * Refuses calls that add to the replicated state when it fills most of the heap. All replicas have
  * the same state, so without this limit all nodes would run out of memory at about the same time.
- * Redemptions, cancellations and settlements go on.
+ * Redemptions, cancellations and settlements continue.
  *
  * @param usedBytes of the old generation after its last collection
  */
@@ -42,7 +42,7 @@ record HeapLimit(LongSupplier usedBytes, long maxHeapBytes) {
         Runtime.getRuntime().maxMemory());
   }
 
-  /** Of all collectors in the JDK but Epsilon and Shenandoah, which have one pool. */
+  /** Works for all JDK collectors except Epsilon and Shenandoah, which have a single pool. */
   private static boolean isOldGeneration(String pool) {
     return pool.contains("Old Gen") || pool.contains("Tenured Gen");
   }

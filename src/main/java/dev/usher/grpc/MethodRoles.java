@@ -26,7 +26,7 @@ import java.util.Set;
  * service. The only exception is Pekko's server reflection.
  */
 final class MethodRoles {
-  /** Who may call a method, and how the session is checked. */
+  /** The access rule of a method: allowed callers, and how the session is checked. */
   sealed interface Access {
     /** Everybody. A session is ignored. */
     record Public() implements Access {}
@@ -39,8 +39,8 @@ final class MethodRoles {
     record OptionalSession(boolean linearizable) implements Access {}
 
     /**
-     * Callers with one of the roles. The session is checked linearizably, and nowhere else: one
-     * that was deleted at any node is rejected at once.
+     * Callers with one of the roles. The session is checked linearizably, and nowhere else: a
+     * session deleted on any node is rejected immediately.
      */
     record RequiresRole(Set<Role> roles) implements Access {
       public RequiresRole {
@@ -69,7 +69,7 @@ final class MethodRoles {
           Map.entry(AuthService.name + "/ListUsers", Access.requireAnyOf(OPERATOR, AUDITOR)),
           Map.entry(AuthService.name + "/UpdateUser", Access.requireAnyOf(OPERATOR)),
           Map.entry(AuthService.name + "/EraseUser", Access.anyRole()),
-          // The session, if there is one, goes on.
+          // The caller's session, if any, stays valid.
           Map.entry(AuthService.name + "/ChangePassword", new Access.OptionalSession(true)),
           Map.entry(AuthService.name + "/ResetPassword", Access.requireAnyOf(OPERATOR)),
           Map.entry(AuthService.name + "/CreateTotpSecret", Access.anyRole()),

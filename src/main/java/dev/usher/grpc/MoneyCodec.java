@@ -60,7 +60,7 @@ public final class MoneyCodec {
     }
   }
 
-  /** Empty for unknown codes and for those without payments, such as XAU. */
+  /** Empty for unknown codes and for codes not used in payments, such as XAU. */
   private static Optional<Integer> fractionDigits(String code) {
     try {
       int digits = Currency.getInstance(code).getDefaultFractionDigits();

@@ -40,7 +40,7 @@ public record Paginator(String scope, int defaultSize, int maxSize) {
   }
 
   /**
-   * A page of a sorted list. Items may come and go between two pages.
+   * A page of a sorted list. Items may be added or removed between two pages.
    *
    * @param isAfter whether an item comes after {@code window.after()}
    * @param position of an item; becomes {@code after} of the next page

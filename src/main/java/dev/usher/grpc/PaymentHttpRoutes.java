@@ -61,7 +61,7 @@ public final class PaymentHttpRoutes {
   }
 
   private CompletionStage<HttpEntity.Strict> readBody(HttpEntity entity) {
-    // The handler checks the size of what has arrived as a whole.
+    // The handler checks the size of a body that arrived in one piece.
     return entity instanceof HttpEntity.Strict whole
         ? CompletableFuture.completedFuture(whole)
         : entity

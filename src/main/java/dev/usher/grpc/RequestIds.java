@@ -38,7 +38,9 @@ public final class RequestIds {
     return userId + "/" + method + "/" + requestId;
   }
 
-  /** SHA-256 of several texts. Each is preceded by its length, so their borders count too. */
+  /**
+   * SHA-256 of several texts. Each is preceded by its length, so the boundaries affect the hash.
+   */
   public static byte[] sha256(String... parts) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");

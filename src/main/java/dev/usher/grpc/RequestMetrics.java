@@ -39,7 +39,7 @@ public final class RequestMetrics {
   /** Records a unary call. A stream is ignored: its status comes at its end. */
   void responded(String method, HttpResponse response, Timer.Sample started) {
     if (response.entity().isStrict()) {
-      // A method name is the client's text: only known ones may become label values.
+      // The client supplies the method name: only known ones may become label values.
       var label = MethodRoles.of(method).isPresent() ? method : "unknown";
       started.stop(timers.computeIfAbsent(new Series(label, status(response)), this::timer));
     }

@@ -161,7 +161,7 @@ public final class RequestRouter {
 
   /**
    * Limits the size of the body and the time it may take to arrive, so that an unfinished request
-   * does not count as an active call for ever. Reflection streams have no time limit.
+   * does not count as an active call forever. Reflection streams have no time limit.
    */
   private HttpRequest withLimits(HttpRequest request, String method) {
     if (request.entity() instanceof HttpEntity.Strict strict && isSmall(strict, method)) {
@@ -242,9 +242,9 @@ public final class RequestRouter {
 
   /**
    * Passes a request's bytes up to a limit. Above it they are discarded, and the stream fails when
-   * the request is complete: failing at once would reset the HTTP/2 stream, and the caller would
-   * see CANCELLED instead of the reason. Above {@link #DISCARD_FACTOR} times the limit it does fail
-   * at once, as when too many bytes are in memory.
+   * the request is complete: failing immediately would reset the HTTP/2 stream, and the caller
+   * would see CANCELLED instead of the reason. Above {@link #DISCARD_FACTOR} times the limit it
+   * does fail immediately, as when too many bytes are in memory.
    */
   private static final class SizeLimit extends GraphStage<FlowShape<ByteString, ByteString>> {
     private static final int DISCARD_FACTOR = 8;
@@ -275,7 +275,10 @@ public final class RequestRouter {
       private final long maxBytes = maxEntityBytes(method);
       private long bytes;
 
-      /** Of {@link #bytes}, those passed on. They are in memory until the message is complete. */
+      /**
+       * The part of {@link #bytes} that was forwarded. It stays in memory until the message is
+       * complete.
+       */
       private long heldBytes;
 
       Logic() {

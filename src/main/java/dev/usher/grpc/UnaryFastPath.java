@@ -16,7 +16,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Calls the busiest unary methods directly when their request has arrived as a whole. Pekko's
+ * Calls the busiest unary methods directly when their request has arrived in one piece. Pekko's
  * generated Java handlers start a stream, and so an actor, to read each message, and then continue
  * on the JDK's common pool.
  *
@@ -50,7 +50,7 @@ public record UnaryFastPath(
         system);
   }
 
-  /** Whether the body is one uncompressed frame. That of gRPC-Web in text mode is base64. */
+  /** Whether the body is one uncompressed frame. A gRPC-Web body in text mode is base64. */
   private static boolean isOneMessage(HttpEntity.Strict body) {
     var bytes = body.getData().iterator();
     int length = body.getData().size() - RequestRouter.FRAME_HEADER_BYTES;

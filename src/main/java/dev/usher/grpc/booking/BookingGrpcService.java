@@ -201,7 +201,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
         && seats.groupOf(eventId).clusterVersion() < ClusterVersion.V3) {
       throw ApiErrors.of(
           ErrorReason.NOT_READY,
-          "Some nodes run an older version, which does not know accessible seats. Upgrade them"
+          "Some nodes run an older version, which does not support accessible seats. Upgrade them"
               + " first.");
     }
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
@@ -358,7 +358,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   }
 
   /**
-   * @param admittedEvent id of the only event that admits; empty for any
+   * @param admittedEvent id of the only event whose tickets are accepted; empty for any
    */
   private CompletionStage<Ticket> redeem(
       ResourceNames.TicketResource ticket,

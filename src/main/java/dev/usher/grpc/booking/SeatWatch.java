@@ -44,9 +44,9 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
    * @param openTimeout for a leader, or for this node to catch up with {@code start_revision}
    * @param maxQueuedChanges per stream; above it, changes are merged by seat
    * @param maxWatches open streams at this node
-   * @param responsesPerSecond of all streams together. Each gets an equal share, and merges the
-   *     changes that come sooner. One response for each change and watcher would be more work than
-   *     the sale.
+   * @param responsesPerSecond of all streams together. Each gets an equal share, and merges changes
+   *     that arrive faster. One response per change and watcher would cost more than the sale
+   *     itself.
    */
   public record WatchSettings(
       Duration keepAlive,
@@ -196,7 +196,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       failStage(ExceptionMapper.unwrap(failure));
     }
 
-    /** During a pause the stream stays woken, so that further changes cost no message. */
+    /** During a pause the stream stays marked as woken, so that further changes cost no message. */
     private void onWake() {
       if (!isTimerActive(END_OF_PAUSE)) {
         woken.set(false);
@@ -326,7 +326,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       return Optional.ofNullable(pending.pollFirst());
     }
 
-    /** Makes one change of all. */
+    /** Merges all changes into one. */
     synchronized void merge() {
       if (pending.size() < 2) {
         return;

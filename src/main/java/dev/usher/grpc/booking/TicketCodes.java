@@ -37,13 +37,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Signs and verifies the codes of tickets. The cluster's keys are in the directory, and the first
- * one is created by the first call that needs it. There is none while older nodes do not know it
- * yet.
+ * one is created by the first call that needs it. There is none while some nodes are too old to
+ * support keys.
  */
 public final class TicketCodes {
   private static final String REQUEST_KEY = "ticket-key";
 
-  /** Codes with a replaced key are valid for this time after the last event has begun. */
+  /** Codes signed with a replaced key stay valid this long after the last event has begun. */
   private static final Duration MAX_EVENT_DURATION = Duration.ofDays(7);
 
   /**
@@ -80,7 +80,7 @@ public final class TicketCodes {
   private final SeatGroups seats;
   private final RandomGenerator random;
 
-  /** From the last read. Spares deriving the public keys each time. */
+  /** Cached from the last read, to avoid deriving the public keys each time. */
   private volatile @Nullable Keys known;
 
   /**
@@ -122,8 +122,8 @@ public final class TicketCodes {
   }
 
   /**
-   * Replaces the key that signs. Codes with the old one are valid until the events that exist now
-   * are over, or until now if old keys are revoked.
+   * Replaces the signing key. Codes signed with the old key stay valid until all existing events
+   * are over, or expire now if old keys are revoked.
    */
   CompletionStage<ListTicketKeysResponse> rotate(
       RotateTicketKeyRequest in, RequestIds requestIds, CallContext call) {
@@ -156,7 +156,7 @@ public final class TicketCodes {
         .thenApply(TicketCodes::response);
   }
 
-  /** 0 without any event: then there are no tickets either. */
+  /** 0 if there are no events, and therefore no tickets. */
   private CompletionStage<Long> lastEventEndMs(Duration timeout) {
     return seats
         .readAll(
@@ -196,7 +196,7 @@ public final class TicketCodes {
                       throw ApiErrors.invalidField(
                           ErrorReason.FIELD_INVALID,
                           "code",
-                          "is not a complete code of a ticket; scan it again");
+                          "is not a complete ticket code; scan it again");
                 });
   }
 
@@ -205,7 +205,7 @@ public final class TicketCodes {
         .orElseGet(() -> TicketCode.verify(in.getCode(), List.of()));
   }
 
-  /** As this node has them. Creates the first key. */
+  /** The keys in this node's replica. Creates the first key if there is none. */
   private CompletionStage<Optional<Keys>> keys(Duration timeout) {
     return directory
         .replica()
@@ -227,7 +227,7 @@ public final class TicketCodes {
                 .build(),
             timeout)
         .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
-        // Another node may have been first.
+        // Another node may have created it first.
         .thenCompose(created -> newestKeys(timeout));
   }
 

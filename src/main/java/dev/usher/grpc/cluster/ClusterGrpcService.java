@@ -126,7 +126,10 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
         .toList();
   }
 
-  /** All groups at once, so that an unreachable node costs one timeout and not one per group. */
+  /**
+   * Queries all groups concurrently, so that an unreachable node costs one timeout and not one per
+   * group.
+   */
   private CompletionStage<VerifyConsistencyResponse> compareDigests(
       List<GroupId> groups, CallContext call) {
     // Half is left for proposing the entries after which the states are compared.
@@ -280,7 +283,7 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
     }
   }
 
-  /** Throws NOT_FOUND if no node has the group, or the target is no node of the cluster. */
+  /** Throws NOT_FOUND if no node has the group, or the target is not a node of the cluster. */
   static void requireKnown(List<NodeReport> nodes, GroupId group, Optional<NodeId> target) {
     var groups =
         nodes.stream()

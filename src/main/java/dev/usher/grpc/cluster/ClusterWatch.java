@@ -90,12 +90,12 @@ public final class ClusterWatch {
   }
 
   /**
-   * Decides which statuses one client gets: at once when nodes, roles, terms or leaders change, and
-   * at intervals otherwise. Not thread-safe.
+   * Decides which statuses one client gets: immediately when nodes, roles, terms or leaders change,
+   * and at intervals otherwise. Not thread-safe.
    */
   static final class StatusUpdates {
     /**
-     * @param indexes least time between updates that only have new log indexes
+     * @param indexes minimum time between updates that only have new log indexes
      * @param keepAlive an unchanged status is repeated this often
      */
     record UpdateIntervals(Duration indexes, Duration keepAlive) {}

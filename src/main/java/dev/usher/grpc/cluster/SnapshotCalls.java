@@ -54,7 +54,7 @@ public final class SnapshotCalls {
       return Source.failed(
           ApiErrors.of(
               ErrorReason.OVERLOADED,
-              "This node already exports "
+              "This node is already exporting "
                   + MAX_EXPORTS
                   + " snapshots. Use another node, or try again later."));
     }

@@ -32,7 +32,7 @@ public final class CallLimits {
    */
   public record Refusal(String message, Duration retryAfter) {}
 
-  /** Each costs a password hash, a tenth of a second of a processor. */
+  /** Each costs a password hash, 0.1 s of CPU time. */
   private static final Set<String> LOGINS =
       Set.of(
           AuthService.name + "/ChangePassword",
@@ -42,7 +42,7 @@ public final class CallLimits {
   private static final String CREATE_VENUE = CatalogService.name + "/CreateVenue";
   private static final String SEND_MESSAGE = ChatbotService.name + "/SendMessage";
 
-  /** Each is a request to the payment provider, which limits those of all buyers together. */
+  /** Each is a request to the payment provider, whose rate limit is shared by all buyers. */
   private static final Set<String> PROVIDER_CALLS =
       Set.of(
           BookingService.name + "/CreateBooking",
@@ -58,10 +58,10 @@ public final class CallLimits {
   /** How long an idle conversation is kept. */
   private static final Duration CONVERSATION_LIFETIME = Duration.ofHours(1);
 
-  /** A response counts as one more request for each part of this size. */
+  /** A response counts as one more request per chunk of this size. */
   private static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
 
-  /** One address may hold this part of the memory for incomplete requests. */
+  /** One address may use one of this many shares of the memory for incomplete requests. */
   private static final int REQUEST_MEMORY_SHARES = 4;
 
   private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
@@ -159,7 +159,7 @@ public final class CallLimits {
   public Optional<Refusal> startCall(ClientAddress client) {
     return calls.take(client.network(), 1, settings.callsPerAddress())
         ? Optional.empty()
-        : refusal(client.network(), BUSY_RETRY_DELAY, "calls at once");
+        : refusal(client.network(), BUSY_RETRY_DELAY, "concurrent calls");
   }
 
   public void endCall(ClientAddress client) {
@@ -167,8 +167,8 @@ public final class CallLimits {
   }
 
   /**
-   * Completes when the expensive calls that this address made before have {@linkplain #endTurn
-   * ended}. Empty if too many wait.
+   * Completes when this address's earlier expensive calls have {@linkplain #endTurn ended}. Empty
+   * if too many are waiting.
    */
   public Optional<CompletionStage<?>> requestTurn(ClientAddress client) {
     return turns.request(client.network());
@@ -206,7 +206,7 @@ public final class CallLimits {
     return refusal(wait, "requests of your account");
   }
 
-  /** Counts a conversation when its first message comes to this node. Empty if it may go on. */
+  /** Counts a conversation when its first message comes to this node. Empty if it is allowed. */
   public Optional<Refusal> countConversation(
       String conversation, ClientAddress client, String userId) {
     if (!client.isLimited() || knownConversations.getIfPresent(conversation) != null) {
@@ -250,7 +250,7 @@ public final class CallLimits {
     streams.release(caller.name(), 1);
   }
 
-  /** Whose streams are counted together. */
+  /** The key under which a caller's streams are counted. */
   public record StreamCaller(String name, int maxStreams) {}
 
   /** An account, or the address of callers without one. */
@@ -291,7 +291,7 @@ public final class CallLimits {
     requestBytes.addAndGet(-bytes);
   }
 
-  /** How much of something each caller has. Callers that have nothing are forgotten. */
+  /** Usage per caller. Callers with no usage are forgotten. */
   private static final class InUse {
     private final Map<String, Long> amounts = new ConcurrentHashMap<>();
 

@@ -27,7 +27,7 @@ public record ClientAddress(String ip, boolean isLimited) {
     return isLimited ? ip : TRUSTED + ip;
   }
 
-  /** What is counted as one caller: an IPv4 address, or a /64 network of IPv6 addresses. */
+  /** The key that identifies one caller: an IPv4 address, or an IPv6 /64 network. */
   String network() {
     int end = -1;
     for (int group = 0; group < NETWORK_GROUPS; group++) {

@@ -55,7 +55,7 @@ final class ConnectionLimit extends Inet.AbstractSocketOptionV2 {
       socket.shutdownInput();
       socket.shutdownOutput();
     } catch (IOException e) {
-      // It is closed already.
+      // Already closed.
     }
   }
 

@@ -9,16 +9,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks an address that makes too much work, served or not. Limits on calls are not enough: a
- * refusal has to be decrypted, parsed and answered too, and handshakes, files and malformed
- * requests are no calls. Thread-safe.
+ * Blocks an address that causes too much work, whether or not its requests are served. Limits on
+ * calls are not enough: a refusal has to be decrypted, parsed and answered too, and handshakes,
+ * files and malformed requests are not calls. Thread-safe.
  */
 final class FloodGuard {
   static final Duration BLOCK_TIME = Duration.ofSeconds(30);
 
   static final int REQUEST_POINTS = 1;
 
-  /** More than its work, because the caller was told to wait. */
+  /** More than a refusal costs, because the caller was told to wait. */
   static final int REFUSAL_POINTS = 10;
 
   /** For the TLS handshake. */
@@ -26,7 +26,7 @@ final class FloodGuard {
 
   static final int REQUEST_BYTES_PER_POINT = 4 << 10;
 
-  /** Several times what the first visit of a page takes. */
+  /** Several times the cost of a first page visit. */
   static final int BUSY_POINTS = 200;
 
   private static final Logger log = LoggerFactory.getLogger(FloodGuard.class);
@@ -52,7 +52,7 @@ final class FloodGuard {
             .build();
   }
 
-  /** Nothing counts during a block, so that clients that reconnect cannot make it last. */
+  /** Nothing counts during a block, so that clients that reconnect cannot extend it. */
   void count(String network, long cost) {
     if (cost == 0 || !remainingBlock(network).isZero() || points.count(network, cost).isZero()) {
       return;
@@ -64,7 +64,7 @@ final class FloodGuard {
     }
   }
 
-  /** Whether the network is blocked, or on its way to a block. */
+  /** Whether the network is blocked, or close to being blocked. */
   boolean isBusy(String network) {
     return points.used(network) > BUSY_POINTS || !remainingBlock(network).isZero();
   }

@@ -4,14 +4,14 @@ import com.typesafe.config.Config;
 import java.util.List;
 
 /**
- * What one caller may use of a node; conf/usher.conf describes each setting.
+ * Per-caller limits of a node; conf/usher.conf describes each setting.
  *
  * @param trustedNetworks see {@link TrustedNetworks}
  * @param loginsPerAddress logins and new accounts
  * @param paymentsPerAccount calls that need the payment provider
  * @param messagesPerAccount to the assistant
  * @param pointsPerAddress see {@link FloodGuard}
- * @param callsPerAddress in progress at once
+ * @param callsPerAddress concurrent calls
  * @param requestBytes of all callers together, in requests that have not arrived completely
  */
 public record LimitSettings(
@@ -29,8 +29,8 @@ public record LimitSettings(
     int connectionsPerAddress,
     long requestBytes) {
   /**
-   * @param perMinute in the long run
-   * @param burst at once, after a pause
+   * @param perMinute sustained rate
+   * @param burst calls allowed in a burst after a pause
    */
   public record Rate(int perMinute, int burst) {}
 

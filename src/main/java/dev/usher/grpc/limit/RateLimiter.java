@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * One token bucket for each caller. A caller whose bucket is full again is forgotten. Above {@link
- * #MAX_CALLERS}, so are those who call least. Thread-safe.
+ * One token bucket for each caller. A caller whose bucket is full again is forgotten. Above
+ * {@link #MAX_CALLERS}, so are the least active callers. Thread-safe.
  */
 final class RateLimiter {
   /** A bucket takes about half a kilobyte. */
@@ -53,7 +53,7 @@ final class RateLimiter {
     return result.isConsumed() ? Duration.ZERO : Duration.ofNanos(result.getNanosToWaitForRefill());
   }
 
-  /** Tokens that the caller has taken faster than they came back. */
+  /** Tokens that the caller has taken and that have not been refilled yet. */
   long used(String caller) {
     return burst - buckets.get(caller).getAvailableTokens();
   }
@@ -66,7 +66,7 @@ final class RateLimiter {
         : Duration.ZERO;
   }
 
-  /** Counts work that is done already, also if the bucket has too few tokens for it. */
+  /** Counts work that is already done, even if the bucket has too few tokens for it. */
   void charge(String caller, long tokens) {
     if (tokens > 0) {
       buckets.get(caller).consumeIgnoringRateLimits(tokens);

@@ -12,8 +12,8 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.XForwardedFor;
 
 /**
- * Networks of proxies. Only they may say for whom they call, in the header {@code X-Forwarded-For};
- * their own requests are not limited.
+ * Networks of proxies. Only they may name the original client, in the header
+ * {@code X-Forwarded-For}; their own requests are not limited.
  */
 final class TrustedNetworks {
   private record Network(InetAddress address, int prefixBits) {
@@ -44,7 +44,7 @@ final class TrustedNetworks {
   /**
    * Parses addresses and networks, such as {@code 10.0.0.0/8}.
    *
-   * @throws IllegalArgumentException with the text that is neither
+   * @throws IllegalArgumentException naming the invalid entry
    */
   static TrustedNetworks parse(List<String> networks) {
     return new TrustedNetworks(networks.stream().map(TrustedNetworks::parse).toList());
@@ -64,7 +64,7 @@ final class TrustedNetworks {
         // Reported below.
       }
     }
-    throw new IllegalArgumentException(text + " is no IP address or network, such as 10.0.0.0/8");
+    throw new IllegalArgumentException(text + " is not an IP address or network, such as 10.0.0.0/8");
   }
 
   /** Where a request comes from: the last address on its way that is not a proxy's. */
@@ -81,7 +81,7 @@ final class TrustedNetworks {
     var first = peer.get();
     for (var hop : way.reversed()) {
       if (hop.isEmpty()) {
-        // "unknown": the proxy before it answers for the caller.
+        // "unknown": attribute the request to the proxy that reported it.
         return new ClientAddress(first.getHostAddress(), true);
       }
       first = hop.get();

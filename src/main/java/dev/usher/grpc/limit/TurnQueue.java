@@ -11,9 +11,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each caller one turn at a time, in the order in which it asked. A rate limit allows bursts,
- * and a burst of expensive calls would occupy all threads for seconds. Callers without a turn are
- * forgotten. Thread-safe.
+ * Gives each caller one turn at a time, in request order. A rate limit allows bursts, and a burst
+ * of expensive calls would occupy all threads for seconds. Callers without a turn are forgotten.
+ * Thread-safe.
  */
 final class TurnQueue {
   /** Limit of waiting turns, for all callers together. */
@@ -22,7 +22,7 @@ final class TurnQueue {
   private final int maxTurns;
   private int waiting;
 
-  /** By caller. The first one has begun. */
+  /** By caller. The first turn of each is in progress. */
   private final Map<String, Queue<CompletableFuture<Boolean>>> turns = new HashMap<>();
 
   /**
@@ -32,7 +32,7 @@ final class TurnQueue {
     this.maxTurns = maxTurns;
   }
 
-  /** Completes when the turn begins; it lasts until {@link #end}. Empty if too many wait. */
+  /** Completes when the turn begins; it lasts until {@link #end}. Empty if too many are waiting. */
   synchronized Optional<CompletionStage<?>> request(String caller) {
     var queue = turns.computeIfAbsent(caller, first -> new ArrayDeque<>());
     if (queue.size() >= maxTurns || (!queue.isEmpty() && waiting == MAX_WAITING)) {

@@ -1,6 +1,6 @@
 /**
- * How much one caller may use of a node. Start with {@link dev.usher.grpc.limit.CallLimits}. Every
- * node counts for itself, so a caller that uses all nodes has as many times the limits.
+ * Per-caller limits of a node. Start with {@link dev.usher.grpc.limit.CallLimits}. Each node counts
+ * separately, so a caller's total limit grows with the number of nodes it uses.
  *
  * <p>Depends on no other package.
  */

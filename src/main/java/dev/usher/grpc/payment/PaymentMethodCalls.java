@@ -96,9 +96,9 @@ public final class PaymentMethodCalls {
     if (in.hasCard() && !acceptsCardNumbers) {
       throw ApiErrors.of(
           ErrorReason.CARD_NUMBERS_REFUSED,
-          "This cluster takes no card numbers. Enter the card at the payment provider, with"
-              + " Stripe.js, and send the id that it returns as provider_payment_method. Or set"
-              + " usher.payment.accept-card-numbers on the nodes (docs/payments.md).");
+          "This cluster does not accept card numbers. Enter the card at the payment provider,"
+              + " with Stripe.js, and send the id that it returns as provider_payment_method. Or"
+              + " set usher.payment.accept-card-numbers on the nodes (docs/payments.md).");
     }
     if (in.hasCard() == !in.getProviderPaymentMethod().isEmpty()) {
       violations.add("card", "give either card or provider_payment_method");
@@ -133,7 +133,7 @@ public final class PaymentMethodCalls {
                     .setExpMonth(saved.expMonth())
                     .setExpYear(saved.expYear()))
             .build();
-    // Not of the card number, which can be guessed from its digest.
+    // Not derived from the card number, which could be guessed from its digest.
     var fingerprint =
         Bytes.wrap(RequestIds.sha256(saved.paymentMethodId(), saved.brand(), saved.last4()));
     return directory
@@ -179,7 +179,7 @@ public final class PaymentMethodCalls {
 
   /**
    * Deletes at the provider first. After a crash in between, the payment method is declined and can
-   * be deleted again; in the other order it could not be deleted at the provider any more.
+   * be deleted again; in the other order it could no longer be deleted at the provider.
    */
   CompletionStage<Empty> delete(DeletePaymentMethodRequest in, CallContext call) {
     var violations = new Violations();
@@ -202,7 +202,9 @@ public final class PaymentMethodCalls {
                 });
   }
 
-  /** Before the user is erased. Afterwards nobody knows which cards were theirs. */
+  /**
+   * Must run before the user is erased; afterwards the user's cards can no longer be identified.
+   */
   public CompletionStage<Void> deleteAllAtProvider(String userId, CallContext call) {
     return directory
         .read(view -> view.paymentMethodsOf(userId), call.timeout())
@@ -232,7 +234,7 @@ public final class PaymentMethodCalls {
     return payments.withTimeout(call.timeout()).deletePaymentMethod(id);
   }
 
-  /** Also proposed if it is deleted already, so that a repeated request has the same outcome. */
+  /** Proposed even if it is already deleted, so that a repeated request has the same outcome. */
   private CompletionStage<Empty> remove(String id, String requestId, CallContext call) {
     var command =
         DirectoryCommand.newBuilder()
@@ -249,7 +251,7 @@ public final class PaymentMethodCalls {
         .thenApply(done -> Empty.getDefaultInstance());
   }
 
-  /** Checks the form of a card. Its errors must not echo the input. */
+  /** Checks the format of a card. Its errors must not echo the input. */
   private static final class CardParser {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{12,19}");
     private static final Pattern CVC = Pattern.compile("[0-9]{3,4}");

@@ -20,7 +20,7 @@ import dev.usher.seats.proto.WriteOffSettlement;
 import java.util.Comparator;
 import java.util.concurrent.CompletionStage;
 
-/** Lists the settlements of bookings that are still to be made, and ends those that cannot be. */
+/** Lists pending settlements of bookings, and writes off those that cannot be completed. */
 public final class SettlementCalls {
   private static final int MAX_PER_GROUP = 500;
 

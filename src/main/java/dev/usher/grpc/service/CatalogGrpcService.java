@@ -132,7 +132,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
         call -> authorizer.inTurn(call, () -> getSeatingPlan(in, call)));
   }
 
-  /** A plan never changes, so a replica that lags is as good as any, unless the plan is new. */
+  /** A plan never changes, so a lagging replica is as good as any, unless the plan is new. */
   private CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, CallContext call) {
     var violations = new Violations();
     var planId = ResourceNames.parse(in.getName(), "seatingPlans", "name", violations);
@@ -286,7 +286,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
         clusterVersion,
         ClusterVersion.V3,
         hasAccessibleSeats(venue.getPlan()) || hasAccessibleSeats(event.getPlan()),
-        "does not know seats for wheelchair users and companions");
+        "does not support seats for wheelchair users and companions");
   }
 
   private static void requireVersion(int version, int needed, boolean isNeeded, String lack) {

@@ -204,7 +204,7 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
       return message.build();
     }
 
-    /** Every action names a method. Without another one, it is SendMessage. */
+    /** Every action names a method; the default is SendMessage. */
     private static SuggestedAction action(
         String conversation, ChatClient.Reply reply, DialogueReply.SuggestedAction suggestion) {
       var action =

@@ -84,7 +84,7 @@ import org.apache.pekko.http.javadsl.settings.ServerSettings;
  * {@code usher-edge.conf}.
  */
 public final class EdgeServices {
-  /** What the services are made of. */
+  /** Dependencies of the services. */
   public record EdgeDependencies(
       SeatGroups seats,
       ActorRef<AuthProtocol.Request> auth,
@@ -120,13 +120,13 @@ public final class EdgeServices {
    * For ClusterService.
    *
    * @param metrics reads this node's metrics as text; throws RejectedExecutionException while too
-   *     many calls do
+   *     many reads are in progress
    */
   public record ClusterBackend(
       ClusterControl control, MemberControl members, Supplier<CompletionStage<String>> metrics) {}
 
   /**
-   * What all services share.
+   * Dependencies shared by all services.
    *
    * @param ready whether this node serves clients, for health checks
    * @param nanoTime {@code System::nanoTime}, for deadlines

@@ -95,7 +95,7 @@ record EventDefinition(
     return (int) (seconds / 60);
   }
 
-  /** With what is known about the venue; the event may be in another group. */
+  /** Copies the venue's details, because the event may be in another group. */
   private VisitorInfo info(SeatView.Venue venue) {
     return VisitorInfo.newBuilder()
         .setAddress(venue.info().address())

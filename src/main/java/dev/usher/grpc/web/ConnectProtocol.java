@@ -51,7 +51,7 @@ import org.apache.pekko.util.ByteString;
  * requests into gRPC and the responses back. Messages are JSON or binary.
  *
  * <p>In addition, a stream can be requested as {@code application/json}. The response then has one
- * message a line, for curl. An error is the last line, as {@code {"error":{…}}}.
+ * message per line, for curl. An error is the last line, as {@code {"error":{…}}}.
  */
 final class ConnectProtocol {
   /** How a request and its response are encoded. */

@@ -16,7 +16,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
  * Keeps the session of a page in a cookie that its scripts cannot read. Applies to calls with the
- * header {@code usher-page}, which browsers let no foreign page send: CreateSession sets the
+ * header {@code usher-page}, which browsers do not let foreign pages send: CreateSession sets the
  * cookie, and every other call is authorized by it.
  */
 final class SessionCookie {

@@ -22,13 +22,13 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * The files of the pages, from {@code src/main/resources/web}. Those in {@code assets} have
- * addresses with a hash over all of them, {@code /assets/HASH/…}, so browsers can keep them for
- * ever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. The packaged {@code main.js}
- * includes the modules that it imports ({@link ModuleBundler}).
+ * addresses with a hash over all of them, {@code /assets/HASH/…}, so browsers can cache them
+ * forever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. The packaged
+ * {@code main.js} includes the modules that it imports ({@link ModuleBundler}).
  */
 public final class WebFiles {
   /**
-   * @param gzipped the content compressed, for files that browsers may keep for ever; all others
+   * @param gzipped the content compressed, for files that browsers may cache forever; all others
    *     are compressed when they are sent
    */
   public record WebFile(String contentType, ByteString content, Optional<ByteString> gzipped) {
@@ -43,7 +43,7 @@ public final class WebFiles {
   private static final String MAIN = "main.js";
   private static final int HASH_LENGTH = 16;
 
-  /** Read when the first page is requested, which does not delay the start of a node. */
+  /** Read when the first page is requested, so that node startup is not delayed. */
   private static final class Packaged {
     static final Map<String, byte[]> FILES = withBundle(read());
     static final String HASH = hash(FILES);
@@ -53,8 +53,8 @@ public final class WebFiles {
   private final Optional<Path> directory;
 
   /**
-   * @param directory for whoever edits the pages: its files are read for every request and come
-   *     before the packaged ones, and addresses have no hash
+   * @param directory for editing the pages: its files are read for every request and override the
+   *     packaged ones, and addresses have no hash
    */
   public WebFiles(Optional<Path> directory) {
     this.directory = directory.map(path -> path.toAbsolutePath().normalize());

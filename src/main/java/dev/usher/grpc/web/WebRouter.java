@@ -79,7 +79,7 @@ public final class WebRouter {
     return response.thenApply(r -> withOrigin(request, compress(request, r)));
   }
 
-  /** Proxies must neither keep the answers to one caller for another nor hold streams back. */
+  /** Proxies must neither serve one caller's responses to another nor buffer streams. */
   private static HttpResponse withCallHeaders(HttpResponse response) {
     return response.addHeaders(
         List.of(
@@ -238,7 +238,7 @@ public final class WebRouter {
         .addHeader(RawHeader.create("Content-Encoding", "gzip"));
   }
 
-  /** The seats of a large hall are ten times smaller compressed. */
+  /** The seats of a large hall compress to a tenth of their size. */
   private static HttpResponse compress(HttpRequest request, HttpResponse response) {
     return acceptsGzip(request)
             && response.getHeader("content-encoding").isEmpty()

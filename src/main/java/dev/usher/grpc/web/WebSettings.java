@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * What the pages have to know about the cluster.
+ * Cluster settings that the pages need.
  *
  * @param nodes the members' addresses for clients, for example {@code http://127.0.0.1:7101}
- * @param timeZone that of the venues, in which the pages show when events begin
+ * @param timeZone time zone of the venues, in which the pages show start times
  * @param allowedOrigins other addresses whose pages may call this node with a buyer's session
  * @param directory replaces the packaged files, see {@link WebFiles}
  */

@@ -1,5 +1,5 @@
 /**
- * What browsers, curl and other HTTP clients get from the client port: the API as JSON by the
+ * The client port's interface for browsers, curl and other HTTP clients: the API as JSON by the
  * Connect protocol, and the pages. Start with {@link dev.usher.grpc.web.WebRouter}. Calls go
  * through {@link dev.usher.grpc.RequestRouter}, like those of gRPC clients.
  *

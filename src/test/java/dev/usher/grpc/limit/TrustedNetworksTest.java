@@ -53,7 +53,7 @@ class TrustedNetworksTest {
   void anythingElseIsNamed(String text) {
     assertThatThrownBy(() -> TrustedNetworks.parse(List.of(text)))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith(text + " is no IP address or network");
+        .hasMessageStartingWith(text + " is not an IP address or network");
   }
 
   @Test
