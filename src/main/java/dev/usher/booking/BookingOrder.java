@@ -31,7 +31,7 @@ public record BookingOrder(
   public record Price(long totalMinor, String currency) {}
 
   /**
-   * An order with what is known of its payment: all that a saga needs to go on.
+   * An order and the known state of its payment: everything a saga needs to continue.
    *
    * @param firstRequestedMs milliseconds since 1970: the age of the provider's idempotency key
    * @param interactive whether the buyer can be sent to the card issuer's page (3-D Secure)
@@ -146,7 +146,7 @@ public record BookingOrder(
         .build();
   }
 
-  /** By which the log recognizes another order with the same booking id (G7): 16 bytes. */
+  /** A 16-byte digest by which the log detects a different order with the same booking id (G7). */
   ByteString digest(Price price) {
     var sha256 =
         new StateDigest()

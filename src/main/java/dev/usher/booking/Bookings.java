@@ -55,7 +55,7 @@ public interface Bookings {
   }
 
   /**
-   * @param caller the owner, or somebody of the staff who gives a reason
+   * @param caller the owner, or a staff member who gives a reason
    * @param staffReason empty for the owner
    */
   record CancellationRequest(

@@ -38,7 +38,9 @@ public final class LocalBookings implements Bookings {
   /** Sagas of buyers who authenticate their cards can stay for 15 minutes. */
   public static final int MAX_SAGAS = 50_000;
 
-  /** The saga gets this much less time than its caller, so that its reply arrives in time. */
+  /**
+   * The saga's timeout is this much shorter than its caller's, so that its reply arrives in time.
+   */
   private static final Duration REPLY_MARGIN = Duration.ofMillis(100);
 
   private static final Unavailable CANCELLATION_UNKNOWN =
@@ -120,7 +122,7 @@ public final class LocalBookings implements Bookings {
 
   /**
    * The provider reported a change of a booking's payment. Makes a saga that waits for its buyer
-   * query the payment at once; without this it polls.
+   * query the payment immediately; without this it polls.
    */
   public void paymentChanged(String bookingId) {
     var saga = sagas.get(bookingId);
@@ -130,9 +132,9 @@ public final class LocalBookings implements Bookings {
   }
 
   /**
-   * Sends a message to the saga of a booking, which is started if it does not run; not if the node
-   * has too many. A saga that ends leaves the map first and then handles what it was sent, so no
-   * message is lost between the two.
+   * Sends a message to a booking's saga, starting it if needed unless the node has too many. An
+   * ending saga first leaves the map and then handles its remaining messages, so none is lost in
+   * between.
    */
   private void send(String bookingId, Consumer<ActorRef<BookingSaga.Command>> message) {
     sagas.compute(

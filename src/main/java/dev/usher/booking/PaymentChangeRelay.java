@@ -11,9 +11,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /**
- * Tells the other nodes that the provider reported a change of a payment. It reports to any node,
- * and the saga that waits for the buyer may run on another one. Messages may get lost: sagas poll,
- * too. Safe for any thread.
+ * Notifies the other nodes when the provider reports a payment change. The provider may report to
+ * any node, and the saga that waits for the buyer may run on another one. Messages may get lost:
+ * sagas poll, too. Safe for any thread.
  */
 public final class PaymentChangeRelay {
   private static final String ACTOR_NAME = "payment-changes";

@@ -37,7 +37,7 @@ public final class PendingSagas {
   }
 
   /**
-   * Whether the saga has not ended; a declined one has, although its events are kept for a day.
+   * Whether the saga is pending. A declined saga has ended, although its events are kept for a day.
    * Linearizable. Fails when the system group does not answer in time.
    */
   public CompletionStage<Boolean> isPending(String bookingId) {

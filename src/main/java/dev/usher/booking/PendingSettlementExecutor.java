@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the captures, voids and refunds that are pending in the log: first at the provider, then on
- * record in the log. Used by sagas and by recovery. Idempotent. If the provider rejects a
- * settlement, the payment's actual state decides what is recorded. Stages have the booking after
- * the settlement, or nothing: then it stays pending in the log. They never fail. Safe for any
- * thread.
+ * Makes the captures, voids and refunds that are pending in the log: calls the provider, then
+ * records the result in the log. Used by sagas and by recovery. Idempotent. If the provider rejects
+ * a settlement, the payment's actual state decides what is recorded. Stages complete with the
+ * settled booking, or empty if the settlement stays pending in the log. They never fail. Safe for
+ * any thread.
  */
 public final class PendingSettlementExecutor {
   private static final Logger LOG = LoggerFactory.getLogger(PendingSettlementExecutor.class);
@@ -103,8 +103,8 @@ public final class PendingSettlementExecutor {
   }
 
   /**
-   * Records what an attempt has come to. After a rejection the payment is looked up: perhaps it was
-   * settled before.
+   * Records the outcome of an attempt. After a rejection the payment is looked up, because it may
+   * have been settled earlier.
    *
    * @param record gets the payment as it is now, and the provider's rejection code or nothing
    */
@@ -134,8 +134,8 @@ public final class PendingSettlementExecutor {
   }
 
   /**
-   * The money may still be reserved, so nothing is recorded: the secret key is probably that of
-   * another account, or of the other mode.
+   * The money may still be reserved, so nothing is recorded: the secret key is probably for another
+   * account, or for the other mode.
    */
   private static CompletionStage<Optional<BookingRecord>> unknownPayment(BookingRecord booking) {
     LOG.error(

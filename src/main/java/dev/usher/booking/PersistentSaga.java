@@ -36,10 +36,10 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sharded, persistent actor of a booking that did not end at once. Keeps the saga in the journal,
- * so that another node can continue it; {@link BookingSaga} executes the steps. The last event is
- * the state. If two nodes save the same booking, the journal refuses the second write, and this
- * actor recovers what the first has saved.
+ * Sharded, persistent actor of a booking that could not finish immediately. Keeps the saga in the
+ * journal, so that another node can continue it; {@link BookingSaga} executes the steps. The last
+ * event is the state. If two nodes save the same booking, the journal refuses the second write, and
+ * this actor recovers the state that the first node saved.
  */
 public final class PersistentSaga
     extends EventSourcedBehavior<PersistentSaga.Command, SavedSaga, Optional<SavedSaga>> {
@@ -57,7 +57,7 @@ public final class PersistentSaga
   /** Sent by the shard. */
   public record Stop() implements Command {}
 
-  /** What the journal has of the booking. */
+  /** The journal's state for the booking. */
   record Stored(Optional<SavedSaga> saga) implements CborSerializable {}
 
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);

@@ -28,7 +28,7 @@ final class PreflightCheck {
 
   record PreflightFailed(Refusal refusal) implements PreflightResult {}
 
-  /** The journal has a saga of this booking, which did not end at once. */
+  /** The journal has a saga of this booking, which could not finish immediately. */
   record SavedSagaExists() implements PreflightResult {}
 
   /** The seats could not be read in time. */
@@ -45,12 +45,12 @@ final class PreflightCheck {
     this.wallClock = wallClock;
   }
 
-  /** What this node's copy of the directory tells about an order. */
+  /** The information about an order in this node's copy of the directory. */
   private record BuyerCheck(boolean hasSavedSaga, boolean ownsPaymentMethod) {}
 
   /**
-   * Checks a new request. This node's own copies may lag behind, so only a pass is taken from them;
-   * any other result is confirmed by a linearizable read.
+   * Checks a new request. This node's own copies may lag behind, so they are trusted only if the
+   * check passes; any other result is confirmed by a linearizable read.
    */
   CompletionStage<PreflightResult> check(BookingOrder order, Duration timeout) {
     return backend
@@ -128,7 +128,8 @@ final class PreflightCheck {
   }
 
   /**
-   * The booking id does not depend on the event, so one at another event is a reused request id.
+   * The booking id does not depend on the event, so the same id at another event means that the
+   * request id was reused.
    */
   private static boolean isBookedAtAnotherEvent(SeatView view, BookingOrder order) {
     return view.findSoldBooking(order.bookingId())

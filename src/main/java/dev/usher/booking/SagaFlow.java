@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * the seats are committed. A declined card never leads to a commit. An unknown outcome is queried.
  *
  * <pre>
- * check ─→ authorize ─→ commit ─→ capture ─→ end       a card that answers at once
+ * check ─→ authorize ─→ commit ─→ capture ─→ end       a card that answers promptly
  *   │          │           ├────→ void ─────→ end      the seats were taken meanwhile
  *   │          ├────────── │ ───→ decline ──→ end
  *   │          └─→ save ←──┘                           no answer, or 3-D Secure
@@ -85,13 +85,13 @@ public final class SagaFlow {
   /** A booking has one authorization (G4), so its idempotency key always has this number. */
   private static final int ATTEMPT = 1;
 
-  /** Between a payment that succeeds at the last moment and its commit in the log. */
+  /** Time allowed between a payment that succeeds at the last moment and its commit in the log. */
   private static final Duration COMMIT_MARGIN = Duration.ofMinutes(1);
 
   /** The provider's rejection if the key belongs to the payment of another order. */
   private static final String OTHER_ORDERS_PAYMENT = "request_id_reused";
 
-  /** A hold that ends sooner is extended before the payment: a card can take that long. */
+  /** A hold that ends sooner is extended before the payment: a card payment can take this long. */
   private static final Duration MIN_HOLD_TIME = Duration.ofMinutes(1);
 
   private final BookingBackend backend;
@@ -191,12 +191,12 @@ public final class SagaFlow {
       return new SagaStep(kind, order, interim, pause, () -> action.get().thenApply(next));
     }
 
-    /** Ends a saga of which everything that is left to do is in the seat log. */
+    /** Ends a saga whose remaining work is all recorded in the seat log. */
     private SagaStep end(Result result) {
       return SagaStep.last(StepKind.END, order, result);
     }
 
-    /** Ends without touching the journal: it has a decline, or a saga that is not finished. */
+    /** Ends without touching the journal: the journal holds a decline or an unfinished saga. */
     private SagaStep suspend(Result result) {
       return SagaStep.last(StepKind.SUSPEND, order, result);
     }
@@ -261,7 +261,9 @@ public final class SagaFlow {
       return save(StepKind.SAVE, SavedSaga.pending(intent), slowStep, Duration.ZERO);
     }
 
-    /** For a decline that the provider would not repeat, and that a repeated request shall get. */
+    /**
+     * Saves a decline that the provider would not repeat, so that a repeated request gets it too.
+     */
     private SagaStep decline(BookingIntent intent, String code, String message) {
       var declined = new SavedSaga(intent, code, message);
       return restoreHoldBefore(
@@ -340,7 +342,7 @@ public final class SagaFlow {
               });
     }
 
-    /** A voided payment without a booking in the log is one whose buyer did not authenticate. */
+    /** A voided payment without a booking in the log means that the buyer did not authenticate. */
     private SagaStep declineUnauthenticated(BookingIntent intent) {
       return decline(
           intent,
@@ -358,7 +360,8 @@ public final class SagaFlow {
           outcome ->
               switch (outcome) {
                 case Authorized(var paymentId) -> commit(intent.withPayment(paymentId, ""));
-                // The provider repeats it to the same key for 24 hours, so nothing is kept here.
+                // The provider repeats the decline for the same key for 24 hours, so nothing is
+                // saved here.
                 case Declined(var code, var message) -> {
                   declines.recordDecline(order.userId());
                   yield restoreHoldBefore(intent, refuse(BookingRefusals.declined(code, message)));
@@ -384,7 +387,7 @@ public final class SagaFlow {
       return order.holdId().isEmpty() ? slowStep : keepHold(slowStep, Duration.ZERO);
     }
 
-    /** The payment goes on if the hold has expired: its seats may still be free (row 14). */
+    /** The payment continues even if the hold has expired: its seats may still be free (row 14). */
     private SagaStep keepHold(SagaStep then, Duration pause) {
       var extend = order.extendHoldCommand(settings.authenticationTimeout().plus(COMMIT_MARGIN));
       return step(
@@ -410,7 +413,7 @@ public final class SagaFlow {
 
     /**
      * After a decline, restores the deadline the hold had, so that its seats are not kept from
-     * others. Tried once: otherwise the hold ends when the payment's time would have been over.
+     * others. Tried once: if that fails, the hold ends when the payment would have timed out.
      */
     private SagaStep restoreHoldBefore(BookingIntent intent, SagaStep then) {
       boolean canShorten =

@@ -27,7 +27,7 @@ record SagaStep(
   enum StepKind {
     /** Reads seats, price and payment method before anything is paid (T2). */
     CHECK,
-    /** Loads the saga that the journal has of this booking. */
+    /** Loads this booking's saga from the journal. */
     LOAD,
     /** Saves the saga in the journal: from here on it continues when this node dies. */
     SAVE,

@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The sagas that did not end at once, in the journal. A stage fails when the journal does not
- * answer in time. Safe for any thread.
+ * Journal storage for sagas that could not finish immediately. A stage fails when the journal does
+ * not answer in time. Safe for any thread.
  */
 public interface SagaStore {
   /**
-   * Saves a saga, unless the journal has {@linkplain SavedSaga#addsTo as much} of the booking.
+   * Saves a saga, unless it {@linkplain SavedSaga#addsTo adds} nothing to the journal.
    *
-   * @return what the journal has then: perhaps the saga of another order, or a decline
+   * @return the journal's resulting state, which may be the saga of another order, or a decline
    */
   CompletionStage<SavedSaga> save(SavedSaga saga);
 
@@ -24,7 +24,7 @@ public interface SagaStore {
   void delete(String bookingId);
 
   /**
-   * A saga as the journal has it.
+   * A saga as stored in the journal.
    *
    * @param declineCode empty while the saga is pending
    * @param message for the buyer, if the payment was declined

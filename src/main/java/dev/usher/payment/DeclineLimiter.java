@@ -7,14 +7,14 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the declined cards of an account, so that nobody tests stolen cards here. Every node
- * counts for itself, so an account that uses all nodes has as many times the limit. Safe for any
+ * Limits the declined cards of an account, to prevent testing of stolen cards. Each node counts
+ * separately, so an account's total limit grows with the number of nodes it uses. Safe for any
  * thread.
  */
 public final class DeclineLimiter {
   static final int MAX_DECLINES = 10;
 
-  /** From the first of the declines on. */
+  /** Measured from the first decline. */
   static final Duration PERIOD = Duration.ofHours(1);
 
   /** Above this, the account whose period began first is forgotten. */

@@ -37,11 +37,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Limits a node's calls to the payment provider: how many at once, how many a second, and how many
- * may wait. A call that cannot be sent in time is answered with {@code NotSent} if it is an
- * authorization. All others, and calls without a response in time, get {@code OutcomeUnknown} or
- * {@code LookupFailed}. A call stays in flight until the provider's stage completes, so that a
- * provider that hangs does not get more calls. Used through {@link PaymentClient}.
+ * Limits a node's calls to the payment provider: concurrency, rate and queue length. A call that
+ * cannot be sent in time is answered with {@code NotSent} if it is an authorization. All others,
+ * and calls without a response in time, get {@code OutcomeUnknown} or {@code LookupFailed}. A call
+ * stays in flight until the provider's stage completes, so that a hanging provider does not get
+ * more calls. Used through {@link PaymentClient}.
  */
 public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   public sealed interface Command {}
@@ -143,8 +143,8 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   /**
-   * Calls that share a rate limit at the provider. In this order they are sent when calls wait:
-   * buyers wait for authorizations, but settlements may be made later.
+   * Calls that share a rate limit at the provider. Queued calls are sent in this order: buyers wait
+   * for authorizations, but settlements may be made later.
    */
   private enum Endpoint {
     AUTHORIZATIONS,
@@ -153,19 +153,19 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     SETTLEMENTS
   }
 
-  /** The calls to one endpoint that wait, and when the next may be sent. */
+  /** The queued calls to one endpoint, and when the next may be sent. */
   private static final class Lane {
     final Queue<Long> waiting = new ArrayDeque<>();
     long nextNanos = System.nanoTime();
 
-    /** Spaces calls evenly, but makes up for timers that are late. */
+    /** Spaces calls evenly, but compensates for late timers. */
     void sent(long nowNanos, long intervalNanos) {
       nextNanos = Math.max(nextNanos, nowNanos - MAX_TIMER_DELAY_NANOS) + intervalNanos;
     }
   }
 
   /**
-   * What a request does.
+   * The provider call for a request.
    *
    * @param failure makes the outcome from the reason when the provider gave none
    * @param notSent the same for a call that was not sent
@@ -299,7 +299,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
         shortestWait = Math.min(shortestWait, waitNanos(lane));
       }
     }
-    // Without a free place, the next response continues.
+    // If no slot is free, the next response resumes sending.
     if (shortestWait != Long.MAX_VALUE && !timerRuns && inFlight < limits.maxInFlight()) {
       timerRuns = true;
       getContext()

@@ -18,7 +18,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * thread.
  */
 public final class PaymentClient implements PaymentProvider {
-  /** The actor answers within the timeout. Only if it has stopped does this extra time pass. */
+  /** The actor answers within the timeout. This extra time elapses only if it has stopped. */
   private static final Duration GRACE = Duration.ofMillis(500);
 
   private static final String NO_RESPONSE = "the payment actor did not answer in time";

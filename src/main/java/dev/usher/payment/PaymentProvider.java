@@ -14,7 +14,7 @@ import java.util.function.Function;
  * A card acquirer. Every call is idempotent: repeating it gives the same outcome and moves no money
  * twice. Stages never fail; failures are outcomes: {@link Declined} (refused by the card's issuer),
  * {@link RequestRejected} (refused by the provider, nothing was done), {@link NotSent} (nothing was
- * done, try again) and {@link OutcomeUnknown} (perhaps done: query the payment). Amounts are in
+ * done, try again) and {@link OutcomeUnknown} (possibly done: query the payment). Amounts are in
  * minor units of an ISO 4217 currency. Safe for any thread.
  */
 public interface PaymentProvider {
@@ -90,7 +90,7 @@ public interface PaymentProvider {
   sealed interface CardSource {}
 
   /**
-   * Its owner entered the card at the provider, so its number never came here.
+   * Its owner entered the card at the provider, so its number never reached Usher.
    *
    * @param id the provider's, not saved for a user yet
    */
@@ -135,7 +135,7 @@ public interface PaymentProvider {
   sealed interface MethodOutcome {}
 
   /**
-   * @param expMonth 1 to 12, or 0 if the provider does not tell, as the year
+   * @param expMonth 1 to 12, or 0 if the provider does not report it; the same applies to the year
    */
   record MethodCreated(
       String paymentMethodId, String brand, String last4, int expMonth, int expYear)
@@ -152,7 +152,7 @@ public interface PaymentProvider {
 
   /**
    * Nothing is reserved yet: the buyer has to authenticate with the card's issuer (3-D Secure).
-   * {@link #find} and {@link #findByBooking} tell the result.
+   * {@link #find} and {@link #findByBooking} report the result.
    *
    * @param nextActionUri the page to send the buyer to
    */
@@ -166,11 +166,11 @@ public interface PaymentProvider {
   record Declined(String declineCode, String message) implements AuthorizeOutcome, MethodOutcome {}
 
   /**
-   * The provider did not get or did not accept the request, because there are too many: nothing was
-   * done. Make the same request again.
+   * The provider did not get or did not accept the request, because there are too many requests:
+   * nothing was done. Make the same request again.
    */
   record NotSent(Duration retryAfter) implements AuthorizeOutcome {
-    /** Varies the time by half, so that callers refused together do not return together. */
+    /** Adds up to 50% jitter, so that callers refused together do not retry together. */
     public static NotSent retryAfterAbout(Duration time) {
       double factor = ThreadLocalRandom.current().nextDouble(0.5, 1.5);
       return new NotSent(Duration.ofMillis((long) (time.toMillis() * factor)));
@@ -233,7 +233,7 @@ public interface PaymentProvider {
    * A payment as the provider knows it.
    *
    * @param ownCluster false if the payment was made by another cluster with the same account, so
-   *     that this cluster must not take it for an orphan
+   *     that this cluster must not mistake it for an orphan
    * @param capturedMinor less than the amount after a partial capture
    * @param declineCode if DECLINED, for example {@code insufficient_funds}
    * @param nextActionUri if the buyer has to authenticate, the page to send them to

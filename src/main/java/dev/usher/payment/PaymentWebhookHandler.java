@@ -17,12 +17,12 @@ public interface PaymentWebhookHandler {
   @FunctionalInterface
   interface PaymentListener {
     /**
-     * A booking's payment may have changed. Called perhaps more than once, perhaps never: this may
-     * speed up a query and must not replace it.
+     * A booking's payment may have changed. May be called more than once or never, so it can speed
+     * up a query but must not replace it.
      */
     void paymentChanged(String bookingId);
 
-    /** A buyer's bank has returned a refund, perhaps. Called under the same conditions. */
+    /** A buyer's bank may have returned a refund. Called under the same conditions. */
     default void refundFailed() {}
 
     /** Whether any event is of interest now; otherwise it is not even read. */

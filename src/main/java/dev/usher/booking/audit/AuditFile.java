@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  * Payments and bookings in a temporary file, split by booking id into {@value #PARTS} parts: the
  * payments of a booking are in its part, and only one part has to be in memory. First add
  * everything, then read the parts. The operating system deletes the file when it is closed or the
- * process ends. For one thread.
+ * process ends. Not thread-safe.
  */
 final class AuditFile implements AutoCloseable {
   static final int PARTS = 256;
 
-  /** A part is written when it has this many bytes in memory. */
+  /** A part is written to disk once it has buffered this many bytes. */
   private static final int BLOCK_BYTES = 16 << 10;
 
   /** All payments and bookings of some booking ids. */
@@ -140,7 +140,7 @@ final class AuditFile implements AutoCloseable {
     }
   }
 
-  /** Without what the audit does not need: decline code and next action. */
+  /** Omits fields that the audit does not need: decline code and next action. */
   private static void write(Payment payment, DataOutputStream out) throws IOException {
     out.writeUTF(payment.paymentId());
     out.writeUTF(payment.state().name());

@@ -18,12 +18,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Checks the provider's payments, the bookings and the seats against the promises of a booking
+ * Checks the provider's payments, the bookings and the seats against the guarantees of a booking
  * (docs/booking.md §1). A pure function of its input. Pending settlements and pending sagas are not
  * reported as differences.
  */
 public final class BookingAudit {
-  /** The promises; the text says how each can be broken. */
+  /** The guarantees; each text describes a violation. */
   public enum Promise {
     ONE_OWNER_PER_SEAT("G1", "a seat has two bookings, or a booked seat none"),
     CAPTURED_MEANS_BOOKED("G2", "money was taken without a booking"),
@@ -51,7 +51,7 @@ public final class BookingAudit {
   }
 
   /**
-   * A broken promise.
+   * A violated guarantee.
    *
    * @param name of the booking or seat
    */
@@ -76,7 +76,7 @@ public final class BookingAudit {
    * The result: how much was checked, and what is wrong.
    *
    * @param pendingSettlements bookings with a pending capture, void or refund
-   * @param omittedDifferences how many more there are than {@code differences} has
+   * @param omittedDifferences number of differences left out of {@code differences}
    */
   public record Report(
       int payments,
@@ -112,8 +112,8 @@ public final class BookingAudit {
   }
 
   /**
-   * All checks but those of seats. The input may be a part of the data that has all payments and
-   * bookings of its booking ids.
+   * Runs all checks except the seat checks. The input may be a subset of the data if it has all
+   * payments and bookings of its booking ids.
    */
   static List<Difference> checkRequests(AuditInput input) {
     var audit = new BookingAudit(input);
@@ -124,8 +124,8 @@ public final class BookingAudit {
   }
 
   /**
-   * Checks that bookings and seats match. The arguments may be a part of the data that has all
-   * bookings and booked seats of its events.
+   * Checks that bookings and seats match. The arguments may be a subset of the data if they have
+   * all bookings and booked seats of its events.
    */
   static List<Difference> checkSeats(List<BookingRecord> bookings, Set<String> bookedSeats) {
     var audit = new BookingAudit(new AuditInput(List.of(), Set.of(), bookings, bookedSeats, 0));

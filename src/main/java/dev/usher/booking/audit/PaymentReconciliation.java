@@ -46,12 +46,12 @@ import java.util.stream.Collectors;
 public final class PaymentReconciliation {
   private static final int PAYMENTS_PER_PAGE = 100;
 
-  /** Each read passes all archived bookings of an event, so small ones would repeat much work. */
+  /** Each read scans all archived bookings of an event, so small reads would repeat much work. */
   private static final int BOOKINGS_PER_READ = 2_000;
 
   private static final int MAX_SAGAS = 100_000;
 
-  /** More are only counted. Keeps a report below the size of a response. */
+  /** Further differences are only counted. Keeps a report below the size of a response. */
   static final int MAX_DIFFERENCES = 5_000;
 
   /** A booking's payment was made at most this long before its commit. */
@@ -64,7 +64,7 @@ public final class PaymentReconciliation {
   private final OrphanAuthorizationCleanup orphans;
   private final Path directory;
 
-  /** Comparisons of one node run one after the other: each reads everything. */
+  /** A node runs one comparison at a time, because each reads everything. */
   private final Lock running = new ReentrantLock();
 
   /**
@@ -90,7 +90,8 @@ public final class PaymentReconciliation {
    * @param sinceMs leaves out earlier payments, and does not compare earlier bookings with them;
    *     milliseconds since 1970
    * @param repair whether to void authorizations that no booking will use; nothing else is changed
-   * @param isExpired whether nobody waits for the report any more: the comparison then ends
+   * @param isExpired whether the caller has stopped waiting for the report, which ends the
+   *     comparison
    * @return fails with a {@link PaymentsUnavailableException} when the provider does not answer,
    *     and with the replica's exception when a group has no leader
    */
@@ -191,7 +192,7 @@ public final class PaymentReconciliation {
 
   private static void requireWaiting(BooleanSupplier isExpired) {
     if (isExpired.getAsBoolean()) {
-      throw new CancellationException("nobody waits for the report any more");
+      throw new CancellationException("the caller is no longer waiting for the report");
     }
   }
 

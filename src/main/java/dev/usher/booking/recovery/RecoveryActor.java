@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Completes what a crash or a failure left unfinished (docs/booking.md §8). One actor per node. It
+ * Completes work left unfinished by a crash or failure (docs/booking.md §8). One actor per node. It
  * searches for the unfinished items of each {@link RecoveryTask} in turn, and tries each of them
  * until it succeeds.
  */
@@ -23,7 +23,7 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
   /** Searches for the unfinished items of one task now. */
   public record Check(RecoveryTask<?> task) implements Command {}
 
-  /** What to do with the result of a task. */
+  /** Handles the result of a task. */
   private record Continue(Runnable next) implements Command {}
 
   private static final Duration MAX_INITIAL_DELAY = Duration.ofMinutes(1);

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * A kind of work that a crash or a failure can leave unfinished. Two nodes may do the same work at
- * once, so it must be idempotent. Safe for any thread.
+ * the same time, so it must be idempotent. Safe for any thread.
  *
  * @param <T> an unfinished item
  */
@@ -19,7 +19,7 @@ public interface RecoveryTask<T> {
    * @param interval between two searches for unfinished items
    * @param grace how long a new item is left alone, because it may complete by itself
    * @param backoff after failures
-   * @param maxInFlight items that are tried at once
+   * @param maxInFlight items that are tried concurrently
    */
   record Timing(Duration interval, Duration grace, Backoff backoff, int maxInFlight) {}
 
@@ -31,9 +31,9 @@ public interface RecoveryTask<T> {
   }
 
   /**
-   * The unfinished items that this node has to complete; none if that is the duty of another node.
+   * The unfinished items that this node has to complete; none if another node is responsible.
    *
-   * @param waiting keys of items to leave out: they are in progress, or it is not their time yet
+   * @param waiting keys of items to leave out: they are in progress, or not due yet
    */
   CompletionStage<List<T>> find(Set<String> waiting);
 

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * When each unfinished item is tried next: first after a grace period, then after every failure
- * with a backoff that doubles. An item that never succeeds does not keep others from their turn.
- * Times are milliseconds of a monotonic clock.
+ * with a backoff that doubles. An item that never succeeds does not starve the others. Times are
+ * milliseconds of a monotonic clock.
  *
  * @param <T> the items
  */
@@ -50,7 +50,7 @@ final class RetrySchedule<T> {
    * Adds new items, and forgets those that were due and are no longer unfinished.
    *
    * @param found the unfinished items other than the {@link #waiting} ones
-   * @param nowMs the time for which these were asked
+   * @param nowMs the time of that search
    */
   void update(List<T> found, long nowMs) {
     var keys = found.stream().map(key).collect(Collectors.toSet());

@@ -22,7 +22,7 @@ public final class SagaRecovery implements RecoveryTask<PendingSaga> {
   /** Further pending sagas wait for a later search. */
   private static final int MAX_SAGAS_PER_READ = 10_000;
 
-  /** A crashed node leaves some hundred sagas. */
+  /** A crashed node leaves a few hundred sagas. */
   private static final Timing TIMING =
       new Timing(
           Duration.ofMillis(500),
@@ -60,7 +60,7 @@ public final class SagaRecovery implements RecoveryTask<PendingSaga> {
     return TIMING;
   }
 
-  /** A saga of this node may just have ended. One of a dead node waits for the next search only. */
+  /** A saga of this node may just have ended. A dead node's saga waits only for the next search. */
   @Override
   public Duration grace(PendingSaga saga) {
     return saga.home().equals(self) ? TIMING.grace() : TIMING.interval();

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The form in which buyers enter their card: a page for an {@code iframe}, as Stripe's Elements
- * are. So card numbers never reach a node or its pages. {@code GET /card-form?origin=…&lang=…}
+ * The form in which buyers enter their card: a page for an {@code iframe}, like Stripe's Elements.
+ * This way card numbers never reach a node or its pages. {@code GET /card-form?origin=…&lang=…}
  * needs the origin of the page around it, the only one that may embed the form and gets its
  * messages. Their contract is in docs/payments.md.
  */
@@ -26,7 +26,7 @@ final class CardForm {
   private final String publishableKey;
 
   /**
-   * @param allowedOrigins besides those of this machine
+   * @param allowedOrigins in addition to those of this machine
    * @param publishableKey with which the form saves cards
    */
   CardForm(List<String> allowedOrigins, String publishableKey) {

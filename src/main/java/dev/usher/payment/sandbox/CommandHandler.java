@@ -31,7 +31,8 @@ final class CommandHandler {
   private static final long MAX_AMOUNT = 99_999_999;
 
   /**
-   * What to write to the ledger and to answer. A declined card has both new objects and an error.
+   * The ledger changes and the response for a request. A declined card has both new objects and an
+   * error.
    */
   record Decision(List<LedgerObject> objects, @Nullable StripeApiError error) {
     static Decision accept(LedgerObject... objects) {
@@ -112,7 +113,7 @@ final class CommandHandler {
         : Decision.accept(method.detached());
   }
 
-  /** {@code POST /v1/customers}, perhaps with a payment method to attach. */
+  /** {@code POST /v1/customers}, optionally with a payment method to attach. */
   Decision createCustomer(LedgerState ledger, FormParams params, long nowMs) {
     requireCapacity(ledger);
     var customer = new Customer(newId.apply("cus_"), nowMs, params.metadata());
@@ -174,7 +175,7 @@ final class CommandHandler {
     return params.isTrue("confirm") ? pay(ledger, intent, params) : Decision.accept(intent);
   }
 
-  /** {@code POST /v1/payment_intents/{id}/confirm}, perhaps with another payment method. */
+  /** {@code POST /v1/payment_intents/{id}/confirm}, optionally with another payment method. */
   Decision confirm(LedgerState ledger, String id, FormParams params) {
     var intent = requireIntent(ledger, id);
     return switch (intent.status()) {
@@ -272,7 +273,7 @@ final class CommandHandler {
     };
   }
 
-  /** {@code POST /v1/refunds}; without an amount, all that was not refunded yet. */
+  /** {@code POST /v1/refunds}; without an amount, refunds the remaining amount. */
   Decision refund(LedgerState ledger, FormParams params, long nowMs) {
     requireCapacity(ledger);
     var id = intentIdOfRefund(params);

@@ -240,9 +240,11 @@ final class FaultInjector {
     SLOW("slow", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(2)),
     /** Does not execute the request, and responds with 503. */
     DOWN("down", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
-    /** Responds with 429 to more requests a second; the duration is the time for one request. */
+    /** Responds with 429 above a request rate; the duration is the time per request. */
     RATE_LIMIT("rate-limit", SandboxFault.UNTIL_CLEARED, Duration.ofMillis(40)),
-    /** Searches payments as they were earlier, and responds with 429 to more than 20 a second. */
+    /**
+     * Searches payments as they were earlier, and responds with 429 above 20 searches per second.
+     */
     SEARCH_STALE("search-stale", SandboxFault.UNTIL_CLEARED, LedgerState.MAX_SEARCH_LAG),
     /** Refunds succeed, and fail later, as when the bank has closed the card's account. */
     REFUND_FAILS("refund-fails", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(10)),
@@ -357,7 +359,7 @@ final class FaultInjector {
           .map(this::countDown);
     }
 
-    /** A fault that has its own place in the code; counts as one occurrence. */
+    /** Consumes one occurrence of a fault that is checked at its own place in the code. */
     synchronized Optional<ActiveFault> consume(SandboxFault fault) {
       return Optional.ofNullable(active.get(fault)).map(this::countDown);
     }

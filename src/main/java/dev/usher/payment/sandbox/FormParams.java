@@ -106,7 +106,7 @@ final class FormParams {
         .anyMatch(e -> e.getKey().startsWith("expand[") && e.getValue().contains(path));
   }
 
-  /** All parameters as text that is the same for equal parameters only. */
+  /** A text form of all parameters that is equal only for equal parameters. */
   String canonical() {
     var text = new StringBuilder();
     values.forEach(

@@ -176,8 +176,8 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
   }
 
   /**
-   * Replaces the file by one with these entries. After a crash either the old or the new file is
-   * there, complete.
+   * Replaces the file with one that has these entries. After a crash either the old or the new file
+   * is there, complete.
    */
   static void replace(Path dir, Stream<SandboxLedger.LedgerEntry> entries) {
     var file = dir.resolve(FILE_NAME);
@@ -231,7 +231,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
   }
 
   /**
-   * The ledger after a start: its state and its file. A long file is compacted first, to one entry
+   * The ledger after startup: its state and its file. A long file is compacted first, to one entry
    * for each object and for each idempotency key that has not expired.
    */
   record RecoveredLedger(LedgerState state, LedgerFile file) {

@@ -23,7 +23,7 @@ sealed interface LedgerObject {
   /**
    * A card without its number.
    *
-   * @param expMonth 1 to 12; 0 in ledgers of older releases, as the year
+   * @param expMonth 1 to 12; 0 in ledgers of older releases, like the year
    * @param customerId the customer to whom it is attached
    * @param used whether it was used without a customer, or detached from one: it cannot be used
    *     again
@@ -172,7 +172,7 @@ sealed interface LedgerObject {
    * An event for the webhook endpoints.
    *
    * @param intent its state at the time of the event
-   * @param refund that failed, if this is the event
+   * @param refund the failed refund, if the event reports one
    */
   record WebhookEvent(
       String id, long createdMs, String type, PaymentIntent intent, @Nullable Refund refund)

@@ -41,11 +41,11 @@ final class LedgerState {
   /** How far a search can go back, as the fault {@code search-stale} requires. */
   static final Duration MAX_SEARCH_LAG = Duration.ofSeconds(60);
 
-  /** Beyond this number, the fault goes back less far. */
+  /** Above this number, the fault cannot go back as far. */
   private static final int MAX_RECENT_CHANGES = 20_000;
 
   /**
-   * What a payment was before a change.
+   * The state of a payment before a change.
    *
    * @param before null if the change created it
    */
@@ -348,8 +348,8 @@ final class LedgerState {
         throw new FormParams.BadRequestException(
             StripeApiError.parameter(
                 "query",
-                "Supported are metadata['key']:'value', status:'value' and created<1, joined by"
-                    + " AND."));
+                "Supported clauses are metadata['key']:'value', status:'value' and created<1,"
+                    + " joined by AND."));
       }
       return new SearchQuery(
           Map.copyOf(metadata), Set.copyOf(present), status, created[0], created[1]);

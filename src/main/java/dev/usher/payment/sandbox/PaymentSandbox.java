@@ -50,7 +50,7 @@ public final class PaymentSandbox implements AutoCloseable {
   }
 
   /**
-   * Starts a sandbox and returns when it serves.
+   * Starts a sandbox and returns once it is serving.
    *
    * @throws SandboxException if the port or the ledger is in use, or the ledger is damaged
    */

@@ -17,7 +17,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The sandbox's API, independent of the HTTP server. From Stripe's: payment methods, customers,
+ * The sandbox's API, independent of the HTTP server. From Stripe's API: payment methods, customers,
  * PaymentIntents and refunds. Its own:
  *
  * <ul>

@@ -35,7 +35,7 @@ final class SandboxLedger implements AutoCloseable {
   }
 
   /**
-   * A request in the ledger. Its response can be made from it again.
+   * A request in the ledger. Its response can be rebuilt from it.
    *
    * @param atMs milliseconds since 1970
    * @param key the Idempotency-Key, if there was one
@@ -210,7 +210,7 @@ final class SandboxLedger implements AutoCloseable {
   /**
    * The result of a write.
    *
-   * @param replayed whether the entry is that of an earlier request with the same key
+   * @param replayed whether the entry belongs to an earlier request with the same key
    */
   record WriteResult(LedgerEntry entry, boolean replayed) {
     static WriteResult unrecorded(StripeApiError error) {

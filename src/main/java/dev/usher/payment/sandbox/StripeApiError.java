@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An error as Stripe shapes it (docs.stripe.com/api/errors).
+ * An error in Stripe's format (docs.stripe.com/api/errors).
  *
  * @param status the HTTP status
  * @param declineCode only for card errors

@@ -147,7 +147,7 @@ final class WebhookSender implements AutoCloseable {
     }
   }
 
-  /** Whether a server accepted the event. Starts with another server for each event. */
+  /** Whether a server accepted the event. Starts with a different server for each event. */
   private boolean post(WebhookEvent event, String address) {
     var endpoint = requireNonNull(endpoints.get(address), address);
     var body = json.write(event, false).toString();
@@ -177,7 +177,7 @@ final class WebhookSender implements AutoCloseable {
     }
   }
 
-  /** Returns whether this was the last attempt; if not, plans the next one. */
+  /** Returns whether this was the last attempt; if not, schedules the next one. */
   private synchronized boolean finishAttempt(
       WebhookEvent event, String endpoint, boolean delivered) {
     long now = nowMs.getAsLong();
@@ -252,7 +252,7 @@ final class WebhookSender implements AutoCloseable {
   /**
    * When each event is sent to one endpoint. The backoff of a failed event doubles from one second
    * to one hour. After a failure the endpoint gets one event at a time, until it accepts one; then
-   * all pending events are due at once.
+   * all pending events are due immediately.
    *
    * <p>Bounded, because it is only given the oldest events.
    */
@@ -274,7 +274,7 @@ final class WebhookSender implements AutoCloseable {
 
     record DueDelivery(WebhookEvent event, int copies) {}
 
-    /** Plans the first delivery of an event. */
+    /** Schedules the first delivery of an event. */
     interface DeliveryPlanner {
       PlannedDelivery plan(WebhookEvent event);
     }

@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 public record StripeCurrency(int isoDecimals, int decimals, long step) {
   private static final int USUAL_DECIMALS = 2;
 
-  /** Decimals and step of the currencies that do not have two free decimals. */
+  /** Decimals and step of the currencies that do not have two unrestricted decimals. */
   private static final Map<String, long[]> EXCEPTIONS =
       Map.ofEntries(
           exception("BIF", 0, 1),
@@ -49,8 +49,8 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
   }
 
   /**
-   * Empty if the code is not in ISO 4217, or Stripe does not support the currency. It may not
-   * support all others either; then it rejects the payment.
+   * Empty if the code is not in ISO 4217, or Stripe does not support the currency. Stripe may also
+   * lack support for other currencies, and then rejects the payment.
    *
    * @param code in upper or lower case
    */

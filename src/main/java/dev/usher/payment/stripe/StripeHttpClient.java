@@ -53,10 +53,12 @@ final class StripeHttpClient implements AutoCloseable {
   private static final int MAX_KEY_LENGTH = 255;
   private static final int TOO_MANY_REQUESTS = 429;
 
-  /** As many as {@code PaymentActor} has calls in flight. */
+  /** Matches the number of calls that {@code PaymentActor} has in flight. */
   private static final int MAX_CONNECTIONS = 256;
 
-  /** A longer response is cut off, and so is no JSON. A list of 100 payments has 400 KB. */
+  /**
+   * A longer response is truncated and therefore not valid JSON. A list of 100 payments has 400 KB.
+   */
   private static final int MAX_RESPONSE_BYTES = 8 << 20;
 
   private static final Duration[] LATENCY_BUCKETS =
@@ -148,7 +150,7 @@ final class StripeHttpClient implements AutoCloseable {
      *
      * @param replayed whether Stripe repeated its first response to the idempotency key: the
      *     request is no longer being processed
-     * @param rateLimited whether Stripe refused the request because there are too many: it did
+     * @param rateLimited whether Stripe refused the request because of its rate limit: it did
      *     nothing
      */
     record Inconclusive(String message, boolean replayed, boolean rateLimited)
@@ -160,7 +162,7 @@ final class StripeHttpClient implements AutoCloseable {
     return start(() -> new HttpGet(settings.baseUrl() + url));
   }
 
-  /** Creates an object; repeated with the same key, the same one. */
+  /** Creates an object. Repeating the call with the same key returns the same object. */
   CompletableFuture<HttpResult> post(
       String path, Map<String, String> params, String idempotencyKey) {
     var key = headerSafe(idempotencyKey);
@@ -242,7 +244,7 @@ final class StripeHttpClient implements AutoCloseable {
 
   private Timer timer(Series series) {
     return Timer.builder("usher.provider.requests")
-        .description("Requests to the payment provider, repetitions included.")
+        .description("Requests to the payment provider, including retries.")
         .tag("resource", series.resource())
         .tag("status", series.status())
         .serviceLevelObjectives(LATENCY_BUCKETS)
@@ -251,7 +253,7 @@ final class StripeHttpClient implements AutoCloseable {
 
   /**
    * Whether another request with the same key is in progress. A request above the rate limit (429)
-   * is not repeated here: that would only make more requests.
+   * is not repeated here: that would only add load.
    */
   private static boolean isRetryable(int status) {
     return status == 409;
@@ -301,7 +303,7 @@ final class StripeHttpClient implements AutoCloseable {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  /** Replaces a key that is too long or not printable by its digest. */
+  /** Replaces a key that is too long or not printable with its digest. */
   private static String headerSafe(String key) {
     boolean fits =
         !key.isEmpty()

@@ -35,7 +35,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
   /**
    * Attempts older than this are looked up instead of repeated (docs/booking.md §2, row 20). Half
    * the time that Stripe keeps its keys, because the first attempt may have been made by a node
-   * with another clock: they may differ by 12 hours.
+   * with a different clock: clocks may differ by 12 hours.
    */
   static final Duration ATTEMPT_LIFETIME = Duration.ofHours(12);
 
@@ -68,7 +68,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
    * @param returnUrl where the card's issuer sends the buyer back to after 3-D Secure
    * @param requestTimeout of connecting, and of waiting for each part of the response
    * @param retryDelays before each repetition of a request whose connection was lost or whose key
-   *     is in use (409); each varies by half
+   *     is in use (409); each has up to 50% jitter
    */
   public record StripeSettings(
       URI baseUrl,
@@ -225,10 +225,10 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
   }
 
   /**
-   * Finds out what an attempt did whose key Stripe answers with the same server error for 24 hours,
-   * or refuses because the parameters differ: another node has another return address. The list of
-   * a customer's payments is up to date; without a customer there is only the search, which lags
-   * behind, so the outcome stays unknown.
+   * Determines the outcome of an attempt when Stripe answers its key with the same server error for
+   * 24 hours, or refuses the key because the parameters differ (another node has a different return
+   * address). The list of a customer's payments is up to date; without a customer there is only the
+   * search, which lags behind, so the outcome stays unknown.
    */
   private CompletionStage<AuthorizeOutcome> findFailedAttempt(
       AuthorizationRequest request, String message, RequestRejected ifMissing) {
@@ -279,7 +279,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
     };
   }
 
-  /** A booking's id does not depend on its event, so the payment may be that of another order. */
+  /** A booking's id does not depend on its event, so the payment may belong to another order. */
   private static boolean isOf(AuthorizationRequest request, Payment payment) {
     return payment.bookingName().equals(request.bookingName())
         && payment.amountMinor() == request.amountMinor()
@@ -364,7 +364,10 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
         : new OutcomeUnknown("the payment is in state " + payment.state());
   }
 
-  /** A settlement is also refused if it was made before: the payment's state tells. */
+  /**
+   * Stripe also refuses a settlement that was already made; the payment's state shows which case it
+   * is.
+   */
   private CompletionStage<SettlementOutcome> settledOrRejected(
       String paymentId, PaymentState target, JsonResponse refusal) {
     return queries

@@ -38,7 +38,7 @@ final class StripeQueries {
   private final PaymentIntentReader reader;
 
   /**
-   * @param clusterName tells this cluster's payments from others in the same account
+   * @param clusterName distinguishes this cluster's payments from others in the same account
    */
   StripeQueries(StripeHttpClient http, String clusterName) {
     this.http = http;

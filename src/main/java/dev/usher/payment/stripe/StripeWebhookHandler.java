@@ -35,7 +35,7 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
   /** The type of the only event that matters without a waiting saga. */
   private static final String REFUND_FAILED = "\"refund.failed\"";
 
-  /** Anybody can send invalid events, and must not fill the disk with log lines. */
+  /** Anyone can send invalid events; they must not fill the disk with log lines. */
   private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
 
   private final String secret;
@@ -96,7 +96,7 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
     }
   }
 
-  /** Logs the first refusal at once, and then one line per interval with their number. */
+  /** Logs the first refusal immediately, then one line per interval with the number of refusals. */
   private synchronized void logRefusal(StripeSignature.SignatureStatus status) {
     refusals++;
     long now = clock.millis();
