@@ -44,7 +44,7 @@ import java.util.function.Supplier;
  * for any thread.
  */
 public final class ActionExecutor {
-  /** Time to read the reply, ask something else and look for a card. */
+  /** Long enough to read the reply, ask another question and find a card. */
   private static final Duration HOLD_TTL = Duration.ofMinutes(10);
 
   private static final String OUTCOME_UNKNOWN = RefusalReason.OUTCOME_UNKNOWN.name();
@@ -99,7 +99,7 @@ public final class ActionExecutor {
     return stage.thenApply(value -> () -> next.apply(value));
   }
 
-  /** A call that failed may have had its effect. */
+  /** A call that failed may have taken effect. */
   private static CompletionStage<Bookings.Result> orOutcomeUnknown(
       CompletionStage<Bookings.Result> result) {
     return result.exceptionally(

@@ -30,8 +30,9 @@ public interface ChatClient {
    *
    * @param conversationId 1 to 64 characters; belongs to the user of the first message
    * @param text at most 1000 characters
-   * @param paymentMethodId what to pay with, or empty
-   * @param confirmationToken what a yes confirms; empty: what was read back last
+   * @param paymentMethodId the payment method, or empty
+   * @param confirmationToken identifies the action that a yes confirms; empty for the last
+   *     read-back
    * @param requestId a repeated id gets the same reply again; may be empty
    * @param languageCode BCP 47; when it is empty or not supported, the language is detected
    */
@@ -52,7 +53,7 @@ public interface ChatClient {
    * A reply of the assistant.
    *
    * @param bookingName {@code events/{event}/bookings/{booking}} made or cancelled, or empty
-   * @param confirmationToken of what was read back and waits for a yes, or empty
+   * @param confirmationToken of the read-back that awaits a yes, or empty
    * @param model hash of the model, or empty
    * @param reasons the template, or the words with the most weight for the intent
    * @param language of the text

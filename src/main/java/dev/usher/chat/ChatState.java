@@ -37,7 +37,10 @@ record ChatState(
     @JsonSubTypes.Type(value = ChatEvent.ConversationReset.class, name = "conversation_reset")
   })
   sealed interface ChatEvent extends CborSerializable {
-    /** A confirmed booking or cancellation starts. After a crash only the same may be repeated. */
+    /**
+     * A confirmed booking or cancellation starts. After a crash only the same action may be
+     * repeated.
+     */
     record ActionStarted(Conversation conversation) implements ChatEvent {}
 
     record TurnCompleted(

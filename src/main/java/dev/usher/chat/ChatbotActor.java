@@ -47,7 +47,7 @@ public final class ChatbotActor
   /**
    * One turn.
    *
-   * @param timeout for the whole turn; each action gets what is left of it
+   * @param timeout for the whole turn; each action gets the remaining time
    */
   public record ProcessTurn(ChatClient.Turn turn, Duration timeout, ActorRef<TurnReply> replyTo)
       implements Command, CborSerializable {}
@@ -77,7 +77,7 @@ public final class ChatbotActor
   private record IdleTimeout() implements Command {}
 
   /**
-   * What all conversations of a node share.
+   * Dependencies shared by all conversations of a node.
    *
    * @param zone time zone of the venues, for dates and times in messages and replies
    * @param idleTimeout without a message, after which the actor stops
@@ -304,7 +304,7 @@ public final class ChatbotActor
         .thenRun(none -> command.replyTo().tell(new ResetReply(true)));
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // a hold that stays expires by itself
+  @SuppressWarnings("FutureReturnValueIgnored") // an unreleased hold expires by itself
   private void releaseHold(ResetConversation command, Conversation.HeldSeats hold) {
     deps.actions().releaseHold(command.userId(), hold, command.timeout());
   }

@@ -36,8 +36,8 @@ public final class Languages {
   private final CompletableFuture<LoadedLanguages> loading;
 
   /**
-   * The languages of the jar. They are loaded for the first message, which waits a second for them,
-   * unless {@link #preload} came before.
+   * The languages of the jar. They are loaded on the first message, which delays it by a second,
+   * unless {@link #preload} was called.
    *
    * @param zone time zone of the venues
    */

@@ -13,7 +13,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Sends turns to the conversations' sharded actors. */
 public final class ShardedChatClient implements ChatClient {
-  /** The conversation's steps have this much less than the caller, so that its answer arrives. */
+  /**
+   * The conversation's timeout is this much shorter than the caller's, so that its reply arrives in
+   * time.
+   */
   private static final Duration REPLY_MARGIN = Duration.ofMillis(200);
 
   private final EntityClient<ChatbotActor.Command> conversations;

@@ -19,7 +19,7 @@ import java.util.List;
  * them after a yes.
  */
 final class BookingHandler {
-  /** Tries to hold seats in one turn, while others take them first. */
+  /** Maximum attempts to hold seats in one turn when other buyers take them first. */
   private static final int MAX_ATTEMPTS = 3;
 
   private final ReplyFormatter formatter;

@@ -179,7 +179,7 @@ final class CatalogHandler {
     return describeCategories(event, free, event.prices());
   }
 
-  /** The prices of the categories with such a seat. */
+  /** The prices of the categories with an accessible seat. */
   private static List<SeatView.Price> accessiblePrices(Event event, List<Seat> free) {
     return event.prices().stream()
         .filter(price -> free.stream().anyMatch(seat -> seat.category().equals(price.category())))

@@ -31,7 +31,7 @@ final class ConfirmationHandler {
     this.confirmationPrompt = confirmationPrompt;
   }
 
-  /** Answers a yes with the token of something that no longer waits for one. */
+  /** Answers a yes whose token is for an action that no longer awaits confirmation. */
   Respond rejectOutdated(Conversation conversation) {
     var current = conversation.confirmation();
     var reply = formatter.reply(ReplyId.CONFIRMATION_OUTDATED);
@@ -78,7 +78,7 @@ final class ConfirmationHandler {
 
   /**
    * The form of the booking. While an outcome is pending, the conversation may have moved on to
-   * another form; then it is made of the confirmation.
+   * another form; then the form is rebuilt from the confirmation.
    */
   private static Form formOf(Conversation conversation, OfBooking confirmation) {
     var form = conversation.form();
@@ -254,7 +254,7 @@ final class ConfirmationHandler {
         confirmationPrompt.promptFor(changed));
   }
 
-  /** Asks for the card when {@code card} is none. */
+  /** Asks for the card when {@code card} is missing. */
   private DialogueAction proposeAgain(
       Conversation conversation, Form form, TurnInput input, SavedCard card, String prefix) {
     return bookingHandler.proposeSeats(

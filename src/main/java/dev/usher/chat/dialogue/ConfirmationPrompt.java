@@ -6,7 +6,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Reads back what a yes will do. Uses the {@link ConfirmationRequest} only, so its token covers it.
+ * Reads back the action that a yes will confirm. Uses the {@link ConfirmationRequest} only, so its
+ * token covers it.
  */
 final class ConfirmationPrompt {
   private static final String CREATE_BOOKING = "usher.booking.v1.BookingService/CreateBooking";
@@ -25,7 +26,7 @@ final class ConfirmationPrompt {
     };
   }
 
-  /** A shorter read-back, after an answer that was no clear yes. */
+  /** A shorter read-back, after an answer that was not a clear yes. */
   DialogueReply askAgain(ConfirmationRequest confirmation) {
     var suggestions = promptFor(confirmation).suggestions();
     return switch (confirmation) {

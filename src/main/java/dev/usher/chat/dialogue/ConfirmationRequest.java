@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * A booking or cancellation that was read back and waits for a yes. The {@link ConfirmationPrompt}
- * is made of nothing else, so two requests with the same token had the same text.
+ * is built from this alone, so two requests with the same token had the same text.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 /**
  * Decides whether a message is a yes to exactly what was read back. Only such a message books or
  * cancels. The message must consist of known phrases from end to end, and at least one of them must
- * be a yes. So no word can take the yes back, whether it is known or not: "ok wait" is none, and
- * neither is a question or another number of tickets.
+ * be a yes. This way no word, known or unknown, can retract the yes unnoticed: "ok wait" is not a
+ * yes, and neither is a question or a different number of tickets.
  *
  * <p>Words are compared as they were typed, because a corrected or dropped word would not be
  * accounted for.
  */
 final class ConsentRule {
-  /** What may stand between words. Anything else, such as "?" or "…", leaves a doubt. */
+  /** Characters allowed between words. Anything else, such as "?" or "…", signals doubt. */
   private static final Pattern PUNCTUATION = Pattern.compile("[\\s,;!'\"()-]*\\.?[\\s,;!'\"()-]*");
 
   private static final Pattern APPROVING_SIGNS =
@@ -56,7 +56,7 @@ final class ConsentRule {
     return addWords(message.substring(at), items) && consistsOfPhrases(items, actionPhrases);
   }
 
-  /** Adds the words of a text; false when there is anything else than words and punctuation. */
+  /** Adds the words of a text; false if it contains anything other than words and punctuation. */
   private static boolean addWords(String text, List<String> items) {
     String plain = APPROVING_SIGNS.matcher(text).replaceAll(" ");
     int at = 0;

@@ -19,11 +19,11 @@ import org.jspecify.annotations.Nullable;
  * The state of a conversation between two turns. Immutable.
  *
  * @param startTimeMs part of the request ids, so that a new conversation with the same id has
- *     others
+ *     different request ids
  * @param turnCount number of messages so far
  * @param fallbackCount number of messages in a row that were not understood
  * @param disambiguation set while the assistant asks which of two intents is meant
- * @param lastAct what the assistant did last
+ * @param lastAct the assistant's last act
  */
 public record Conversation(
     String id,
@@ -36,15 +36,15 @@ public record Conversation(
     LanguageChoice languageChoice) {
 
   /**
-   * What the conversation is about, and the booking or cancellation in progress.
+   * The topic of the conversation, and the booking or cancellation in progress.
    *
    * @param completedActions number of bookings and cancellations whose outcome is known
-   * @param confirmation what was read back and waits for a yes
-   * @param hold seats that this conversation holds; released when nothing needs them any more
+   * @param confirmation the read-back that awaits a yes
+   * @param hold seats that this conversation holds; released when no longer needed
    * @param bookingSuggested whether the assistant asked last if it should book what the form says
-   * @param recentBooking {@code eventId/bookingId} of the last booking made here: what "it" is;
-   *     empty when there is none
-   * @param later further requests of an earlier message, to be done when this one is
+   * @param recentBooking {@code eventId/bookingId} of the last booking made here: the referent of
+   *     "it"; empty when there is none
+   * @param later further requests of an earlier message, handled after the current one
    */
   public record Task(
       int completedActions,
@@ -75,7 +75,7 @@ public record Conversation(
     }
   }
 
-  /** What a message asked for, without its text. */
+  /** A request from a message, without its text. */
   record Request(IntentId intent, List<Entity> entities, SeatWishes wishes) {
     Request {
       entities = List.copyOf(entities);
@@ -108,7 +108,7 @@ public record Conversation(
   public record LanguageChoice(String language, Source source) {
     public static final LanguageChoice UNKNOWN = new LanguageChoice("", Source.DETECTED);
 
-    /** How the language was chosen. A later source overrules the ones before it. */
+    /** How the language was chosen. A later source overrides earlier ones. */
     public enum Source {
       /** From the words of a message. */
       DETECTED,
@@ -155,7 +155,7 @@ public record Conversation(
     return form == null ? null : form.requestedSlot();
   }
 
-  /** The token of what waits for a yes, or empty. */
+  /** The token of the pending confirmation, or empty. */
   public String confirmationToken() {
     var confirmation = confirmation();
     return confirmation == null ? "" : confirmation.token();
@@ -176,7 +176,7 @@ public record Conversation(
             confirmed.token());
   }
 
-  /** The same id when a turn is repeated after a crash, another one for other seats. */
+  /** The same id when a turn is repeated after a crash, and a different id for different seats. */
   String holdId(String eventId, String seats) {
     return "chat-"
         + Sha256.ofTexts(
@@ -261,7 +261,7 @@ public record Conversation(
             task.later()));
   }
 
-  /** Withdraws what was read back, so that a later yes can't confirm it by mistake. */
+  /** Withdraws the read-back, so that a later yes can't confirm it by mistake. */
   Conversation changeSubject() {
     return outcomePending() ? this : withoutConfirmation();
   }
@@ -292,7 +292,7 @@ public record Conversation(
             requests));
   }
 
-  /** Whether nothing waits for an answer, so that something else can be begun. */
+  /** Whether no question is pending, so that a new task can start. */
   boolean isIdle() {
     return confirmation() == null
         && requestedSlot() == null

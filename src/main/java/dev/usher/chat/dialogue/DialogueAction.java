@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The next action of a turn. {@code then} makes the following action of its result. */
+/** The next action of a turn. {@code then} computes the following action from its result. */
 public sealed interface DialogueAction {
   /** Ends the turn with a reply and the new state of the conversation. */
   record Respond(Conversation conversation, DialogueReply reply) implements DialogueAction {}

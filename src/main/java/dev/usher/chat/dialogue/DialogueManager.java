@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * any thread.
  */
 public final class DialogueManager {
-  /** Limit of the requests that wait for the current one. */
+  /** Maximum number of requests queued after the current one. */
   private static final int MAX_LATER = 4;
 
   private final Lexicon.Cues cues;
@@ -71,7 +71,7 @@ public final class DialogueManager {
             language.thresholds().outOfScope());
   }
 
-  /** A reply that is no turn of a conversation, for example to a message that is too long. */
+  /** A reply that is not a turn of a conversation, for example to a message that is too long. */
   public DialogueReply immediateReply(ReplyId reply) {
     return formatter.reply(reply);
   }
@@ -140,7 +140,7 @@ public final class DialogueManager {
             askAgain(conversation.withLater(later), booking)));
   }
 
-  /** Says before a read-back what the message asked for and the assistant cannot do. */
+  /** Before a read-back, mentions requests in the message that the assistant cannot fulfill. */
   private Respond withLimits(TurnInput input, Respond response) {
     int quantity = slotsOf(input.nluResult()).quantity();
     if (response.conversation().confirmation()
@@ -190,8 +190,8 @@ public final class DialogueManager {
   }
 
   /**
-   * The first action of a turn with several requests. Questions are answered first; then the others
-   * are done one after the other, each after the answer to the one before.
+   * The first action of a turn with several requests. Questions are answered first; the other
+   * requests follow in order, each once the previous one is answered.
    */
   public DialogueAction handleAll(
       Conversation conversation, TurnInput input, List<RequestSplitter.Part> parts) {
@@ -214,8 +214,8 @@ public final class DialogueManager {
     return handleRequest(conversation, first, false)
         .mapResponse(
             answer -> {
-              // A question may have led to one of the assistant, or have been a wish for other
-              // seats.
+              // The question may have prompted a follow-up question, or may have been a wish for
+              // other seats.
               var after = answer.conversation();
               if (conversation.isIdle() && !after.isIdle()) {
                 return new Respond(postpone(after, rest), answer.reply());
@@ -261,8 +261,8 @@ public final class DialogueManager {
   }
 
   /**
-   * The first action of a turn that only asks for this language. Repeats in it what waits for an
-   * answer.
+   * The first action of a turn that only asks for this language. Repeats the pending question in
+   * that language.
    */
   public DialogueAction changeLanguage(Conversation conversation, TurnInput input) {
     return finishTurn(repeatInNewLanguage(conversation.nextTurn(), input), input);
@@ -305,7 +305,7 @@ public final class DialogueManager {
         });
   }
 
-  /** Begins the next request of a message that had several, when nothing else waits. */
+  /** Starts the next request of a message that had several, if nothing else is pending. */
   private DialogueAction continueWithLater(Respond response, TurnInput input) {
     var conversation = response.conversation();
     var later = conversation.task().later();
@@ -487,7 +487,7 @@ public final class DialogueManager {
   private DialogueAction answerQuestion(Conversation conversation, TurnInput input) {
     var before = reusableSlots(conversation).withoutSeats();
     var merged = before.merge(input.nluResult());
-    // "what is a ticket?" asks for no number of tickets
+    // "what is a ticket?" does not ask for a number of tickets
     boolean one = merged.seats().isEmpty() && merged.quantity() == 1;
     var slots = one ? merged.withQuantity(before.quantity()) : merged;
     return input.nluResult().intent() == IntentId.ASK_PRICE
@@ -534,20 +534,20 @@ public final class DialogueManager {
         : respond(conversation, ReplyId.NOTHING_TO_CONFIRM);
   }
 
-  /** Whether the client's yes is for something that no longer waits for one. */
+  /** Whether the client's yes is for an action that no longer awaits confirmation. */
   private static boolean isOutdated(Conversation conversation, TurnInput input) {
     var token = input.confirmationToken();
     return !token.isEmpty() && !token.equals(conversation.confirmationToken());
   }
 
-  /** Answers a message that is no clear yes and no question. */
+  /** Answers a message that is neither a clear yes nor a question. */
   private DialogueAction askAgain(Conversation conversation, ConfirmationRequest confirmation) {
     return confirmation.attempted()
         ? respond(conversation, ReplyId.OUTCOME_PENDING)
         : new Respond(conversation, confirmationPrompt.askAgain(confirmation));
   }
 
-  /** A courtesy, unless a read-back waits: after it, a yes must not mean something else. */
+  /** Replies politely, unless a read-back is pending: a following yes must not be ambiguous. */
   private DialogueAction respondPolitely(Conversation conversation, ReplyId reply) {
     var confirmation = conversation.confirmation();
     return confirmation == null || confirmation.attempted()

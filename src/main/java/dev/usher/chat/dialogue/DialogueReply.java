@@ -61,7 +61,7 @@ public record DialogueReply(
   }
 
   /**
-   * Appends a reply that asks how to go on; its id, slots and suggestions count.
+   * Appends a reply that asks how to continue; its id, slots and suggestions count.
    *
    * @param link a sentence between the two, or empty
    */

@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /** Finds the one event that a form is about, or asks which. */
 final class EventResolver {
-  /** Limit of events or bookings in one reply. */
+  /** Maximum number of events or bookings in one reply. */
   static final int MAX_LINES = 8;
 
   private final ReplyFormatter formatter;

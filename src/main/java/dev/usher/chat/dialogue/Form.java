@@ -56,7 +56,7 @@ public record Form(
     return slots.withCard(choice.substring(CARDS.length()));
   }
 
-  /** A list that was not asked about, but may be chosen from. */
+  /** A list that the user may choose from, although the assistant did not ask for a choice. */
   Form withList(List<String> listed) {
     return new Form(intent, slots, requestedSlot, question, listed);
   }
@@ -218,7 +218,7 @@ public record Form(
           });
     }
 
-    /** Seats that were named earlier don't count any more. */
+    /** Seats that were named earlier no longer count. */
     private SlotValues withWishes(SeatWishes newer) {
       return with(
           draft -> {
@@ -240,7 +240,7 @@ public record Form(
       return with(draft -> draft.eventIds = events);
     }
 
-    /** Keeps what is wanted of the seats only. */
+    /** Keeps only the seat requirements. */
     SlotValues withoutEvent() {
       return withoutPlaceAndDate()
           .with(

@@ -112,17 +112,17 @@ final class InformHandler {
   private static String chosenOption(Form form, NluResult nluResult) {
     var choices = form.choices();
     var choice = nluResult.entitiesOf(SlotId.CHOICE);
-    boolean named = !nluResult.entitiesOf(SlotId.EVENT).isEmpty(); // "the jazz one" is no number
+    boolean named = !nluResult.entitiesOf(SlotId.EVENT).isEmpty(); // "the jazz one" is not a number
     if (choices.isEmpty() || choice.isEmpty() || named) {
       return "";
     }
     return form.choice(choice.getFirst().value());
   }
 
-  /** Asks to rephrase the message; after the second one in a row, refers to the box office. */
+  /** Asks to rephrase the message; after the second failure in a row, refers to the box office. */
   DialogueAction fallBack(Conversation conversation, NluResult nluResult) {
     int count = conversation.fallbackCount() + 1;
-    // Unknown words after a question are rather an answer that was not understood.
+    // Unknown words after a question are more likely an answer that was not understood.
     boolean outOfScope =
         nluResult.outOfScopeProbability() * 1000 > outOfScopeThousandths
             && (nluResult.confidence() > 0 || conversation.requestedSlot() == null);

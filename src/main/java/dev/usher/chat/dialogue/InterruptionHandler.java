@@ -8,8 +8,8 @@ import dev.usher.chat.understanding.NluResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resumes a booking or cancellation after a question in between. Repeats what waits for an answer,
- * so that a yes always refers to the last reply.
+ * Resumes a booking or cancellation after an interrupting question. Repeats the pending prompt, so
+ * that a yes always refers to the last reply.
  */
 final class InterruptionHandler {
   private final ReplyFormatter formatter;
@@ -21,7 +21,7 @@ final class InterruptionHandler {
   }
 
   /**
-   * Adds to the reply what the interrupted task waits for.
+   * Appends the interrupted task's pending prompt to the reply.
    *
    * @param before the conversation before the message
    */

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Decides what a message means in its conversation, when that is not what it means by itself. */
+/** Reinterprets a message when the conversation changes its meaning. */
 final class MessageInterpreter {
   private static final int WEEKS_AHEAD = 52;
 
@@ -72,7 +72,7 @@ final class MessageInterpreter {
     return readInContext(conversation, read, wording.isQuestion(lexicon));
   }
 
-  /** An unclear message that has little else than values gives those: "the Friday one". */
+  /** An unclear message that consists mostly of values supplies those values: "the Friday one". */
   private NluResult asAnswer(Conversation conversation, NluResult message, TurnInput input) {
     var wording = input.wording();
     if (message.intent() == IntentId.OUT_OF_SCOPE
@@ -120,7 +120,8 @@ final class MessageInterpreter {
   }
 
   /**
-   * Of several numbers the whole or the corrected one counts. Otherwise none: the user is asked.
+   * Of several numbers, the total or the correction counts. Otherwise none does, and the user is
+   * asked.
    */
   private NluResult withOneQuantity(Conversation conversation, NluResult message, Wording wording) {
     var numbers =
@@ -128,7 +129,7 @@ final class MessageInterpreter {
             .map(one -> Integer.valueOf(one.value()))
             .distinct()
             .toList();
-    // "We need an aisle seat" is one of those that were read back.
+    // "We need an aisle seat" refers to one of the seats that were read back.
     if (numbers.equals(List.of(1))
         && conversation.confirmation() != null
         && message.wishes().exist()
@@ -180,9 +181,7 @@ final class MessageInterpreter {
     return EVENT_QUESTIONS.contains(message.intent()) ? about : message;
   }
 
-  /**
-   * An amount that no ticket reaches is a limit for all of them, unless it is said to be for each.
-   */
+  /** An amount above every ticket price is a limit on the total, unless it is stated per ticket. */
   private NluResult withTotalBudget(Conversation conversation, NluResult message, TurnInput input) {
     var budget = message.wishes().budget();
     if (budget == null || input.wording().has(lexicon.wishes().each())) {
@@ -272,7 +271,7 @@ final class MessageInterpreter {
     return normalizer.normalize(words).isEmpty();
   }
 
-  /** The change that these words are from end to end, or 0. */
+  /** The change that these words express as a whole, or 0. */
   private int difference(List<String> words) {
     var quantities = lexicon.quantities();
     var rest = words.stream().filter(word -> !quantities.ticketNouns().contains(word)).toList();
@@ -339,7 +338,7 @@ final class MessageInterpreter {
   /**
    * "Thursday" is the event's own next Thursday, when an event was named or events were listed.
    *
-   * @param text in which the message's values are
+   * @param text the text that contains the message's values
    */
   NluResult withDaysOfEvent(
       Conversation conversation, NluResult message, String text, EventCatalog catalog) {
@@ -387,9 +386,9 @@ final class MessageInterpreter {
   }
 
   /**
-   * The message as it is meant in this conversation. A wish about seats is about those that are
-   * being booked. At a read-back, a question is one whatever words of agreement it has, and no
-   * message leads to a choice between two intents: what was read back is asked again instead.
+   * The message as it is meant in this conversation. A wish about seats refers to the seats being
+   * booked. At a read-back, a question stays a question even if it contains words of agreement, and
+   * no message leads to a choice between two intents: the read-back is repeated instead.
    */
   private static NluResult readInContext(
       Conversation conversation, NluResult message, boolean question) {
@@ -407,7 +406,7 @@ final class MessageInterpreter {
               ? IntentId.CHECK_AVAILABILITY
               : IntentId.BOOK_TICKETS);
     }
-    // "how much is one ticket?" is no answer to "how many tickets?"
+    // "how much is one ticket?" does not answer "how many tickets?"
     if (question
         && message.intent() == IntentId.INFORM
         && message.secondIntent() == IntentId.ASK_PRICE
@@ -434,7 +433,7 @@ final class MessageInterpreter {
         return message.withIntent(IntentId.CANCELLATION_POLICY);
       }
     }
-    // Nothing is paid yet, so there is only the question.
+    // Nothing is paid yet, so this can only be a question about the refund policy.
     if (message.intent() == IntentId.REFUND_REQUEST
         && conversation.confirmation() instanceof ConfirmationRequest.OfBooking) {
       return message.withIntent(IntentId.REFUND_POLICY);
@@ -452,7 +451,8 @@ final class MessageInterpreter {
   }
 
   /**
-   * "Too expensive" is a wish; "how much is one ticket in front" is a question without its mark.
+   * "Too expensive" is a wish; "how much is one ticket in front" is a question without a question
+   * mark.
    */
   private static boolean mayBeWish(NluResult message, boolean question) {
     return switch (message.intent()) {

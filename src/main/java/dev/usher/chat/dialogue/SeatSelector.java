@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /** Chooses the seats to hold, or the reply when there are none. */
 final class SeatSelector {
-  /** Limit of the places that are tried for a party with a wheelchair. */
+  /** Maximum number of places tried for a party with a wheelchair. */
   private static final int MAX_WHEELCHAIR_PLACES = 32;
 
   private final ReplyFormatter formatter;
@@ -68,8 +68,8 @@ final class SeatSelector {
   }
 
   /**
-   * Chooses seats by limits and preferences. What cannot be met is said in the remark, so that it
-   * is heard before the yes.
+   * Chooses seats by limits and preferences. The remark names unmet wishes, so that the user sees
+   * them before confirming.
    */
   private SeatChoice chooseByWishes(Event event, List<Seat> plan, Form.SlotValues slots) {
     var wishes = slots.wishes();
@@ -127,7 +127,7 @@ final class SeatSelector {
         : choice;
   }
 
-  /** What one ticket may cost; {@link Long#MAX_VALUE} without a budget. */
+  /** Maximum price of one ticket; {@link Long#MAX_VALUE} without a budget. */
   static long limitMinor(Event event, SeatWishes wishes, int count) {
     var budget = wishes.budget();
     if (budget == null) {
@@ -225,10 +225,7 @@ final class SeatSelector {
     return seat.access() == SeatAccess.SEAT_ACCESS_WHEELCHAIR;
   }
 
-  /**
-   * The place and the nearest seats that are in its row or marked; of equally near ones, a
-   * companion's.
-   */
+  /** The place and the nearest seats that are in its row or marked; ties go to companion seats. */
   private static Set<Seat> nearest(List<Seat> free, Seat place, int count) {
     return free.stream()
         .filter(

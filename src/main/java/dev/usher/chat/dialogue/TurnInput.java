@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A message and what its turn needs to know.
+ * A message and the context of its turn.
  *
  * @param text of the message
  * @param paymentMethodIds to pay with, in order of preference; those that are not the user's are
  *     ignored
- * @param confirmationToken what a yes confirms; empty: what was read back last
+ * @param confirmationToken identifies the action that a yes confirms; empty for the last read-back
  * @param lastReplyText the last reply, or empty
  */
 public record TurnInput(

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Answers what visitors ask about an event and its venue (length, doors, address, parking,
- * accessibility), and where their seats are. What is not in the catalog or the seating plan is not
- * guessed.
+ * Answers visitors' questions about an event and its venue (length, doors, address, parking,
+ * accessibility), and where their seats are. Never guesses facts that are not in the catalog or the
+ * seating plan.
  */
 final class VisitorQuestions {
   private enum Topic {
@@ -33,7 +33,7 @@ final class VisitorQuestions {
     ADDRESS,
     PARKING,
     ACCESSIBILITY,
-    /** Nothing that the catalog has. */
+    /** A topic that the catalog does not cover. */
     OTHER
   }
 
@@ -151,7 +151,7 @@ final class VisitorQuestions {
   }
 
   /**
-   * Says where the seats are that were read back or just booked.
+   * Describes the location of the seats that were read back or just booked.
    *
    * @param wishes the places that the question names
    * @return empty when the question is not about that

@@ -1,5 +1,5 @@
 /**
- * What the assistant does and says after a message: forms, confirmations, replies. Start with
+ * The assistant's response to a message: forms, confirmations, replies. Start with
  * {@link dev.usher.chat.dialogue.DialogueManager}. Everything here is pure: reads, holds and
  * bookings are returned as {@link dev.usher.chat.dialogue.DialogueAction}s, which the
  * conversation's actor executes. Depends on {@code chat.understanding}, {@code chat.language},

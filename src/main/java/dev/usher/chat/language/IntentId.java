@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What a user can want. Every language describes each intent, under its name in lower case. The
+ * The intents of users. Every language describes each intent, under its name in lower case. The
  * order is part of the format of the {@code .model} files.
  */
 public enum IntentId {
@@ -12,7 +12,7 @@ public enum IntentId {
   EVENT_INFO,
   ASK_PRICE,
   CHECK_AVAILABILITY,
-  /** Other events or seats than the proposed ones. */
+  /** Events or seats other than the proposed ones. */
   REQUEST_ALTERNATIVES,
   BOOK_TICKETS,
   MY_BOOKINGS,

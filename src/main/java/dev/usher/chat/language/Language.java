@@ -93,7 +93,7 @@ public record Language(
    * @param yes to anything that was read back
    * @param booking a yes to a booking only: "book it"
    * @param cancellation a yes to a cancellation only: "cancel it"
-   * @param besides may stand beside a yes but is none: "please", "{quantity} tickets"
+   * @param besides may accompany a yes but is not one: "please", "{quantity} tickets"
    * @param longest number of words of the longest phrase
    */
   public record ConsentPhrases(

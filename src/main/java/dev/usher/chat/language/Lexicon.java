@@ -19,14 +19,14 @@ import java.util.Set;
 
 /**
  * The words that the grammars of dates, times, seats and quantities are made of. All are spelled as
- * {@link Tokenizer} spells them; the words of a phrase are separated by single blanks.
+ * {@link Tokenizer} spells them; the words of a phrase are separated by single spaces.
  *
  * @param joiners between the items of a list: "and"
  * @param separators between two requests: "and", "then"
  * @param limitWords before an amount without a currency: "under 40"
  * @param undoPhrases right after a booking, these cancel it: "cancel that"
  * @param rejections before a value or wish that is not wanted: "not", "instead of"
- * @param rejectionFillers may stand between the two: "not so", "don't want to sit"
+ * @param rejectionFillers may appear between the two: "not so", "don't want to sit"
  * @param words every single word of the lexicon, except those of visitors and cues
  */
 public record Lexicon(
@@ -63,17 +63,17 @@ public record Lexicon(
    * @param numbers value by phrase; 0 for a vague number such as "a few"
    * @param weakNumbers numbers only before a word for tickets, or after a lead at the end: "one"
    * @param leads see {@code weakNumbers}
-   * @param ticketNouns those of {@code ticketWords} that are no people
+   * @param ticketNouns those of {@code ticketWords} that are not people
    * @param ordinals number by word: "third"
    * @param last "last"
    * @param ordinalTails may follow an ordinal: "option"
    * @param more beside a number that is added: "two more"
    * @param less beside a number that is taken off: "one less"
-   * @param first like the first ordinal, but no day of a month: "earlier"
+   * @param first like the first ordinal, but not a day of the month: "earlier"
    * @param choiceLeads before the number of an option: "number"
    * @param choiceEnds an ordinal before these is a choice: "the second please"
    * @param ageLeads before a number that is an age: "aged"
-   * @param units after a number that counts no tickets: "years"
+   * @param units after a number that does not count tickets: "years"
    */
   public record QuantityWords(
       Map<String, Integer> numbers,
@@ -98,8 +98,8 @@ public record Lexicon(
    * @param counts how many a word stands for without a number: 1 for "wife", 0 for "kids"
    * @param leads before such a word: "my"
    * @param joiners between two of them: "and"
-   * @param joining who does this needs a ticket too: "is coming too"
-   * @param leaving who does this needs none: "can't come"
+   * @param joining marks a person who needs a ticket too: "is coming too"
+   * @param leaving marks a person who needs no ticket: "can't come"
    * @param adjectives are skipped: "little"
    * @param escorts the speaker comes too: "take" my two sons
    * @param copulas between a person and an age: "is"
@@ -205,9 +205,9 @@ public record Lexicon(
   /**
    * Wishes about the seats.
    *
-   * @param altogether tells that an amount is for all tickets: "in total"
-   * @param each tells that it is for one ticket: "per person"
-   * @param negations directly before a wish, which then is none: "no aisle"
+   * @param altogether indicates that an amount is for all tickets: "in total"
+   * @param each indicates that it is for one ticket: "per person"
+   * @param negations directly before a wish, which they negate: "no aisle"
    */
   public record WishWords(
       Set<String> cheapest,
@@ -222,13 +222,13 @@ public record Lexicon(
       Set<String> negations) {}
 
   /**
-   * What questions about an event or a venue are about.
+   * Topics of questions about an event or a venue.
    *
-   * @param other what the catalog does not have
+   * @param other topics that the catalog does not cover
    * @param whereWords ask for a place in the hall: "where", "which row"
    * @param ownSeats the seats that are talked about: "these", "we sit"
    * @param placeQuestions before a place these ask whether the seats are there: "is that"
-   * @param listed what a list of events answers: "when"
+   * @param listed topics that a list of events answers: "when"
    * @param subjects the event or venue without its name: "the show"
    * @param adjacent "next to each other"
    */
@@ -247,9 +247,9 @@ public record Lexicon(
       Set<String> adjacent) {}
 
   /**
-   * Phrases that decide how a message is read, wherever they stand in it.
+   * Phrases that decide how a message is read, wherever they appear in it.
    *
-   * @param questions begin a question that may lack its mark: "is there"
+   * @param questions begin a question that may lack a question mark: "is there"
    * @param staff only a person can help: complaints, lost property
    * @param programme a search for events has one of these: "playing"
    * @param also a request is added to the current one: "as well"
@@ -261,7 +261,7 @@ public record Lexicon(
    * @param unsupported wishes that seats cannot be chosen by: "legroom"
    * @param past a report of an earlier visit: "last night"
    * @param pause the user needs time: "hang on"
-   * @param elsewhere what is not sold here: "hotel"
+   * @param elsewhere things not sold here: "hotel"
    * @param trade about buying and paying: "tickets", "cost"
    */
   public record Cues(

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Replaces synonyms by one word and drops fillers, in templates as well as in messages, so that
+ * Replaces synonyms with one word and drops fillers, in templates as well as in messages, so that
  * both are compared in the same form.
  */
 public final class SynonymNormalizer {

@@ -3,7 +3,7 @@ package dev.usher.chat.language;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the assistant did before a message. The same words can mean different intents after it. */
+/** The assistant's act before a message. The same words can mean different intents after it. */
 public enum SystemAct {
   UNKNOWN,
   /** Nothing: this is the first message. */

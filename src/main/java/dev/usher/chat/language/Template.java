@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  */
 public record Template(
     IntentId intent, String id, String location, Set<SystemAct> systemActs, TemplateNode root) {
-  /** Limit of the sentences that are listed for one template. */
+  /** Maximum number of sentences listed for one template. */
   public static final int MAX_SENTENCES = 200;
 
   public Template {

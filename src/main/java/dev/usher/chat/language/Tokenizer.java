@@ -50,7 +50,7 @@ public final class Tokenizer {
 
   /**
    * The ways to spell a name: with umlauts as two letters ("Muenchen"), as Germans do, and without
-   * the dots ("Munchen"). One when the name has no umlaut.
+   * the dots ("Munchen"). Only one when the name has no umlaut.
    */
   public static List<List<String>> spellings(String name) {
     var german = words(name);
@@ -156,7 +156,7 @@ public final class Tokenizer {
     return true;
   }
 
-  /** Whether the letter has an umlaut in German; the ë of "Zoë" is none. */
+  /** Whether the letter has an umlaut in German; the ë of "Zoë" does not count. */
   private static boolean isVowel(char letter) {
     return letter == 'a' || letter == 'o' || letter == 'u';
   }

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Generates the training examples from the templates, always the same. Some words are made unknown,
- * because real messages have words that no template has.
+ * Generates the training examples from the templates, deterministically. Some words are made
+ * unknown, because real messages have words that no template has.
  */
 final class TrainingData {
   record TrainingExample(

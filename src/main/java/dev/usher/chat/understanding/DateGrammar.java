@@ -102,7 +102,7 @@ final class DateGrammar {
   private final class QualifiedDates {
     private static final int DAYS_AROUND = 3;
 
-    /** The length of a period without an end. */
+    /** The length of a period with no end date. */
     private static final int OPEN_YEARS = 10;
 
     private final Lexicon lexicon;
@@ -321,14 +321,14 @@ final class DateGrammar {
                 ParsedDate.of(day(first.getAsInt(), second.getAsInt(), third.getAsInt()), at + 5))
             : Optional.empty();
       }
-      // the day comes first, unless the second number can be no month: 12/31
+      // the day comes first, unless the second number cannot be a month: 12/31
       boolean monthFirst = second.getAsInt() > MONTHS && mark.equals("/");
       int month = monthFirst ? first.getAsInt() : second.getAsInt();
       int day = monthFirst ? second.getAsInt() : first.getAsInt();
       if (third.isPresent()) {
         return Optional.of(ParsedDate.of(day(fullYear(third.getAsInt()), month, day), at + 5));
       }
-      // "19.30" is no date, but may be a time
+      // "19.30" is not a date, but may be a time
       var coming = nextOccurrence(month, day, today);
       return coming.isEmpty() && !mark.equals("/")
           ? Optional.empty()

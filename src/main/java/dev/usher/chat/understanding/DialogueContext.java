@@ -5,7 +5,7 @@ import dev.usher.chat.language.SystemAct;
 import java.util.Set;
 
 /**
- * What the assistant did before a message.
+ * The assistant's act before a message.
  *
  * @param requestedSlots what it asked for; these slots win when values overlap
  */

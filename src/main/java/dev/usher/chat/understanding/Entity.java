@@ -19,7 +19,7 @@ public record Entity(
     values = List.copyOf(values);
   }
 
-  /** A value that follows from the conversation, and has no place in the message. */
+  /** A value that follows from the conversation, and has no position in the message. */
   public static Entity implied(SlotId slot, List<String> values) {
     return new Entity(slot, values, 0, 0, 0, 0);
   }

@@ -282,7 +282,7 @@ final class EntityExtractor {
       return words.number(words.in(at, lexicon.joiners()) ? at + step : at, 2).isPresent();
     }
 
-    /** Whether a number of tickets or seats is said: then the people are not counted as well. */
+    /** Whether a number of tickets or seats is stated, in which case people are not counted. */
     boolean countsTickets(TokenizedMessage words) {
       for (int at = 1; at < words.size(); at++) {
         var number = words.number(at - 1, 1, quantities.numbers());
@@ -314,7 +314,7 @@ final class EntityExtractor {
         } else if (number > 0
             && standsAlone(words, at, 1)
             && !words.in(at + 1, quantities.ticketWords())) {
-          // "the Friday one" is no number
+          // "the Friday one" is not a number
           boolean pronoun = words.in(at, quantities.weakNumbers()) && words.size() > 2;
           if (words.in(at - 1, quantities.choiceLeads())
               || (words.size() == 2

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * count. Safe for any thread.
  */
 public final class LanguageDetector {
-  /** How many more words another language needs than the one spoken so far. */
+  /** How many more words another language needs than the current language. */
   private static final int MIN_MARGIN = 2;
 
   private record LanguageProfile(String id, Set<String> words, Set<List<String>> requests) {}

@@ -33,8 +33,9 @@ final class NameMatcher {
   private final Set<String> eventKinds;
 
   /**
-   * @param domainWords are no names by themselves
-   * @param vocabulary all words of the language; by themselves they are names only when written so
+   * @param domainWords are not names by themselves
+   * @param vocabulary all words of the language; by themselves they are names only when written
+   *     like names
    * @param eventKinds words such as "jazz", which may be part of an event's name
    */
   NameMatcher(Set<String> domainWords, Set<String> vocabulary, Set<String> eventKinds) {
@@ -100,7 +101,7 @@ final class NameMatcher {
     return found;
   }
 
-  /** Whether a name of one word is rather a letter or a word of the language here. */
+  /** Whether a one-word name is more likely a letter or an ordinary word here. */
   private boolean isOrdinaryWord(TokenizedMessage words, int at, NameIndex.Name name) {
     String word = name.words().getFirst();
     return name.words().size() == 1
@@ -152,7 +153,8 @@ final class NameMatcher {
    * Finds words that are in one event's name only: "jazz" for "An Evening of Jazz". Finds none when
    * the words of a message point to different events.
    *
-   * @param requested whether the assistant asked for an event, so that any word may be of its name
+   * @param requested whether the assistant asked for an event, so that any word may be part of its
+   *     name
    */
   List<Entity> findPartialNames(TokenizedMessage words, NameIndex index, boolean requested) {
     var found = new ArrayList<Entity>();

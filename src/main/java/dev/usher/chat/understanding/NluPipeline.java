@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  * templates, then the model. Deterministic on every JDK. Safe for any thread.
  */
 public final class NluPipeline {
-  /** Slots that count even in a farewell; others are chance finds: "that is all for today". */
+  /**
+   * Slots that count even in a farewell; others are accidental matches: "that is all for today".
+   */
   private static final Set<SlotId> FAREWELL_SLOTS =
       Set.of(SlotId.EVENT, SlotId.SEAT, SlotId.SECTION, SlotId.MONEY);
 
-  /** Above this, a value that was asked for is a chance find: "set an alarm for 7". */
+  /** Above this, a value that was asked for is an accidental match: "set an alarm for 7". */
   private static final double MAX_OUT_OF_SCOPE_OF_ANSWER = 0.8;
 
   private final Language language;

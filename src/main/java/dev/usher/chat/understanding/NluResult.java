@@ -32,7 +32,7 @@ public record NluResult(
     String model,
     SeatWishes wishes) {
 
-  /** What to do with a message. */
+  /** How to act on a message. */
   public enum Decision {
     ACCEPT,
     /** Ask which of the top two intents is meant. */
@@ -61,7 +61,7 @@ public record NluResult(
         SeatWishes.NONE);
   }
 
-  /** The same message, taken for this intent. */
+  /** The same message, interpreted as this intent. */
   public NluResult withIntent(IntentId other) {
     return new NluResult(
         other,
@@ -112,7 +112,7 @@ public record NluResult(
         found);
   }
 
-  /** Whether the message has values or wishes that a booking can be changed by. */
+  /** Whether the message has values or wishes that can change a booking. */
   public boolean hasValues() {
     return !entities.isEmpty() || wishes.exist();
   }
@@ -129,7 +129,7 @@ public record NluResult(
     return withEntities(entities.stream().filter(entity -> entity.slot() != slot).toList());
   }
 
-  /** Replaces all values of the slot by one that follows from the conversation. */
+  /** Replaces all values of the slot with one that follows from the conversation. */
   public NluResult with(SlotId slot, List<String> values) {
     var all = new ArrayList<>(without(slot).entities);
     all.add(Entity.implied(slot, values));

@@ -9,10 +9,10 @@ import java.util.Set;
 
 /** Counts people who are listed: "2 adults and 3 kids", "me, my wife and our three children". */
 final class PeopleGrammar {
-  /** The value where somebody's number is not said: "me and the kids". */
+  /** The value when a count is not stated: "me and the kids". */
   static final String UNKNOWN_COUNT = "0";
 
-  /** A larger number without a word for people is rather an amount. */
+  /** A larger number without a word for people is more likely an amount. */
   private static final int MAX_UNNAMED = 12;
 
   private static final Set<String> SIGNS = Set.of("+", "&");
@@ -28,9 +28,9 @@ final class PeopleGrammar {
   /**
    * Some people of one kind.
    *
-   * @param count 0 when it is not said
+   * @param count 0 when it is not stated
    * @param counted whether there was a number
-   * @param joined whether "and" stood before them
+   * @param joined whether "and" preceded them
    * @param end index of the next token
    */
   private record Group(int count, boolean counted, boolean joined, int end) {}

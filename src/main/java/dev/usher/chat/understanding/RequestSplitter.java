@@ -105,7 +105,7 @@ public final class RequestSplitter {
             .toList());
   }
 
-  /** A part that names no event is about the one named before it, else about the first. */
+  /** A part that names no event refers to the previously named event, or else to the first. */
   private List<Part> withSharedEvent(List<Part> parts) {
     var shared =
         parts.stream()
@@ -116,7 +116,7 @@ public final class RequestSplitter {
     var requests = new ArrayList<Part>();
     for (var part : parts) {
       var kind = kind(part.message());
-      // "two for King Lear" is an order when it stands beside another request
+      // "two for King Lear" is an order when it accompanies another request
       var message =
           kind == Kind.BOOKING ? part.message().withIntent(IntentId.BOOK_TICKETS) : part.message();
       if (message.has(SlotId.EVENT)) {

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a user wishes of the seats, besides their section.
+ * A user's seat preferences, apart from the section.
  *
- * @param budget what they may cost, in main units of the currency; null when nothing was said
+ * @param budget maximum price, in main units of the currency; null when nothing was said
  * @param altogether whether the budget is for all tickets, not for each
  */
 public record SeatWishes(@Nullable BigDecimal budget, boolean altogether, Set<Wish> wishes) {
@@ -42,8 +42,8 @@ public record SeatWishes(@Nullable BigDecimal budget, boolean altogether, Set<Wi
   }
 
   /**
-   * Newer wishes replace older ones that they may contradict: who now wants the best seats has no
-   * budget, and who wants to sit in front no longer wants the cheapest.
+   * Newer wishes replace older ones that they may contradict: asking for the best seats drops the
+   * budget, and asking for the front drops the wish for the cheapest.
    */
   public SeatWishes merge(SeatWishes newer) {
     var merged = EnumSet.noneOf(Wish.class);

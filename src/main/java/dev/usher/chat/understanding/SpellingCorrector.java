@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Corrects unknown words that are one typo away from a known one, or two known words without the
- * blank between. Words are indexed with one letter removed, so the cost of a lookup doesn't depend
+ * Corrects unknown words that are one typo away from a known one, or two known words with no space
+ * between them. Words are indexed with one letter removed, so the cost of a lookup doesn't depend
  * on the size of the vocabulary.
  */
 final class SpellingCorrector {
@@ -20,7 +20,7 @@ final class SpellingCorrector {
 
   private final Set<String> vocabulary;
 
-  /** The words of the vocabulary by what is left of them without one letter, sorted. */
+  /** The words of the vocabulary, sorted and indexed by each form with one letter removed. */
   private final Map<String, List<String>> shortened = new HashMap<>();
 
   SpellingCorrector(Collection<String> vocabulary) {
@@ -48,7 +48,7 @@ final class SpellingCorrector {
   /**
    * Corrects the tokens of a message.
    *
-   * @param name tells words of names on sale, which stay as they are
+   * @param name identifies words of names on sale, which stay as they are
    */
   List<Tokenizer.Token> correct(List<Tokenizer.Token> tokens, Predicate<String> name) {
     var corrected = new ArrayList<Tokenizer.Token>(tokens.size() + 2);
@@ -125,7 +125,7 @@ final class SpellingCorrector {
     int best = 0;
     for (int at = 1; at < joined.length() && joined.length() >= MIN_JOINED_LENGTH; at++) {
       boolean words = isKnown(joined.substring(0, at)) && isKnown(joined.substring(at));
-      // prefer the split with the longer shorter word
+      // prefer the split whose shorter word is longest
       if (words && Math.min(at, joined.length() - at) > Math.min(best, joined.length() - best)) {
         best = at;
       }

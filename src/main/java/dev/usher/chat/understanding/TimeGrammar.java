@@ -168,7 +168,7 @@ final class TimeGrammar {
     return right ? minutes : OptionalInt.empty();
   }
 
-  /** 0 to 24. The "10" of "25:10" is no hour. */
+  /** 0 to 24. The "10" of "25:10" is not an hour. */
   private OptionalInt hour(TokenizedMessage words, int at) {
     var hour = words.number(at, 1, quantities.numbers());
     boolean right =

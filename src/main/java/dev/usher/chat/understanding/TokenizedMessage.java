@@ -82,7 +82,7 @@ final class TokenizedMessage {
     return 0;
   }
 
-  /** Tokens joined by blanks; {@code length} is at most {@link #MAX_PHRASE_LENGTH}. */
+  /** Tokens joined by spaces; {@code length} is at most {@link #MAX_PHRASE_LENGTH}. */
   String phrase(int index, int length) {
     if (length == 1) {
       return at(index);
@@ -155,7 +155,7 @@ final class TokenizedMessage {
         tokens.get(first + length - 1).end());
   }
 
-  /** The text between a token and the one before; empty at either end of the message. */
+  /** The text between a token and the previous token; empty at either end of the message. */
   String gapBefore(int index) {
     return index <= 0 || index >= size()
         ? ""
@@ -172,7 +172,7 @@ final class TokenizedMessage {
     return false;
   }
 
-  /** Whether what begins here is not wanted: "not in the front", "instead of Friday". */
+  /** Whether the value that begins here is not wanted: "not in the front", "instead of Friday". */
   boolean isRejected(int index, Lexicon lexicon) {
     for (int at = index; at > 0 && gapBefore(at).isBlank(); at--) {
       if (follows(at, lexicon.rejections())) {

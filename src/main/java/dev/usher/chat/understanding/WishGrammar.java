@@ -89,7 +89,7 @@ final class WishGrammar {
     };
   }
 
-  /** A word of a name is no wish: "Back to the Future". */
+  /** A word in a name is not a wish: "Back to the Future". */
   private static boolean isInside(int at, List<Entity> entities) {
     return entities.stream()
         .anyMatch(

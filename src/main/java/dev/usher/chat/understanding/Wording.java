@@ -44,7 +44,7 @@ public final class Wording {
     return questionMark || beginsWith(lexicon.cues().questions());
   }
 
-  /** Whether it asks about the visit in words that no other request has. */
+  /** Whether it asks about the visit in words that no other request uses. */
   public boolean asksAboutVisit(Lexicon lexicon) {
     var topics = lexicon.visitors();
     return isQuestion(lexicon)

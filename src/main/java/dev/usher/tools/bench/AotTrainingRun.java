@@ -101,7 +101,7 @@ public final class AotTrainingRun {
     }
   }
 
-  /** What a browser does before it books, and a call that is refused. */
+  /** Makes the calls that a browser makes before it books, and one call that is refused. */
   private void visitPage(UsherClient anonymous, Organizer organizer) throws IOException {
     try (var seats = SeatSupply.open(organizer, Amounts.parse("10", "EUR"), 1);
         var http = HttpClients.createMinimal()) {

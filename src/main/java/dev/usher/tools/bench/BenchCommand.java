@@ -85,8 +85,8 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--time-limit",
       paramLabel = "N",
       description =
-          "Seconds after which the command ends, with a shorter warm-up and measurement if it has"
-              + " to (default: five minutes more than --warm-up and --seconds).")
+          "Time limit in seconds; shortens the warm-up and measurement if necessary (default:"
+              + " five minutes more than --warm-up and --seconds).")
   Optional<Integer> timeLimit = Optional.empty();
 
   @Option(

@@ -37,7 +37,7 @@ record BenchReport(
     Optional<CpuTime.PerBooking> cpu,
     int seatWaits,
     Optional<SeatMaps> seatMaps) {
-  /** What the nodes' CPU time is used for, told by the names of their threads. */
+  /** Categories of the nodes' CPU time, derived from thread names. */
   enum CpuPart {
     /** The client port, sessions, sagas and state machines, which share the actors' threads. */
     EDGE_AND_SAGA("edgeAndSaga", "usher-pekko.act"),
@@ -103,7 +103,7 @@ record BenchReport(
       return new PerBooking(millis);
     }
 
-    /** Milliseconds of CPU time for one booking; the same as seconds for a thousand. */
+    /** Milliseconds of CPU time for one booking; equal to seconds per thousand bookings. */
     record PerBooking(Map<CpuPart, Double> parts) {
       double all() {
         return parts.values().stream().mapToDouble(Double::doubleValue).sum();
@@ -133,9 +133,9 @@ record BenchReport(
   }
 
   /**
-   * What clients that look at the seat map got.
+   * Results of the clients that watch the seat map.
    *
-   * @param changesPerSecond booked seats, counted for each watcher that was told
+   * @param changesPerSecond booked seats, counted for each watcher that was notified
    * @param delayP50 from the answer to the booking until a watcher got the change; 0 if the watcher
    *     got it first, which is usual because payments are captured after the seats are sold
    * @param mapBytes size of the largest map

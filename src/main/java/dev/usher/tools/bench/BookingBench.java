@@ -175,7 +175,7 @@ final class BookingBench implements AutoCloseable {
 
   private void warmUp(long endNanos) {
     generateLoad(atMost(settings.warmUp(), endNanos), Duration.ZERO);
-    // Stops if nothing is sold any more; the measurement then reports the errors.
+    // Stops if sales have stalled; the measurement then reports the errors.
     for (long before = -1;
         seats.soldCount() < settings.warmUpBookings()
             && seats.soldCount() > before
@@ -185,7 +185,7 @@ final class BookingBench implements AutoCloseable {
     }
   }
 
-  /** The duration, or the time until then if that is shorter; at least a second. */
+  /** The duration, or the time until {@code endNanos} if that is shorter; at least a second. */
   private static Duration atMost(Duration duration, long endNanos) {
     long left = Math.max(endNanos - System.nanoTime(), TimeUnit.SECONDS.toNanos(1));
     return duration.toNanos() <= left ? duration : Duration.ofNanos(left);
@@ -193,7 +193,7 @@ final class BookingBench implements AutoCloseable {
 
   /**
    * Books for both durations and records only the second one. Returns the nodes' CPU time at its
-   * begin and end.
+   * start and end.
    */
   private CpuWindow generateLoad(Duration unrecorded, Duration recorded) {
     long begin = System.nanoTime();

@@ -47,7 +47,7 @@ import picocli.CommandLine.Option;
       "Starts a temporary cluster. While buyers book, kills the leader of the seats with SIGKILL."
           + " From then on a new hold is requested every 5 ms at each remaining node. Reports the"
           + " time from the signal to the first success of a request that was sent after the"
-          + " process had ended. Then restarts the node and repeats.",
+          + " process had exited. Then restarts the node and repeats.",
     },
     footer = {"", "Example:", "  usher bench-failover --times 10"})
 public final class FailoverBenchCommand implements Callable<Integer> {
@@ -94,7 +94,7 @@ public final class FailoverBenchCommand implements Callable<Integer> {
    * One killed leader.
    *
    * @param ledAll it led the other group too
-   * @param exitMs until its process had ended
+   * @param exitMs until its process had exited
    * @param outageMs until the first success
    */
   private record Failover(String node, boolean ledAll, long exitMs, long outageMs) {}
@@ -206,7 +206,7 @@ public final class FailoverBenchCommand implements Callable<Integer> {
         try {
           buyer.book(target.event(), target.seat());
         } catch (CallFailedException | IllegalStateException duringTheOutage) {
-          // Its seat is lost for this run, which is of no importance here.
+          // Its seat is lost for this run, which does not matter here.
         }
       }
     }

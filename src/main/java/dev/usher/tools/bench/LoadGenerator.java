@@ -131,7 +131,7 @@ final class LoadGenerator {
     }
   }
 
-  /** Waits until then, and for a permit; false if there is none until the window ends. */
+  /** Waits until then, and for a permit; false if none is available before the window ends. */
   private boolean acquireInTime(Semaphore permits, long nanos) {
     long left = nanos - System.nanoTime();
     while (left > 0) {

@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 
 /**
- * Looks at seat maps while others book. Each watcher keeps a stream open at the event on sale and
+ * Watches seat maps while others book. Each watcher keeps a stream open at the event on sale and
  * moves on to the next event with the sale. In addition, the map is loaded at a fixed rate. All of
  * them have the seating plan, so they get only the states of the seats.
  */
@@ -162,7 +162,7 @@ final class SeatMapLoad implements AutoCloseable {
         ListSeatsRequest.newBuilder().setParent(event).setMapOnly(true).build());
   }
 
-  /** Booked seats that watchers were told of inside the window, counted for each watcher. */
+  /** Booked seats that watchers were notified of inside the window, counted for each watcher. */
   long changeCount() {
     return delays.count();
   }

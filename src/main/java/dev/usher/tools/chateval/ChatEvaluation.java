@@ -122,7 +122,8 @@ public final class ChatEvaluation {
 
   /**
    * Out-of-scope utterances were collected without a conversation. People say such things at any
-   * point of one, so each gets the context of an utterance in scope, always the same.
+   * point in a conversation, so each is deterministically given the context of an in-scope
+   * utterance.
    */
   static List<LabeledUtterance> withContextsOf(
       List<LabeledUtterance> inScope, List<LabeledUtterance> outOfScope) {
@@ -198,7 +199,7 @@ public final class ChatEvaluation {
    * @param allocatedBytes average of a message; 0 when the JVM doesn't count them
    */
   record ParseLatency(List<Long> nanos, long allocatedBytes) {
-    /** The JIT compiler is done after about ten; the last round counts. */
+    /** The JIT compiler is done after about ten rounds; the last round counts. */
     private static final int ROUNDS = 20;
 
     static ParseLatency of(

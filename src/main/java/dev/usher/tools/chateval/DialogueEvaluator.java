@@ -271,7 +271,7 @@ final class DialogueEvaluator {
     }
   }
 
-  /** Builds an event catalog of the names in a file. */
+  /** Builds an event catalog from the names in a file. */
   static final class CatalogBuilder {
     private final Set<String> events = new LinkedHashSet<>();
     private final Set<String> venues = new LinkedHashSet<>();

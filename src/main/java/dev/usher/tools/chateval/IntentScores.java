@@ -41,7 +41,10 @@ record IntentScores(int rows, int correct, Map<String, Map<String, Integer>> con
       return one.nluResult().confidence();
     }
 
-    /** Expected calibration error: the mean distance between both, weighted by rows. */
+    /**
+     * Expected calibration error: the mean distance between confidence and accuracy, weighted by
+     * rows.
+     */
     double error() {
       return bins.stream()
               .mapToDouble(bin -> bin.rows() * Math.abs(bin.confidence() - bin.accuracy()))

@@ -57,7 +57,7 @@ final class Crowd implements AutoCloseable {
 
   private static final Duration MAX_REST = Duration.ofSeconds(14);
 
-  /** Customers who go to buy at once when a node has been killed. */
+  /** Customers who start buying immediately when a node has been killed. */
   private static final int IN_A_HURRY = 3;
 
   private static final int CONCURRENT_PAYMENT_CHECKS = 8;
@@ -121,7 +121,7 @@ final class Crowd implements AutoCloseable {
       String seat, int runners, boolean done, List<RaceResult> results, int notCharged) {}
 
   /**
-   * What a runner was told.
+   * The response that a racing customer received.
    *
    * @param message why the seat was refused
    * @param details metadata of the refusal
@@ -154,7 +154,7 @@ final class Crowd implements AutoCloseable {
   /**
    * Sends all customers to one free seat.
    *
-   * @return false if they are racing already, nobody has arrived, or no seat is free
+   * @return false if they are already racing, nobody has arrived, or no seat is free
    */
   boolean startRace() {
     lock.lock();
@@ -183,7 +183,7 @@ final class Crowd implements AutoCloseable {
     }
   }
 
-  /** Ends all customers, also those who wait for an answer. */
+  /** Stops all customers, including those waiting for an answer. */
   @Override
   public void close() {
     threads.shutdownNow();
@@ -258,7 +258,7 @@ final class Crowd implements AutoCloseable {
       }
     }
 
-    /** The fuller the hall, the longer. */
+    /** The fuller the hall, the longer the pause. */
     private Duration restTime() {
       double full = Math.min(1, 2.0 * hall.seats().booked() / hall.size());
       double mean = MIN_REST.toMillis() + full * (MAX_REST.toMillis() - MIN_REST.toMillis());
@@ -340,7 +340,7 @@ final class Crowd implements AutoCloseable {
     }
 
     /**
-     * Whether the payment provider, which is asked, holds and keeps no money but for the customer's
+     * Whether the payment provider reports no money reserved or captured except for the customer's
      * tickets. Waits until the authorization of a refused booking is released.
      */
     private boolean paidForTicketsOnly() throws InterruptedException {

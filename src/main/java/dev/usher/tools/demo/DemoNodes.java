@@ -69,7 +69,10 @@ final class DemoNodes {
     this.network = network;
   }
 
-  /** Asks a node for the status of all, but none that is cut off: it would not know. */
+  /**
+   * Asks a node for the status of all nodes. Skips nodes that are cut off, as they would not know
+   * it.
+   */
   void refresh() {
     var nodes = cluster.layout().nodes();
     int connected =
@@ -94,7 +97,7 @@ final class DemoNodes {
     return network.filter(n -> n.isCutOff(node.name())).isPresent();
   }
 
-  /** The node that leads the sale; empty if none is known to. */
+  /** The node that leads the sale; empty if no leader is known. */
   Optional<GroupLeader> leader() {
     return LeaderLookup.find(status, GROUP);
   }
@@ -153,7 +156,7 @@ final class DemoNodes {
       case KILL -> cluster.kill(node);
       case RESTART -> {
         if (cluster.running(node).isPresent()) {
-          throw new LocalCluster.LocalClusterException(name + " is running already");
+          throw new LocalCluster.LocalClusterException(name + " is already running");
         }
         cluster.restartWithoutWaiting(node);
       }

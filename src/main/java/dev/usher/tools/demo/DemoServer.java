@@ -25,19 +25,22 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the page of a {@link WebDemo}. Whoever can use the page can kill the nodes, so it listens
- * on the loopback interface only and expects a random token in every path. It also checks the
- * headers {@code Host} and {@code Origin}, so that no other website can call it from the visitor's
- * browser.
+ * Serves the page of a {@link WebDemo}. Anyone who can use the page can kill the nodes, so it
+ * listens on the loopback interface only and expects a random token in every path. It also checks
+ * the headers {@code Host} and {@code Origin}, so that no other website can call it from the
+ * visitor's browser.
  */
 final class DemoServer implements AutoCloseable {
-  /** Not the machine's idea of loopback, which may be IPv6: the address is printed. */
+  /** Not the machine's default loopback address, which may be IPv6: the address is printed. */
   private static final byte[] LOOPBACK = {127, 0, 0, 1};
 
   private static final int TOKEN_BYTES = 16;
   private static final int BACKLOG = 16;
 
-  /** Requests at a time; one more is refused. A page needs one for as long as it is open. */
+  /**
+   * Maximum concurrent requests; further ones are refused. A page needs one for as long as it is
+   * open.
+   */
   private static final int MAX_REQUESTS = 32;
 
   private static final Duration UPDATE_INTERVAL = Duration.ofMillis(80);
@@ -78,7 +81,7 @@ final class DemoServer implements AutoCloseable {
    * @param port 0 for any free port
    */
   static DemoServer start(WebDemo demo, int port) {
-    // Else the operating system delays small updates by up to 40 ms.
+    // Otherwise the operating system delays small updates by up to 40 ms.
     System.setProperty("sun.net.httpserver.nodelay", "true");
     HttpServer server;
     try {
@@ -268,7 +271,7 @@ final class DemoServer implements AutoCloseable {
     }
 
     /**
-     * @param host of another name for this machine if a website has its own name resolved to it
+     * @param host is a foreign name if a website has made its own name resolve to this machine
      * @param origin sent by browsers with every request that is not a GET
      */
     Optional<Refusal> refusal(

@@ -37,7 +37,7 @@ final class NodeNetwork implements AutoCloseable {
 
   private static final String CLUSTER_PORT = "cluster-port";
 
-  /** Lists the connections of this machine; tells which node has opened one. Linux only. */
+  /** Lists the connections of this machine; shows which node opened each. Linux only. */
   private static final List<Path> CONNECTION_TABLES =
       List.of(Path.of("/proc/net/tcp6"), Path.of("/proc/net/tcp"));
 
@@ -45,7 +45,7 @@ final class NodeNetwork implements AutoCloseable {
   private static final int REMOTE_ADDRESS = 2;
   private static final int INODE = 9;
 
-  /** Further connections are closed. Nodes that are cut off try to connect again and again. */
+  /** Further connections are closed. Nodes that are cut off keep trying to connect. */
   private static final int MAX_CONNECTIONS = 1_000;
 
   private static final int BACKLOG = 50;
@@ -54,10 +54,7 @@ final class NodeNetwork implements AutoCloseable {
   private final LocalCluster cluster;
   private final List<ServerSocket> relays = new ArrayList<>();
 
-  /**
-   * Not virtual threads: these would wait for each other on a busy machine, and heartbeats with
-   * them.
-   */
+  /** Not virtual threads: on a busy machine they would wait for each other and delay heartbeats. */
   private final ExecutorService threads =
       Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("node-network").factory());
 
@@ -81,10 +78,10 @@ final class NodeNetwork implements AutoCloseable {
   }
 
   /**
-   * Puts itself between the nodes, by changing their configuration. Call it before the cluster's
+   * Inserts itself between the nodes, by changing their configuration. Call it before the cluster's
    * first start.
    *
-   * @return empty if this system does not tell to whom a connection belongs
+   * @return empty if this system cannot report which process owns a connection
    */
   static Optional<NodeNetwork> between(LocalCluster cluster) {
     if (!CONNECTION_TABLES.stream().allMatch(Files::isReadable)) {
@@ -183,7 +180,7 @@ final class NodeNetwork implements AutoCloseable {
     }
   }
 
-  /** Passes on what arrives, until one of the nodes closes the connection. */
+  /** Relays data until one of the nodes closes the connection. */
   private void relay(Socket from, Socket to, Link link) {
     try {
       var buffer = new byte[BUFFER_BYTES];
@@ -274,7 +271,7 @@ final class NodeNetwork implements AutoCloseable {
     }
   }
 
-  /** What was sent in the meantime arrives now, as TCP sends it again. */
+  /** Data sent in the meantime arrives now, as with TCP retransmission. */
   void reconnect(String node) {
     lock.lock();
     try {

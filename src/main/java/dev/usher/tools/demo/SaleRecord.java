@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What buyers asked for and what they were told. Thread-safe. */
+/** Records buyers' requests and the responses they received. Thread-safe. */
 final class SaleRecord {
   private static final Duration WINDOW = Duration.ofMinutes(1);
   private static final int MAX_WAITS = 1_000;
 
-  /** Seats whose buyers have been told that they are theirs. */
+  /** Seats whose bookings were acknowledged to their buyers. */
   private final Set<String> sold = ConcurrentHashMap.newKeySet();
 
   /** Number of requests under way for a seat. */
@@ -145,7 +145,7 @@ final class SaleRecord {
     firstAfterKillMillis = OptionalLong.empty();
   }
 
-  /** Time from the latest kill to the first booking that was asked for after it; once. */
+  /** Time from the latest kill to the first booking requested after it; returned only once. */
   synchronized OptionalLong takeFirstAfterKill() {
     var first = firstAfterKillMillis;
     firstAfterKillMillis = OptionalLong.empty();
@@ -161,7 +161,7 @@ final class SaleRecord {
         : new Service(sorted[sorted.length - 1], sorted[sorted.length / 2], errors, lastError);
   }
 
-  /** Seats whose buyers have been told that they are theirs. */
+  /** Seats whose bookings were acknowledged to their buyers. */
   Set<String> sold() {
     return Set.copyOf(sold);
   }

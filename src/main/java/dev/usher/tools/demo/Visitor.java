@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The person in front of the page, who holds and books seats with a ready account and test card.
+ * The user of the page, who holds and books seats with a prepared account and test card.
  * Thread-safe.
  */
 final class Visitor {
@@ -41,7 +41,7 @@ final class Visitor {
   record View(int held, String label, long heldUntil, List<Integer> tickets) {}
 
   /**
-   * What the visitor is told.
+   * The response shown to the visitor.
    *
    * @param waitMillis time until the answer
    */
@@ -82,7 +82,7 @@ final class Visitor {
     }
   }
 
-  /** Gives the held seat back. */
+  /** Releases the held seat. */
   synchronized Reply release() {
     long begin = System.nanoTime();
     var held = hold;

@@ -71,7 +71,7 @@ public final class WebDemo implements AutoCloseable {
   /**
    * The sale as three independent parties count it.
    *
-   * @param sold seats that buyers have been told are theirs
+   * @param sold seats whose bookings were acknowledged to their buyers
    * @param others booked seats of buyers that this process does not simulate, for example on the
    *     buyer's page
    * @param booked booked seats on the nodes' seat map
@@ -129,7 +129,7 @@ public final class WebDemo implements AutoCloseable {
     return demo;
   }
 
-  /** The address of the page. Whoever has it can kill the nodes. */
+  /** The address of the page. Anyone who has it can kill the nodes. */
   public String address() {
     return requireNonNull(server).address();
   }
@@ -189,7 +189,7 @@ public final class WebDemo implements AutoCloseable {
   }
 
   /**
-   * Does something to a node.
+   * Applies an action to a node.
    *
    * @throws LocalClusterException if that is not possible
    */
@@ -212,7 +212,7 @@ public final class WebDemo implements AutoCloseable {
         crowd.hurry();
         tell(node + (leads ? ", which led the sale," : "") + " was cut off from the other nodes");
       }
-      case RECONNECT -> tell(node + " reaches the other nodes again");
+      case RECONNECT -> tell(node + " can reach the other nodes again");
     }
   }
 
@@ -254,7 +254,7 @@ public final class WebDemo implements AutoCloseable {
     crowd.close();
   }
 
-  /** Reads seats and payments, and compares them with what buyers were told. */
+  /** Reads seats and payments, and compares them with the responses that buyers received. */
   private final class TotalsObserver {
     private long agreedNanos = System.nanoTime();
 
@@ -301,7 +301,7 @@ public final class WebDemo implements AutoCloseable {
     return ledger.capturedMinor() - ledger.refundedMinor();
   }
 
-  /** Reads the nodes' status, and tells when the sale goes on after a kill. */
+  /** Reads the nodes' status, and reports when the sale resumes after a kill. */
   private final class LeaderObserver {
     private Optional<String> leader = Optional.empty();
 

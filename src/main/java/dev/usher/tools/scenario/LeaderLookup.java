@@ -11,7 +11,7 @@ public final class LeaderLookup {
   private LeaderLookup() {}
 
   /**
-   * The leader of a group. If two nodes report to be leader, the one with the higher term.
+   * The leader of a group. If two nodes claim to be leader, the one with the higher term.
    *
    * @param group for example {@code groups/seats-0}
    */

@@ -13,7 +13,7 @@ public final class Parallel {
   private Parallel() {}
 
   /**
-   * Applies a task to 0 … count - 1 and repermits the results in this order.
+   * Applies a task to 0 … count - 1 and returns the results in this order.
    *
    * @param concurrency maximum number of tasks running at the same time
    * @throws RuntimeException the first failure, after all tasks have ended

@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
       "",
       "Applies the log of a venue with 250 events of 1,500 seats a year to one replica in this"
           + " process, which has the heap of a node. Then writes a snapshot and restores it, as a"
-          + " node does when it starts. Needs some 500 bytes a booking in the temporary directory.",
+          + " node does when it starts. Needs about 500 bytes per booking in the temporary"
+          + " directory.",
     })
 public final class StateBenchCommand implements Callable<Integer> {
   /** More would exceed the events that a group can have. */
@@ -57,7 +58,7 @@ public final class StateBenchCommand implements Callable<Integer> {
   @Nullable Integer hours;
 
   /**
-   * What was measured in one year or hour.
+   * Measurements for one year or hour.
    *
    * @param cpuMicros for a booking with its tickets, and for making the commands
    * @param heapBytes after a collection at its end
@@ -167,7 +168,7 @@ public final class StateBenchCommand implements Callable<Integer> {
         Table.of(
             unit.toUpperCase(Locale.ROOT),
             "BOOKINGS",
-            "CPU A BOOKING (µs)",
+            "CPU PER BOOKING (µs)",
             "SLOWEST ENTRY (ms)",
             "HEAP (MiB)",
             "ARCHIVE (MiB)");

@@ -17,7 +17,7 @@ sealed interface Workload {
   /** Sells the next event; they are numbered from 0. */
   void sell(int event, BenchReplica replica);
 
-  /** 650 bookings a second of one seat each, in the largest halls. No event is past. */
+  /** 650 bookings per second, of one seat each, in the largest halls. No event is past. */
   final class FullSpeed implements Workload {
     private static final int BOOKINGS_A_SECOND = 650;
     private static final int SEATS = SeatLimits.MAX_SEATS_PER_PLAN;
@@ -68,7 +68,7 @@ sealed interface Workload {
       return EVENTS_A_YEAR;
     }
 
-    /** Sells what is bought since the previous event, then admits the audience of this one. */
+    /** Sells the seats bought since the previous event, then admits the audience of this one. */
     @Override
     public void sell(int event, BenchReplica replica) {
       for (int next = bookingsByEvent.size(); next < event + EVENTS_ON_SALE; next++) {
