@@ -9,7 +9,7 @@ Usage: bin/start-node.sh [NODE] [--conf DIR] [--dir DIR]
        bin/start-node.sh --stop [--conf DIR] [--dir DIR]
 
 Starts a local cluster of three nodes and the payment sandbox, and waits until it is ready. Processes
-that already run are left alone.
+that are already running are left alone.
 
   NODE         start only this node, 1 to 3, and the sandbox. The cluster is available once two of the
                three nodes run. Nodes 4 and 5 wait until they are added:

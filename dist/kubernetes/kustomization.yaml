@@ -1,5 +1,5 @@
 # kubectl apply -k dist/kubernetes
-# docs/install.md says what to create before: the secrets and the image.
+# docs/install.md says what to create first: the secrets and the image.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: usher
@@ -13,7 +13,7 @@ resources:
   - statefulset.yaml
   - network-policy.yaml
 configMapGenerator:
-  # A change gives the map a new name, so the nodes are restarted one after the other.
+  # A change gives the map a new name, so the nodes are restarted one at a time.
   - name: usher-config
     files: [node.conf]
 images:

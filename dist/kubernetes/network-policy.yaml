@@ -1,4 +1,4 @@
-# Who reaches the ports between nodes controls the cluster.
+# Anyone who can reach the ports between nodes controls the cluster.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -7,7 +7,7 @@ spec:
   ports:
     - { name: grpc, port: 7101, targetPort: client }
 ---
-# Gives each node a name of its own, before it is ready too: nodes need each other to become ready.
+# Gives each node its own name, even before it is ready: nodes need each other to become ready.
 apiVersion: v1
 kind: Service
 metadata:

@@ -5,9 +5,9 @@ metadata:
 spec:
   serviceName: usher-nodes
   replicas: 3
-  # All at once: the first node becomes ready only when a second one runs.
+  # In parallel: the first node becomes ready only when a second one is running.
   podManagementPolicy: Parallel
-  # Updates go on one by one, each when the last one has been ready for this long.
+  # Pods are updated one at a time, each after the previous one has been ready for this long.
   minReadySeconds: 20
   selector: {}
   template:

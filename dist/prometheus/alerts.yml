@@ -16,7 +16,7 @@ groups:
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }} runs, but does not serve clients."
+          summary: "{{ $labels.instance }} is running but does not serve clients."
           runbook_url: docs/runbook.md#ushernodenotready
 
       - alert: UsherGroupWithoutLeader
@@ -74,7 +74,7 @@ groups:
         for: 10m
         labels: { severity: ticket }
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap. From 75 % on it refuses additions."
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its heap. At 75 % it refuses new data."
           runbook_url: docs/runbook.md#usherheapalmostfull
 
       - alert: UsherOverloaded
