@@ -18,7 +18,7 @@ Term == 1 .. MaxTerm
 VARIABLES
   \* The memory of each node: RaftState, RoleState and RaftLog in dev.usher.raft.core.
   term, vote, role, log, commit,
-  \* The disk of each node, and its writes in flight, oldest first (Durability).
+  \* The disk of each node, and its writes in flight, oldest first (DurabilityTracker).
   \* Each is an image [term, vote, log] of what a restart would find.
   disk, queue,
   \* Messages of elections (Election).
@@ -57,7 +57,7 @@ Agreement(a, b) ==
 IsQuorum(nodes) == 2 * Cardinality(nodes) > Cardinality(Node)
 
 ------------------------------------------------------------------------------
-(* The disk (Durability). *)
+(* The disk (DurabilityTracker). *)
 
 (* What a restart would find if the node's memory were on disk. *)
 NewImage(n) == [term |-> term'[n], vote |-> vote'[n], log |-> log'[n]]

@@ -6,7 +6,7 @@ import dev.usher.chat.understanding.DialogueContext;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.seats.SeatView.Event;
+import dev.usher.seats.SeatGroupView.Event;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -72,7 +72,7 @@ public class ParseBenchmark {
         16,
         16,
         1,
-        dev.usher.seats.SeatView.VisitorInfo.NONE);
+        dev.usher.seats.SeatGroupView.VisitorInfo.NONE);
   }
 
   @Benchmark

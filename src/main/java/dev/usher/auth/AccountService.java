@@ -1,35 +1,35 @@
 package dev.usher.auth;
 
 import com.google.protobuf.ByteString;
+import dev.usher.auth.AuthActorMessages.AccountReply;
+import dev.usher.auth.AuthActorMessages.AccountRequest;
+import dev.usher.auth.AuthActorMessages.ChangePassword;
+import dev.usher.auth.AuthActorMessages.CreateTotpSecret;
+import dev.usher.auth.AuthActorMessages.CreateUser;
+import dev.usher.auth.AuthActorMessages.CreateUserReply;
+import dev.usher.auth.AuthActorMessages.Credentials;
+import dev.usher.auth.AuthActorMessages.DisableTotp;
+import dev.usher.auth.AuthActorMessages.Done;
+import dev.usher.auth.AuthActorMessages.EnableTotp;
+import dev.usher.auth.AuthActorMessages.EraseUser;
+import dev.usher.auth.AuthActorMessages.FoundUser;
+import dev.usher.auth.AuthActorMessages.GetUser;
+import dev.usher.auth.AuthActorMessages.GetUserReply;
+import dev.usher.auth.AuthActorMessages.ListSessions;
+import dev.usher.auth.AuthActorMessages.ListUsers;
+import dev.usher.auth.AuthActorMessages.NewTotpSecret;
+import dev.usher.auth.AuthActorMessages.RecoveryCodes;
+import dev.usher.auth.AuthActorMessages.ResetPassword;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.AuthActorMessages.TemporaryPassword;
+import dev.usher.auth.AuthActorMessages.UpdateUser;
+import dev.usher.auth.AuthActorMessages.UserCreated;
+import dev.usher.auth.AuthActorMessages.UserPage;
+import dev.usher.auth.AuthActorMessages.UserSessions;
 import dev.usher.auth.AuthErrors.RefusedException;
-import dev.usher.auth.AuthProtocol.AccountReply;
-import dev.usher.auth.AuthProtocol.AccountRequest;
-import dev.usher.auth.AuthProtocol.ChangePassword;
-import dev.usher.auth.AuthProtocol.CreateTotpSecret;
-import dev.usher.auth.AuthProtocol.CreateUser;
-import dev.usher.auth.AuthProtocol.CreateUserReply;
-import dev.usher.auth.AuthProtocol.Credentials;
-import dev.usher.auth.AuthProtocol.DisableTotp;
-import dev.usher.auth.AuthProtocol.Done;
-import dev.usher.auth.AuthProtocol.EnableTotp;
-import dev.usher.auth.AuthProtocol.EraseUser;
-import dev.usher.auth.AuthProtocol.FoundUser;
-import dev.usher.auth.AuthProtocol.GetUser;
-import dev.usher.auth.AuthProtocol.GetUserReply;
-import dev.usher.auth.AuthProtocol.ListSessions;
-import dev.usher.auth.AuthProtocol.ListUsers;
-import dev.usher.auth.AuthProtocol.NewTotpSecret;
-import dev.usher.auth.AuthProtocol.RecoveryCodes;
-import dev.usher.auth.AuthProtocol.ResetPassword;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.auth.AuthProtocol.TemporaryPassword;
-import dev.usher.auth.AuthProtocol.UpdateUser;
-import dev.usher.auth.AuthProtocol.UserCreated;
-import dev.usher.auth.AuthProtocol.UserPage;
-import dev.usher.auth.AuthProtocol.UserSessions;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryView;
-import dev.usher.directory.DirectoryView.User;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RoleSet;
 import dev.usher.directory.proto.SetPassword;
@@ -53,14 +53,14 @@ final class AccountService {
   /** Limit of accounts scanned per read, because a read blocks the group. */
   private static final int MAX_SCANNED = 10_000;
 
-  private final Directory directory;
+  private final AccountDirectoryClient directory;
   private final PasswordHasher hasher;
   private final CredentialCheck check;
   private final SecureRandom random;
   private final InstantSource clock;
 
   AccountService(
-      Directory directory,
+      AccountDirectoryClient directory,
       PasswordHasher hasher,
       CredentialCheck check,
       SecureRandom random,
@@ -73,7 +73,7 @@ final class AccountService {
   }
 
   CompletionStage<CreateUserReply> create(CreateUser request) {
-    var call = DirectoryCall.begin(directory, request.timeout());
+    var call = DeadlineDirectoryClient.begin(directory, request.timeout());
     var email = CredentialFormat.normalize(request.email());
     if (!CredentialFormat.isEmail(email)) {
       return CompletableFuture.completedFuture(AuthErrors.emailMalformed());
@@ -120,26 +120,26 @@ final class AccountService {
   }
 
   CompletionStage<GetUserReply> get(GetUser request) {
-    return user(request.userId(), DirectoryCall.begin(directory, request.timeout()))
+    return user(request.userId(), DeadlineDirectoryClient.begin(directory, request.timeout()))
         .<GetUserReply>thenApply(FoundUser::new)
         .exceptionally(AuthErrors::of);
   }
 
   /** Fails with {@link RefusedException} if there is none. */
-  private static CompletionStage<User> user(String userId, DirectoryCall call) {
+  private static CompletionStage<User> user(String userId, DeadlineDirectoryClient call) {
     return call.read(view -> view.user(userId))
         .thenApply(user -> user.orElseThrow(() -> new RefusedException(AuthErrors.noUser(userId))));
   }
 
   CompletionStage<AccountReply> handle(AccountRequest request) {
-    var call = DirectoryCall.begin(directory, request.timeout());
+    var call = DeadlineDirectoryClient.begin(directory, request.timeout());
     return CompletableFuture.completedFuture(request)
         .<AccountReply>thenCompose(r -> handle(r, call).thenApply(reply -> reply))
         .exceptionally(AuthErrors::of);
   }
 
   private CompletionStage<? extends AccountReply> handle(
-      AccountRequest request, DirectoryCall call) {
+      AccountRequest request, DeadlineDirectoryClient call) {
     return switch (request) {
       case ListUsers list -> call.read(view -> page(view, list));
       case UpdateUser update -> update(update, call);
@@ -156,7 +156,7 @@ final class AccountService {
     };
   }
 
-  private static UserPage page(DirectoryView view, ListUsers request) {
+  private static UserPage page(AccountDirectoryView view, ListUsers request) {
     if (!request.email().isEmpty()) {
       var user = view.userByEmail(CredentialFormat.normalize(request.email()));
       return new UserPage(user.filter(found -> hasRole(found, request)).stream().toList(), "");
@@ -179,7 +179,7 @@ final class AccountService {
     return request.role().map(role -> user.roles().contains(role.name())).orElse(true);
   }
 
-  private CompletionStage<FoundUser> update(UpdateUser request, DirectoryCall call) {
+  private CompletionStage<FoundUser> update(UpdateUser request, DeadlineDirectoryClient call) {
     call.requireAccountCommands();
     var command = dev.usher.directory.proto.UpdateUser.newBuilder().setUserId(request.userId());
     request
@@ -199,7 +199,7 @@ final class AccountService {
         .thenApply(FoundUser::new);
   }
 
-  private CompletionStage<Done> erase(EraseUser request, DirectoryCall call) {
+  private CompletionStage<Done> erase(EraseUser request, DeadlineDirectoryClient call) {
     call.requireAccountCommands();
     return call.apply(
             request.requestKey(),
@@ -210,7 +210,8 @@ final class AccountService {
         .thenApply(done -> new Done());
   }
 
-  private CompletionStage<Done> changePassword(ChangePassword request, DirectoryCall call) {
+  private CompletionStage<Done> changePassword(
+      ChangePassword request, DeadlineDirectoryClient call) {
     call.requireAccountCommands();
     var password = request.newPassword();
     return check
@@ -238,7 +239,7 @@ final class AccountService {
                           request
                               .caller()
                               .filter(caller -> caller.userId().equals(user.userId()))
-                              .map(AuthProtocol.Principal::sessionId)
+                              .map(AuthActorMessages.Principal::sessionId)
                               .orElse(""));
               return setPassword(command, password, call);
             })
@@ -255,7 +256,7 @@ final class AccountService {
   }
 
   private CompletionStage<Void> setPassword(
-      SetPassword.Builder command, Secret password, DirectoryCall call) {
+      SetPassword.Builder command, Secret password, DeadlineDirectoryClient call) {
     return hasher
         .hash(password)
         .thenCompose(
@@ -265,7 +266,7 @@ final class AccountService {
   }
 
   private CompletionStage<TemporaryPassword> resetPassword(
-      ResetPassword request, DirectoryCall call) {
+      ResetPassword request, DeadlineDirectoryClient call) {
     call.requireAccountCommands();
     var password = CredentialFormat.token(random);
     var command =
@@ -280,13 +281,14 @@ final class AccountService {
   }
 
   private CompletionStage<NewTotpSecret> createTotpSecret(
-      CreateTotpSecret request, DirectoryCall call) {
+      CreateTotpSecret request, DeadlineDirectoryClient call) {
     var secret = Totp.newSecret(random);
     return user(request.userId(), call)
         .thenApply(user -> new NewTotpSecret(secret, new Secret(Totp.uri(secret, user.email()))));
   }
 
-  private CompletionStage<RecoveryCodes> enableTotp(EnableTotp request, DirectoryCall call) {
+  private CompletionStage<RecoveryCodes> enableTotp(
+      EnableTotp request, DeadlineDirectoryClient call) {
     call.requireAccountCommands();
     var secret = Totp.decode(request.totpSecret());
     var step =
@@ -307,7 +309,7 @@ final class AccountService {
         .thenApply(done -> new RecoveryCodes(codes));
   }
 
-  private CompletionStage<Done> disableTotp(DisableTotp request, DirectoryCall call) {
+  private CompletionStage<Done> disableTotp(DisableTotp request, DeadlineDirectoryClient call) {
     call.requireAccountCommands();
     var user =
         request.password().isPresent()
@@ -319,7 +321,7 @@ final class AccountService {
   }
 
   private CompletionStage<User> checkPassword(
-      String userId, Secret password, String clientAddress, DirectoryCall call) {
+      String userId, Secret password, String clientAddress, DeadlineDirectoryClient call) {
     return user(userId, call)
         .thenCompose(
             user ->
@@ -328,7 +330,10 @@ final class AccountService {
   }
 
   private static CompletionStage<Void> setTotp(
-      User user, ByteString secret, List<ByteString> recoveryDigests, DirectoryCall call) {
+      User user,
+      ByteString secret,
+      List<ByteString> recoveryDigests,
+      DeadlineDirectoryClient call) {
     return call.apply(
         DirectoryCommand.newBuilder()
             .setSetTotp(

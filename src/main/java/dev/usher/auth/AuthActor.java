@@ -1,6 +1,6 @@
 package dev.usher.auth;
 
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -14,7 +14,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
  * Creates accounts, logs users in and out, and authenticates session tokens. Accounts and sessions
- * are in the replicated {@link Directory}; the actor itself only limits the requests in flight.
+ * are in the replicated {@link AccountDirectoryClient}; the actor itself only limits the requests
+ * in flight.
  */
 public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
   /**
@@ -47,7 +48,7 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
 
   sealed interface Command {}
 
-  private record ReceivedRequest(AuthProtocol.Request request) implements Command {}
+  private record ReceivedRequest(AuthActorMessages.Request request) implements Command {}
 
   private record Completed(Runnable sendReply) implements Command {}
 
@@ -62,8 +63,8 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
     this.maxInFlight = maxInFlight;
   }
 
-  public static Behavior<AuthProtocol.Request> create(
-      Directory directory,
+  public static Behavior<AuthActorMessages.Request> create(
+      AccountDirectoryClient directory,
       PasswordHasher hasher,
       SecureRandom random,
       InstantSource clock,
@@ -72,10 +73,10 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
     var accounts = new AccountService(directory, hasher, check, random, clock);
     var sessions = new SessionService(directory, check, random, clock, settings);
     return Behaviors.transformMessages(
-        AuthProtocol.Request.class,
+        AuthActorMessages.Request.class,
         Behaviors.<Command>setup(
             context -> new AuthActor(context, accounts, sessions, settings.maxInFlight())),
-        match -> match.match(AuthProtocol.Request.class, ReceivedRequest::new));
+        match -> match.match(AuthActorMessages.Request.class, ReceivedRequest::new));
   }
 
   @Override
@@ -86,31 +87,31 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
         .build();
   }
 
-  private Behavior<Command> onRequest(AuthProtocol.Request request) {
+  private Behavior<Command> onRequest(AuthActorMessages.Request request) {
     if (inFlight >= maxInFlight) {
       refuse(request);
       return this;
     }
     switch (request) {
-      case AuthProtocol.CreateUser r -> reply(r.replyTo(), accounts.create(r));
-      case AuthProtocol.Login r -> reply(r.replyTo(), sessions.login(r));
-      case AuthProtocol.Authenticate r -> reply(r.replyTo(), sessions.authenticate(r));
-      case AuthProtocol.Logout r -> reply(r.replyTo(), sessions.logout(r));
-      case AuthProtocol.GetUser r -> reply(r.replyTo(), accounts.get(r));
-      case AuthProtocol.AccountRequest r -> reply(r.replyTo(), accounts.handle(r));
+      case AuthActorMessages.CreateUser r -> reply(r.replyTo(), accounts.create(r));
+      case AuthActorMessages.Login r -> reply(r.replyTo(), sessions.login(r));
+      case AuthActorMessages.Authenticate r -> reply(r.replyTo(), sessions.authenticate(r));
+      case AuthActorMessages.Logout r -> reply(r.replyTo(), sessions.logout(r));
+      case AuthActorMessages.GetUser r -> reply(r.replyTo(), accounts.get(r));
+      case AuthActorMessages.AccountRequest r -> reply(r.replyTo(), accounts.handle(r));
     }
     return this;
   }
 
-  private static void refuse(AuthProtocol.Request request) {
+  private static void refuse(AuthActorMessages.Request request) {
     var refused = AuthErrors.overloaded();
     switch (request) {
-      case AuthProtocol.CreateUser r -> r.replyTo().tell(refused);
-      case AuthProtocol.Login r -> r.replyTo().tell(refused);
-      case AuthProtocol.Authenticate r -> r.replyTo().tell(refused);
-      case AuthProtocol.Logout r -> r.replyTo().tell(refused);
-      case AuthProtocol.GetUser r -> r.replyTo().tell(refused);
-      case AuthProtocol.AccountRequest r -> r.replyTo().tell(refused);
+      case AuthActorMessages.CreateUser r -> r.replyTo().tell(refused);
+      case AuthActorMessages.Login r -> r.replyTo().tell(refused);
+      case AuthActorMessages.Authenticate r -> r.replyTo().tell(refused);
+      case AuthActorMessages.Logout r -> r.replyTo().tell(refused);
+      case AuthActorMessages.GetUser r -> r.replyTo().tell(refused);
+      case AuthActorMessages.AccountRequest r -> r.replyTo().tell(refused);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.usher.auth;
 
-import dev.usher.auth.AuthProtocol.Refused;
-import dev.usher.directory.DirectoryOutcome;
+import dev.usher.auth.AuthActorMessages.Refused;
+import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.ProposalOutcome;
 import java.time.Duration;
@@ -95,18 +95,18 @@ final class AuthErrors {
   }
 
   /** Empty when the command was applied. */
-  static Optional<Refused> of(DirectoryOutcome outcome) {
+  static Optional<Refused> of(AccountDirectoryOutcome outcome) {
     return switch (outcome) {
-      case DirectoryOutcome.Applied applied -> Optional.empty();
-      case DirectoryOutcome.Refused(var revision, var refusal) ->
+      case AccountDirectoryOutcome.Applied applied -> Optional.empty();
+      case AccountDirectoryOutcome.Refused(var revision, var refusal) ->
           Optional.of(
               switch (refusal.getReason()) {
                 case "LOGIN_THROTTLED" -> throttled(Duration.ofSeconds(1));
                 case "DIRECTORY_FULL" -> new Refused("OVERLOADED", refusal.getMessage(), NO_RETRY);
                 default -> new Refused(refusal.getReason(), refusal.getMessage(), NO_RETRY);
               });
-      case DirectoryOutcome.Rejected(var reason) -> Optional.of(of(reason));
-      case DirectoryOutcome.Unknown unknown ->
+      case AccountDirectoryOutcome.Rejected(var reason) -> Optional.of(of(reason));
+      case AccountDirectoryOutcome.Unknown unknown ->
           Optional.of(
               new Refused(
                   "OUTCOME_UNKNOWN",

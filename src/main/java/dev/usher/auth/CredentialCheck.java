@@ -1,9 +1,9 @@
 package dev.usher.auth;
 
+import dev.usher.auth.AuthActorMessages.Credentials;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.AuthErrors.RefusedException;
-import dev.usher.auth.AuthProtocol.Credentials;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.directory.DirectoryView.User;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CheckedCredentials;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -50,13 +50,13 @@ final class CredentialCheck {
    * Fails with {@link RefusedException} if the account is unknown, the password or code is wrong,
    * the account is disabled, or the client must wait.
    */
-  CompletionStage<Checked> check(Credentials credentials, DirectoryCall directory) {
+  CompletionStage<Checked> check(Credentials credentials, DeadlineDirectoryClient directory) {
     return checkPassword(credentials, directory)
         .thenApply(user -> new Checked(user, checkCode(user, credentials.totpCode())));
   }
 
   /** As {@link #check}, without the one-time code: for callers that have a session. */
-  CompletionStage<User> checkPassword(Credentials credentials, DirectoryCall directory) {
+  CompletionStage<User> checkPassword(Credentials credentials, DeadlineDirectoryClient directory) {
     var email = CredentialFormat.normalize(credentials.email());
     var key = email + " " + network(credentials.clientAddress());
     var delay = passwords.begin(key);

@@ -1,6 +1,6 @@
 package dev.usher.auth;
 
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.raft.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

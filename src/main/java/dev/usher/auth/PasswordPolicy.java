@@ -1,7 +1,7 @@
 package dev.usher.auth;
 
-import dev.usher.auth.AuthProtocol.Refused;
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Refused;
+import dev.usher.auth.AuthActorMessages.Secret;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -89,8 +89,7 @@ final class PasswordPolicy {
     if (COMMON.contains(text) || text.equals(email) || text.codePoints().distinct().count() == 1) {
       return Optional.of(
           AuthErrors.passwordWeak(
-              "is too easy to guess; choose another, for example several"
-                  + " words"));
+              "is too easy to guess; choose another, for example several" + " words"));
     }
     return Optional.empty();
   }

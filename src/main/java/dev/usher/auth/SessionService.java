@@ -1,24 +1,24 @@
 package dev.usher.auth;
 
 import com.google.protobuf.ByteString;
+import dev.usher.auth.AuthActorMessages.Authenticate;
+import dev.usher.auth.AuthActorMessages.AuthenticateReply;
+import dev.usher.auth.AuthActorMessages.Authenticated;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.LoggedOut;
+import dev.usher.auth.AuthActorMessages.Login;
+import dev.usher.auth.AuthActorMessages.LoginReply;
+import dev.usher.auth.AuthActorMessages.Logout;
+import dev.usher.auth.AuthActorMessages.LogoutReply;
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.AuthErrors.RefusedException;
-import dev.usher.auth.AuthProtocol.Authenticate;
-import dev.usher.auth.AuthProtocol.AuthenticateReply;
-import dev.usher.auth.AuthProtocol.Authenticated;
-import dev.usher.auth.AuthProtocol.LoggedIn;
-import dev.usher.auth.AuthProtocol.LoggedOut;
-import dev.usher.auth.AuthProtocol.Login;
-import dev.usher.auth.AuthProtocol.LoginReply;
-import dev.usher.auth.AuthProtocol.Logout;
-import dev.usher.auth.AuthProtocol.LogoutReply;
-import dev.usher.auth.AuthProtocol.Principal;
-import dev.usher.auth.AuthProtocol.Secret;
 import dev.usher.auth.CredentialCheck.Checked;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryLimits;
-import dev.usher.directory.DirectoryView;
-import dev.usher.directory.DirectoryView.Session;
-import dev.usher.directory.DirectoryView.User;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.Session;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.DeleteSession;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionService {
   private static final int MAX_TOKEN_LENGTH = 256;
 
-  private final Directory directory;
+  private final AccountDirectoryClient directory;
   private final CredentialCheck check;
   private final SecureRandom random;
   private final InstantSource clock;
@@ -51,7 +51,7 @@ final class SessionService {
   private final Renewal renewal = new Renewal();
 
   SessionService(
-      Directory directory,
+      AccountDirectoryClient directory,
       CredentialCheck check,
       SecureRandom random,
       InstantSource clock,
@@ -64,7 +64,7 @@ final class SessionService {
   }
 
   CompletionStage<LoginReply> login(Login request) {
-    var call = DirectoryCall.begin(directory, request.timeout());
+    var call = DeadlineDirectoryClient.begin(directory, request.timeout());
     return check
         .check(request.credentials(), call)
         .thenCompose(
@@ -91,7 +91,7 @@ final class SessionService {
     }
   }
 
-  private CompletionStage<LoginReply> createSession(Checked checked, DirectoryCall call) {
+  private CompletionStage<LoginReply> createSession(Checked checked, DeadlineDirectoryClient call) {
     var user = checked.user();
     var token = CredentialFormat.token(random);
     var digest = CredentialFormat.digest(token);
@@ -148,7 +148,7 @@ final class SessionService {
 
   private record Caller(Principal principal, Session session) {}
 
-  private static Optional<Caller> findCaller(DirectoryView view, Bytes digest) {
+  private static Optional<Caller> findCaller(AccountDirectoryView view, Bytes digest) {
     return view.session(digest)
         .map(
             session ->
@@ -162,7 +162,7 @@ final class SessionService {
                     session));
   }
 
-  private static User owner(DirectoryView view, Session session) {
+  private static User owner(AccountDirectoryView view, Session session) {
     return view.user(session.userId())
         .orElseThrow(
             () ->
@@ -172,7 +172,7 @@ final class SessionService {
   CompletionStage<LogoutReply> logout(Logout request) {
     var command =
         DeleteSession.newBuilder().setSessionId(request.sessionId()).setUserId(request.userId());
-    return DirectoryCall.begin(directory, request.timeout())
+    return DeadlineDirectoryClient.begin(directory, request.timeout())
         .apply(DirectoryCommand.newBuilder().setDeleteSession(command))
         .<LogoutReply>thenApply(done -> new LoggedOut())
         .exceptionally(AuthErrors::of);
@@ -254,7 +254,7 @@ final class SessionService {
       }
       synchronized (this) {
         // A session that finds no place is renewed at its next use.
-        if (due.size() < DirectoryLimits.MAX_RENEWED_SESSIONS) {
+        if (due.size() < AccountDirectoryLimits.MAX_RENEWED_SESSIONS) {
           due.add(session.sessionId());
         }
       }

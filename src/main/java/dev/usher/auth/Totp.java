@@ -1,7 +1,7 @@
 package dev.usher.auth;
 
 import com.google.protobuf.ByteString;
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.CheckedCredentials;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package dev.usher.backup;
 
-import dev.usher.directory.DirectoryModel;
+import dev.usher.directory.AccountDirectoryState;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LogEntry;
@@ -15,7 +15,7 @@ import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateExport;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,7 +80,7 @@ public final class OfflineExport {
           "the node has no data for group " + group + ": use the data of another node");
     }
     var state = new StateExport(group, end, host.timeMs(), host.snapshot());
-    for (var parts = new SnapshotMessages("", state); parts.hasNext(); ) {
+    for (var parts = new SnapshotExportIterator("", state); parts.hasNext(); ) {
       target.write(parts.next());
     }
     return new ExportedGroup(
@@ -92,7 +92,9 @@ public final class OfflineExport {
   }
 
   private static StateMachine<?> emptyState(GroupId group, ScratchFile.Factory files) {
-    return group.equals(DirectoryModel.group().id()) ? new DirectoryModel() : new SeatModel(files);
+    return group.equals(AccountDirectoryState.group().id())
+        ? new AccountDirectoryState()
+        : new SeatGroupState(files);
   }
 
   /** Restores the newest snapshot that is intact. Position 0 if there is none. */

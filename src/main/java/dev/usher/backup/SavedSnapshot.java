@@ -4,7 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.cluster.v1.SnapshotHeader;
-import dev.usher.directory.DirectoryModel;
+import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
@@ -135,7 +135,7 @@ public record SavedSnapshot(Path backup, SnapshotHeader header, SnapshotMeta met
       counts.put("request results", (long) read.requestCount());
       while (read.stateMachinePieces().hasNext()) {
         byte[] piece = read.stateMachinePieces().next().unsafeArray();
-        if (group().equals(DirectoryModel.group().id())) {
+        if (group().equals(AccountDirectoryState.group().id())) {
           count(DirectorySnapshotPiece.parseFrom(piece), counts);
         } else if (group().value().startsWith("seats-")) {
           count(SeatSnapshotPiece.parseFrom(piece), counts);

@@ -3,7 +3,7 @@ package dev.usher.backup;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import dev.usher.directory.DirectoryModel;
+import dev.usher.directory.AccountDirectoryState;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
@@ -121,7 +121,7 @@ public final class SnapshotRestore {
     IntStream.range(0, seatGroups)
         .mapToObj(number -> SeatStateMachine.group(number, files))
         .forEach(groups::add);
-    groups.add(DirectoryModel.group());
+    groups.add(AccountDirectoryState.group());
     return groups;
   }
 

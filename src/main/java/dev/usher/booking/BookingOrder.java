@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * A {@link Bookings.BookingRequest} without its session. Requests with equal orders are repetitions
- * of each other. The payment method is part of the order: after a decline, another card needs a new
- * request id (G4, G7), and the hold stays for it (G5).
+ * A {@link BookingCoordinator.BookingRequest} without its session. Requests with equal orders are
+ * repetitions of each other. The payment method is part of the order: after a decline, another card
+ * needs a new request id (G4, G7), and the hold stays for it (G5).
  *
  * @param seatIds sorted, so that orders with the same seats are equal
  */
@@ -107,7 +107,7 @@ public record BookingOrder(
     }
   }
 
-  public static BookingOrder of(Bookings.BookingRequest request) {
+  public static BookingOrder of(BookingCoordinator.BookingRequest request) {
     return new BookingOrder(
         request.userId(),
         ResourceIds.bookingId(request.userId(), request.requestId()),

@@ -1,6 +1,6 @@
 package dev.usher.booking;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import java.time.Duration;
@@ -16,7 +16,8 @@ public final class BookingRefusals {
   }
 
   static Refusal notFound(String name) {
-    return of(SeatReason.RESOURCE_NOT_FOUND.name(), "There is no " + name + ".", "name", name);
+    return of(
+        SeatRefusalReason.RESOURCE_NOT_FOUND.name(), "There is no " + name + ".", "name", name);
   }
 
   static Refusal requestIdReused() {
@@ -29,7 +30,7 @@ public final class BookingRefusals {
 
   static Refusal paymentMethodMissing() {
     return of(
-        SeatReason.MALFORMED_COMMAND.name(),
+        SeatRefusalReason.MALFORMED_COMMAND.name(),
         "payment_method: required when the total is above 0",
         "field",
         "payment_method");
@@ -82,7 +83,7 @@ public final class BookingRefusals {
 
   static Refusal priceChanged(BookingOrder.Price price) {
     return of(
-        SeatReason.PRICE_CHANGED.name(),
+        SeatRefusalReason.PRICE_CHANGED.name(),
         "The seats cost " + price.totalMinor() + " minor units of " + price.currency() + ".",
         "total",
         Long.toString(price.totalMinor()),

@@ -1,10 +1,10 @@
 package dev.usher.booking;
 
+import dev.usher.booking.BookingCoordinator.BookingRequest;
+import dev.usher.booking.BookingCoordinator.Refused;
+import dev.usher.booking.BookingCoordinator.Result;
+import dev.usher.booking.BookingCoordinator.Unavailable;
 import dev.usher.booking.BookingOrder.BookingIntent;
-import dev.usher.booking.Bookings.BookingRequest;
-import dev.usher.booking.Bookings.Refused;
-import dev.usher.booking.Bookings.Result;
-import dev.usher.booking.Bookings.Unavailable;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.retry.Backoff;
 import dev.usher.seats.proto.BookingRecord;

@@ -34,7 +34,7 @@ public final class PendingSettlementExecutor {
   private final SeatGroups seats;
   private final Duration timeout;
 
-  public PendingSettlementExecutor(BookingBackend backend) {
+  public PendingSettlementExecutor(BookingDependencies backend) {
     this.payments = backend.payments();
     this.seats = backend.seats();
     this.timeout = backend.timeout();

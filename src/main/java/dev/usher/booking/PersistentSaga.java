@@ -76,7 +76,7 @@ public final class PersistentSaga
   private PersistentSaga(
       ActorContext<Command> context, ActorRef<ShardCommand> shard, String bookingId, NodeId home) {
     super(
-        PersistenceId.ofUniqueId(PendingSagas.PERSISTENCE_ID_PREFIX + bookingId),
+        PersistenceId.ofUniqueId(PendingSagaReader.PERSISTENCE_ID_PREFIX + bookingId),
         SupervisorStrategy.restartWithBackoff(FIRST_BACKOFF, MAX_BACKOFF, 0.1));
     this.context = context;
     this.shard = shard;
@@ -112,7 +112,7 @@ public final class PersistentSaga
     return Set.of(
         saga.declined()
             ? ReplicatedJournal.ExpiryTag.of(DECLINE_RETENTION)
-            : PendingSagas.homeTag(home));
+            : PendingSagaReader.homeTag(home));
   }
 
   @Override

@@ -1,7 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingOrder.Price;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class PreflightCheck {
   sealed interface PreflightResult {}
 
   /**
-   * @param holdExpireMs see {@link SeatView.Offer}
+   * @param holdExpireMs see {@link SeatGroupView.Offer}
    */
   record Passed(Price price, long holdExpireMs) implements PreflightResult {}
 
@@ -34,13 +34,13 @@ final class PreflightCheck {
   /** The seats could not be read in time. */
   record PreflightUnavailable() implements PreflightResult {}
 
-  private final BookingBackend backend;
+  private final BookingDependencies backend;
   private final LongSupplier wallClock;
 
   /**
    * @param wallClock milliseconds since 1970
    */
-  PreflightCheck(BookingBackend backend, LongSupplier wallClock) {
+  PreflightCheck(BookingDependencies backend, LongSupplier wallClock) {
     this.backend = backend;
     this.wallClock = wallClock;
   }
@@ -59,7 +59,7 @@ final class PreflightCheck {
         .readStale(
             view ->
                 new BuyerCheck(
-                    PendingSagas.isKnown(view, order.bookingId()),
+                    PendingSagaReader.isKnown(view, order.bookingId()),
                     view.ownsPaymentMethod(order.userId(), order.paymentMethodId())))
         .thenCompose(
             buyer ->
@@ -75,7 +75,7 @@ final class PreflightCheck {
 
   private CompletionStage<PreflightResult> checkSeats(BookingOrder order, Duration timeout) {
     var group = backend.seats().groupOf(order.eventId());
-    Function<SeatView, PreflightResult> query = view -> check(view, order);
+    Function<SeatGroupView, PreflightResult> query = view -> check(view, order);
     return group
         .readStale(query)
         .thenCompose(
@@ -110,7 +110,7 @@ final class PreflightCheck {
         .exceptionally(failure -> new PreflightUnavailable());
   }
 
-  private PreflightResult check(SeatView view, BookingOrder order) {
+  private PreflightResult check(SeatGroupView view, BookingOrder order) {
     var existing = view.booking(order.eventId(), order.bookingId());
     if (existing.isPresent()) {
       return new KnownBooking(existing.get());
@@ -119,9 +119,9 @@ final class PreflightCheck {
       return new PreflightFailed(BookingRefusals.requestIdReused());
     }
     return switch (view.quote(order.selection())) {
-      case SeatView.Offer(var totalMinor, var currency, var holdExpireMs) ->
+      case SeatGroupView.Offer(var totalMinor, var currency, var holdExpireMs) ->
           checkPrice(new Price(totalMinor, currency), holdExpireMs, order);
-      case SeatView.Refused(var refusal) ->
+      case SeatGroupView.Refused(var refusal) ->
           new PreflightFailed(
               BookingRefusals.beforeLog(refusal, wallClock.getAsLong() - view.timeMs()));
     };
@@ -131,7 +131,7 @@ final class PreflightCheck {
    * The booking id does not depend on the event, so the same id at another event means that the
    * request id was reused.
    */
-  private static boolean isBookedAtAnotherEvent(SeatView view, BookingOrder order) {
+  private static boolean isBookedAtAnotherEvent(SeatGroupView view, BookingOrder order) {
     return view.findSoldBooking(order.bookingId())
         .filter(booking -> booking.getUserId().equals(order.userId()))
         .isPresent();

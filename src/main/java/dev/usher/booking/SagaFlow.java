@@ -1,14 +1,14 @@
 package dev.usher.booking;
 
+import dev.usher.booking.BookingCoordinator.Authorizing;
+import dev.usher.booking.BookingCoordinator.Booked;
+import dev.usher.booking.BookingCoordinator.PaymentUnknown;
+import dev.usher.booking.BookingCoordinator.Refused;
+import dev.usher.booking.BookingCoordinator.Result;
+import dev.usher.booking.BookingCoordinator.Unavailable;
 import dev.usher.booking.BookingOrder.BookingIntent;
 import dev.usher.booking.BookingOrder.Price;
 import dev.usher.booking.BookingSaga.SagaSettings;
-import dev.usher.booking.Bookings.Authorizing;
-import dev.usher.booking.Bookings.Booked;
-import dev.usher.booking.Bookings.PaymentUnknown;
-import dev.usher.booking.Bookings.Refused;
-import dev.usher.booking.Bookings.Result;
-import dev.usher.booking.Bookings.Unavailable;
 import dev.usher.booking.PreflightCheck.KnownBooking;
 import dev.usher.booking.PreflightCheck.Passed;
 import dev.usher.booking.PreflightCheck.PreflightFailed;
@@ -94,7 +94,7 @@ public final class SagaFlow {
   /** A hold that ends sooner is extended before the payment: a card payment can take this long. */
   private static final Duration MIN_HOLD_TIME = Duration.ofMinutes(1);
 
-  private final BookingBackend backend;
+  private final BookingDependencies backend;
   private final PaymentProvider payments;
   private final PreflightCheck preflight;
   private final PendingSettlementExecutor settlements;
@@ -107,7 +107,7 @@ public final class SagaFlow {
    * @param wallClock milliseconds since 1970
    */
   public SagaFlow(
-      BookingBackend backend,
+      BookingDependencies backend,
       PendingSettlementExecutor settlements,
       SagaStore store,
       DeclineLimiter declines,

@@ -1,6 +1,6 @@
 package dev.usher.booking;
 
-import dev.usher.booking.Bookings.Result;
+import dev.usher.booking.BookingCoordinator.Result;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.usher.chat;
 
 import static java.util.stream.Collectors.toMap;
 
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
@@ -13,13 +13,13 @@ import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
 import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.understanding.EventCatalog;
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.Event;
-import dev.usher.seats.SeatView.Seat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
@@ -58,13 +58,14 @@ public final class ActionExecutor {
           .thenComparing(own -> own.booking().getBookingId());
 
   private final SeatGroups seats;
-  private final Directory directory;
-  private final Bookings bookings;
+  private final AccountDirectoryClient directory;
+  private final BookingCoordinator bookings;
 
   /** The sections of each event on sale, by event id. A seating plan never changes. */
   private final Map<String, List<String>> sections = new ConcurrentHashMap<>();
 
-  public ActionExecutor(SeatGroups seats, Directory directory, Bookings bookings) {
+  public ActionExecutor(
+      SeatGroups seats, AccountDirectoryClient directory, BookingCoordinator bookings) {
     this.seats = seats;
     this.directory = directory;
     this.bookings = bookings;
@@ -100,14 +101,15 @@ public final class ActionExecutor {
   }
 
   /** A call that failed may have taken effect. */
-  private static CompletionStage<Bookings.Result> orOutcomeUnknown(
-      CompletionStage<Bookings.Result> result) {
+  private static CompletionStage<BookingCoordinator.Result> orOutcomeUnknown(
+      CompletionStage<BookingCoordinator.Result> result) {
     return result.exceptionally(
-        failure -> new Bookings.Unavailable(OUTCOME_UNKNOWN, "no response in time"));
+        failure -> new BookingCoordinator.Unavailable(OUTCOME_UNKNOWN, "no response in time"));
   }
 
-  private static Bookings.BookingRequest request(ChatClient.Turn turn, DialogueAction.Book book) {
-    return new Bookings.BookingRequest(
+  private static BookingCoordinator.BookingRequest request(
+      ChatClient.Turn turn, DialogueAction.Book book) {
+    return new BookingCoordinator.BookingRequest(
         turn.user(),
         book.requestId(),
         book.eventId(),
@@ -120,9 +122,9 @@ public final class ActionExecutor {
         BookingRecord.State.STATE_CONFIRMED);
   }
 
-  private static Bookings.CancellationRequest request(
+  private static BookingCoordinator.CancellationRequest request(
       ChatClient.Turn turn, DialogueAction.Cancel cancel) {
-    return new Bookings.CancellationRequest(
+    return new BookingCoordinator.CancellationRequest(
         turn.user(), cancel.requestId(), cancel.eventId(), cancel.bookingId());
   }
 
@@ -133,7 +135,7 @@ public final class ActionExecutor {
 
   private record OnSale(Event event, List<String> sections) {}
 
-  private List<OnSale> onSale(SeatView view, long nowMs) {
+  private List<OnSale> onSale(SeatGroupView view, long nowMs) {
     var events = new ArrayList<OnSale>();
     for (var event : view.events()) {
       if (event.published() && event.startTimeMs() >= nowMs) {
@@ -178,9 +180,9 @@ public final class ActionExecutor {
   }
 
   private <T> CompletionStage<List<T>> readAllGroups(
-      Function<SeatView, List<T>> query, Duration timeout) {
+      Function<SeatGroupView, List<T>> query, Duration timeout) {
     CompletionStage<List<T>> all = CompletableFuture.completedFuture(List.of());
-    for (Replica<SeatView> group : seats.all()) {
+    for (Replica<SeatGroupView> group : seats.all()) {
       all =
           all.thenCombine(
               group.read(query, timeout),

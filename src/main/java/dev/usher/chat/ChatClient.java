@@ -1,6 +1,6 @@
 package dev.usher.chat;
 
-import dev.usher.auth.AuthProtocol.Principal;
+import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.chat.dialogue.DialogueReply;
 import java.time.Duration;
 import java.util.List;

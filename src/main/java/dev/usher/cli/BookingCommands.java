@@ -11,7 +11,7 @@ import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.Ticket;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
@@ -223,7 +223,7 @@ final class BookingCommands {
     protected int run(UsherClient client) {
       var parent = ShortNames.expand("events", event.orElse("-"));
       List<Booking> bookings =
-          Pagination.all(
+          PageFetcher.all(
               page ->
                   client.call(
                       BookingServiceGrpc.getListBookingsMethod(),

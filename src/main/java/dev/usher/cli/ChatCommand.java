@@ -7,14 +7,14 @@ import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.api.chatbot.v1.Slot;
 import dev.usher.api.chatbot.v1.SuggestedAction;
 import dev.usher.cli.client.CallFailedException;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProtoJson;
-import dev.usher.cli.term.SeatMap;
+import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.term.Terminal.Style;
@@ -275,7 +275,7 @@ final class ChatCommand extends ApiCommand {
     }
 
     void seats(UsherClient client, String event) {
-      var map = new SeatMap(terminal).render(Pagination.seats(client, event, false));
+      var map = new SeatMapRenderer(terminal).render(PageFetcher.seats(client, event, false));
       terminal.out().println(map.stripTrailing());
     }
   }

@@ -14,14 +14,14 @@ import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.ListEventsResponse;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.Venue;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.term.Amounts;
-import dev.usher.cli.term.SeatMap;
+import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
@@ -64,7 +64,7 @@ final class EventCommands {
     @Override
     protected int run(UsherClient client) {
       List<Event> events =
-          Pagination.all(
+          PageFetcher.all(
               page ->
                   client.call(
                       CatalogServiceGrpc.getListEventsMethod(),
@@ -132,10 +132,11 @@ final class EventCommands {
 
     @Override
     protected int run(UsherClient client) {
-      List<Seat> all = Pagination.seats(client, ShortNames.expand("events", event), stale);
+      List<Seat> all = PageFetcher.seats(client, ShortNames.expand("events", event), stale);
       List<Seat> seats =
           freeOnly ? all.stream().filter(s -> s.getState() == Seat.State.STATE_FREE).toList() : all;
-      return print(seats, () -> list ? table(seats) : new SeatMap(cli.terminal()).render(seats));
+      return print(
+          seats, () -> list ? table(seats) : new SeatMapRenderer(cli.terminal()).render(seats));
     }
 
     private static String table(List<Seat> seats) {

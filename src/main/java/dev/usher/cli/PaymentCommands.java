@@ -20,7 +20,7 @@ import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
@@ -61,7 +61,7 @@ final class PaymentCommands {
 
   /** The caller's payment methods. */
   static List<PaymentMethod> paymentMethods(UsherClient client) {
-    return Pagination.all(
+    return PageFetcher.all(
         page ->
             client.call(
                 PaymentServiceGrpc.getListPaymentMethodsMethod(),
@@ -258,7 +258,7 @@ final class PaymentCommands {
     protected int run(UsherClient client) {
       var user = all ? "users/-" : "users/me";
       List<Payment> payments =
-          Pagination.first(
+          PageFetcher.first(
               limit,
               page ->
                   client.call(

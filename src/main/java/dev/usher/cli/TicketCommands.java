@@ -53,7 +53,10 @@ final class TicketCommands {
   @Command(
       name = "tickets",
       header = "Show the tickets of a booking with their codes.",
-      description = {"", "A code is the text of the ticket's QR code. Anyone who has it can enter."},
+      description = {
+        "",
+        "A code is the text of the ticket's QR code. Anyone who has it can enter."
+      },
       footer = {"", "Example:", "  usher tickets events/hamlet/bookings/b52…"})
   static final class ListTickets extends ApiCommand {
     @Mixin
@@ -258,7 +261,9 @@ final class TicketCommands {
           .filter(TicketKey::hasExpireTime)
           .map(TicketKey::getExpireTime)
           .max(Timestamps.comparator())
-          .map(last -> "New key. Tickets signed with an older key are valid until " + Times.text(last))
+          .map(
+              last ->
+                  "New key. Tickets signed with an older key are valid until " + Times.text(last))
           .orElse("New key. Tickets signed with an older key are no longer valid.");
     }
   }
@@ -313,8 +318,7 @@ final class TicketCommands {
                 "not genuine: the code was not signed with any saved key. If the cluster is new,"
                     + " run usher ticket keys again");
         case TicketCode.Unreadable unreadable ->
-            throw new CliException(
-                ExitCode.REFUSED, "not a complete ticket code; scan it again");
+            throw new CliException(ExitCode.REFUSED, "not a complete ticket code; scan it again");
       };
     }
 

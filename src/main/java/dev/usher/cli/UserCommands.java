@@ -17,7 +17,7 @@ import dev.usher.api.auth.v1.ResetPasswordRequest;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.UpdateUserRequest;
 import dev.usher.api.auth.v1.User;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
@@ -133,7 +133,7 @@ final class UserCommands {
       var request = ListUsersRequest.newBuilder().setPageSize(Math.min(limit, 1000));
       role.map(AccountCommands::role).ifPresent(request::setRole);
       List<User> users =
-          Pagination.first(
+          PageFetcher.first(
               limit,
               page ->
                   client.call(

@@ -14,7 +14,7 @@ final class DirectoryResults {
 
   private DirectoryResults() {}
 
-  /** Reads what {@link DirectoryModel#apply} returned. */
+  /** Reads what {@link AccountDirectoryState#apply} returned. */
   static DirectoryResult parse(Bytes result) {
     try {
       return DirectoryResult.parseFrom(result.unsafeArray());
@@ -27,18 +27,18 @@ final class DirectoryResults {
     return DONE;
   }
 
-  static DirectoryResult refused(DirectoryReason reason, String message) {
+  static DirectoryResult refused(AccountDirectoryRefusalReason reason, String message) {
     return DirectoryResult.newBuilder()
         .setRefusal(DirectoryRefusal.newBuilder().setReason(reason.name()).setMessage(message))
         .build();
   }
 
   static DirectoryResult notFound(String name) {
-    return refused(DirectoryReason.RESOURCE_NOT_FOUND, "There is no " + name + ".");
+    return refused(AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, "There is no " + name + ".");
   }
 
   static DirectoryResult malformed(String problem) {
-    return refused(DirectoryReason.MALFORMED_COMMAND, problem);
+    return refused(AccountDirectoryRefusalReason.MALFORMED_COMMAND, problem);
   }
 
   static Optional<DirectoryResult> malformedIf(boolean malformed, String problem) {
@@ -47,8 +47,8 @@ final class DirectoryResults {
 
   static Optional<DirectoryResult> checkId(String field, String id) {
     return malformedIf(
-        id.isEmpty() || id.length() > DirectoryLimits.MAX_ID_LENGTH,
-        field + ": an id has 1 to " + DirectoryLimits.MAX_ID_LENGTH + " characters");
+        id.isEmpty() || id.length() > AccountDirectoryLimits.MAX_ID_LENGTH,
+        field + ": an id has 1 to " + AccountDirectoryLimits.MAX_ID_LENGTH + " characters");
   }
 
   static Optional<DirectoryResult> checkText(String field, String text, int limit) {

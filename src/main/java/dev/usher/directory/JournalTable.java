@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * request key. If two instances of an actor write the same sequence number, the second write in the
  * log is refused.
  */
-final class JournalTable implements DirectoryView.JournalView {
+final class JournalTable implements AccountDirectoryView.JournalView {
   private final TreeMap<String, JournalRow> rows = new TreeMap<>();
 
   /** Actors with events that do not expire, in the order of their last write. */
@@ -42,9 +42,10 @@ final class JournalTable implements DirectoryView.JournalView {
   private final TimedQueue<String> expiries = new TimedQueue<>();
 
   // Actors that no longer have a row.
-  private final EmptyActors longLived = new EmptyActors(DirectoryLimits.EMPTY_JOURNAL_RETENTION);
+  private final EmptyActors longLived =
+      new EmptyActors(AccountDirectoryLimits.EMPTY_JOURNAL_RETENTION);
   private final EmptyActors shortLived =
-      new EmptyActors(DirectoryLimits.SHORT_LIVED_JOURNAL_RETENTION);
+      new EmptyActors(AccountDirectoryLimits.SHORT_LIVED_JOURNAL_RETENTION);
 
   /** Size of the rows, excluding {@link EmptyActors}. */
   private long rowBytes;
@@ -57,7 +58,7 @@ final class JournalTable implements DirectoryView.JournalView {
   /** While a snapshot is restored: the id of the row of the next events and snapshots. */
   private @Nullable String restoringId;
 
-  /** See {@link DirectoryLimits#MAX_EXPIRING_JOURNAL_BYTES}. */
+  /** See {@link AccountDirectoryLimits#MAX_EXPIRING_JOURNAL_BYTES}. */
   void limitExpiring() {
     limitsExpiring = true;
   }
@@ -74,16 +75,19 @@ final class JournalTable implements DirectoryView.JournalView {
       return row.hasAll(events)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              DirectoryReason.JOURNAL_CONFLICT,
+              AccountDirectoryRefusalReason.JOURNAL_CONFLICT,
               "Another instance of "
                   + id
                   + " wrote event "
                   + events.getFirst().getSequenceNumber()
                   + ".");
     }
-    if (row.events().size() + events.size() > DirectoryLimits.MAX_JOURNAL_EVENTS_PER_ID) {
+    if (row.events().size() + events.size() > AccountDirectoryLimits.MAX_JOURNAL_EVENTS_PER_ID) {
       return full(
-          id + " has the maximum of " + DirectoryLimits.MAX_JOURNAL_EVENTS_PER_ID + " events.");
+          id
+              + " has the maximum of "
+              + AccountDirectoryLimits.MAX_JOURNAL_EVENTS_PER_ID
+              + " events.");
     }
     var appended = row.with(events);
     var noRoom = checkRoom(row, appended);
@@ -93,7 +97,7 @@ final class JournalTable implements DirectoryView.JournalView {
     boolean isExpiring = command.getExpireAfterMillis() > 0;
     if (isExpiring
         && limitsExpiring
-        && expiringBytes + appended.bytes() > DirectoryLimits.MAX_EXPIRING_JOURNAL_BYTES) {
+        && expiringBytes + appended.bytes() > AccountDirectoryLimits.MAX_EXPIRING_JOURNAL_BYTES) {
       return full("There are too many conversations; try again later.");
     }
     pendingActors.remove(id);
@@ -122,19 +126,19 @@ final class JournalTable implements DirectoryView.JournalView {
     var snapshot = command.getSnapshot();
     var malformed =
         DirectoryResults.malformedIf(
-                snapshot.getSerializedSize() > DirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES,
-                "snapshot: at most " + DirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES + " bytes")
+                snapshot.getSerializedSize() > AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES,
+                "snapshot: at most " + AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES + " bytes")
             .or(() -> checkId(id));
     if (malformed.isPresent()) {
       return malformed.get();
     }
     var row = rowOrEmpty(id);
     var saved = row.with(snapshot);
-    if (saved.snapshots().size() > DirectoryLimits.MAX_JOURNAL_SNAPSHOTS_PER_ID) {
+    if (saved.snapshots().size() > AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOTS_PER_ID) {
       return full(
           id
               + " has the maximum of "
-              + DirectoryLimits.MAX_JOURNAL_SNAPSHOTS_PER_ID
+              + AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOTS_PER_ID
               + " snapshots.");
     }
     var noRoom = checkRoom(row, saved);
@@ -223,8 +227,10 @@ final class JournalTable implements DirectoryView.JournalView {
 
   private static Optional<DirectoryResult> checkId(String id) {
     return DirectoryResults.malformedIf(
-        id.isEmpty() || id.length() > DirectoryLimits.MAX_JOURNAL_ID_LENGTH,
-        "persistence_id: must have 1 to " + DirectoryLimits.MAX_JOURNAL_ID_LENGTH + " characters");
+        id.isEmpty() || id.length() > AccountDirectoryLimits.MAX_JOURNAL_ID_LENGTH,
+        "persistence_id: must have 1 to "
+            + AccountDirectoryLimits.MAX_JOURNAL_ID_LENGTH
+            + " characters");
   }
 
   private static Optional<DirectoryResult> checkEvents(List<JournalEvent> events) {
@@ -238,38 +244,42 @@ final class JournalTable implements DirectoryView.JournalView {
         return Optional.of(
             DirectoryResults.malformed("events: sequence numbers must increase from 1"));
       }
-      if (event.getSerializedSize() > DirectoryLimits.MAX_JOURNAL_EVENT_BYTES) {
+      if (event.getSerializedSize() > AccountDirectoryLimits.MAX_JOURNAL_EVENT_BYTES) {
         return Optional.of(
             DirectoryResults.malformed(
-                "events: at most " + DirectoryLimits.MAX_JOURNAL_EVENT_BYTES + " bytes each"));
+                "events: at most "
+                    + AccountDirectoryLimits.MAX_JOURNAL_EVENT_BYTES
+                    + " bytes each"));
       }
       previous = event.getSequenceNumber();
       size += event.getSerializedSize();
     }
     return DirectoryResults.malformedIf(
-        size > DirectoryLimits.MAX_JOURNAL_WRITE_BYTES,
-        "events: at most " + DirectoryLimits.MAX_JOURNAL_WRITE_BYTES + " bytes in one write");
+        size > AccountDirectoryLimits.MAX_JOURNAL_WRITE_BYTES,
+        "events: at most "
+            + AccountDirectoryLimits.MAX_JOURNAL_WRITE_BYTES
+            + " bytes in one write");
   }
 
   private Optional<DirectoryResult> checkRoom(JournalRow before, JournalRow after) {
     var id = before.id();
     boolean isKnown = rows.containsKey(id) || longLived.contains(id) || shortLived.contains(id);
-    if (!isKnown && rowCount() >= DirectoryLimits.MAX_JOURNAL_IDS) {
+    if (!isKnown && rowCount() >= AccountDirectoryLimits.MAX_JOURNAL_IDS) {
       return Optional.of(
           full(
               "The journal has the maximum of "
-                  + DirectoryLimits.MAX_JOURNAL_IDS
+                  + AccountDirectoryLimits.MAX_JOURNAL_IDS
                   + " persistent actors."));
     }
     long size = after.bytes() - (rows.containsKey(id) ? before.bytes() : 0);
     long all = rowBytes + longLived.bytes() + shortLived.bytes();
-    return all + size > DirectoryLimits.MAX_JOURNAL_BYTES
+    return all + size > AccountDirectoryLimits.MAX_JOURNAL_BYTES
         ? Optional.of(full("The journal has no room for " + size + " more bytes."))
         : Optional.empty();
   }
 
   private static DirectoryResult full(String message) {
-    return DirectoryResults.refused(DirectoryReason.JOURNAL_FULL, message);
+    return DirectoryResults.refused(AccountDirectoryRefusalReason.JOURNAL_FULL, message);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.usher.directory;
 
-import dev.usher.directory.DirectoryView.PaymentMethod;
+import dev.usher.directory.AccountDirectoryView.PaymentMethod;
 import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
@@ -43,14 +43,14 @@ final class PaymentMethodTable {
       return existing.equals(method)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              DirectoryReason.PAYMENT_METHOD_EXISTS,
+              AccountDirectoryRefusalReason.PAYMENT_METHOD_EXISTS,
               "This payment method already exists; enter the card again.");
     }
-    if (methodsOf(userId).size() >= DirectoryLimits.MAX_PAYMENT_METHODS_PER_USER) {
+    if (methodsOf(userId).size() >= AccountDirectoryLimits.MAX_PAYMENT_METHODS_PER_USER) {
       return DirectoryResults.refused(
-          DirectoryReason.PAYMENT_METHOD_LIMIT,
+          AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT,
           "An account has at most "
-              + DirectoryLimits.MAX_PAYMENT_METHODS_PER_USER
+              + AccountDirectoryLimits.MAX_PAYMENT_METHODS_PER_USER
               + " payment methods; delete one first (DeletePaymentMethod).");
     }
     put(method);
@@ -71,7 +71,7 @@ final class PaymentMethodTable {
         .or(
             () ->
                 DirectoryResults.checkText(
-                    "brand", method.getBrand(), DirectoryLimits.MAX_TEXT_LENGTH));
+                    "brand", method.getBrand(), AccountDirectoryLimits.MAX_TEXT_LENGTH));
   }
 
   /** Another user's payment method is reported as not found. */

@@ -1,7 +1,7 @@
 package dev.usher.directory;
 
 import com.google.protobuf.ByteString;
-import dev.usher.directory.DirectoryView.Session;
+import dev.usher.directory.AccountDirectoryView.Session;
 import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.DeleteSession;
 import dev.usher.directory.proto.DirectoryResult;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * The sessions, found by the SHA-256 of their token, which itself is not stored. A session ends
  * when its lifetime is over by log time, when it was idle for too long, when its user logs out, or
- * when the user has {@link DirectoryLimits#MAX_SESSIONS_PER_USER} newer ones.
+ * when the user has {@link AccountDirectoryLimits#MAX_SESSIONS_PER_USER} newer ones.
  */
 final class SessionTable {
   private static final int SHA256_BYTES = 32;
@@ -63,11 +63,13 @@ final class SessionTable {
       return existing != null && isRepeat(existing, command.getUserId(), token)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              DirectoryReason.SESSION_EXISTS, "This session already exists; log in again.");
+              AccountDirectoryRefusalReason.SESSION_EXISTS,
+              "This session already exists; log in again.");
     }
     if (user.get().lockedUntilMs() > timeMs) {
       return DirectoryResults.refused(
-          DirectoryReason.LOGIN_THROTTLED, "Too many failed logins; wait, then log in again.");
+          AccountDirectoryRefusalReason.LOGIN_THROTTLED,
+          "Too many failed logins; wait, then log in again.");
     }
     var refusal =
         command.hasCredentials()
@@ -95,7 +97,7 @@ final class SessionTable {
 
   private static Optional<DirectoryResult> check(CreateSession command) {
     long lifetimeMs = command.getAbsoluteLifetimeMillis();
-    long maxMs = DirectoryLimits.MAX_SESSION_LIFETIME.toMillis();
+    long maxMs = AccountDirectoryLimits.MAX_SESSION_LIFETIME.toMillis();
     return DirectoryResults.malformedIf(
             command.getTokenSha256().size() != SHA256_BYTES, "token_sha256: 32 bytes are needed")
         .or(
@@ -132,9 +134,9 @@ final class SessionTable {
   }
 
   DirectoryResult renew(long timeMs, RenewSessions command) {
-    if (command.getSessionIdsCount() > DirectoryLimits.MAX_RENEWED_SESSIONS) {
+    if (command.getSessionIdsCount() > AccountDirectoryLimits.MAX_RENEWED_SESSIONS) {
       return DirectoryResults.malformed(
-          "session_ids: at most " + DirectoryLimits.MAX_RENEWED_SESSIONS);
+          "session_ids: at most " + AccountDirectoryLimits.MAX_RENEWED_SESSIONS);
     }
     for (var id : command.getSessionIdsList()) {
       var row = rows.get(id);
@@ -162,7 +164,7 @@ final class SessionTable {
 
   private void add(Session session, Bytes token) {
     var ids = idsByUser.computeIfAbsent(session.userId(), id -> new LinkedHashSet<>());
-    if (ids.size() >= DirectoryLimits.MAX_SESSIONS_PER_USER) {
+    if (ids.size() >= AccountDirectoryLimits.MAX_SESSIONS_PER_USER) {
       remove(get(ids.getFirst()));
     }
     put(new Row(session, token, nextNumber++));

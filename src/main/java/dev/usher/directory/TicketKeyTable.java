@@ -1,7 +1,7 @@
 package dev.usher.directory;
 
 import com.google.protobuf.ByteString;
-import dev.usher.directory.DirectoryView.TicketKeys;
+import dev.usher.directory.AccountDirectoryView.TicketKeys;
 import dev.usher.directory.proto.CreateTicketKey;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
@@ -43,9 +43,9 @@ final class TicketKeyTable {
     long expireMs = command.getOldKeyExpireTimeMillis();
     if (expireMs == 0) {
       old.clear();
-    } else if (old.size() == DirectoryLimits.MAX_OLD_TICKET_KEYS) {
+    } else if (old.size() == AccountDirectoryLimits.MAX_OLD_TICKET_KEYS) {
       return DirectoryResults.refused(
-          DirectoryReason.DIRECTORY_FULL,
+          AccountDirectoryRefusalReason.DIRECTORY_FULL,
           "Tickets with "
               + old.size()
               + " older keys are still valid. Wait until their events are over, or revoke the"

@@ -1,6 +1,6 @@
 package dev.usher.directory;
 
-import dev.usher.directory.DirectoryView.User;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.CheckedCredentials;
 import dev.usher.directory.proto.CreateUser;
@@ -57,13 +57,13 @@ final class UserTable {
       return existing != null && isRepeat(existing, user)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              DirectoryReason.USER_EXISTS,
+              AccountDirectoryRefusalReason.USER_EXISTS,
               "An account with this email address already exists; log in instead.");
     }
-    if (users.size() >= DirectoryLimits.MAX_USERS) {
+    if (users.size() >= AccountDirectoryLimits.MAX_USERS) {
       return DirectoryResults.refused(
-          DirectoryReason.DIRECTORY_FULL,
-          "The directory is full: it has " + DirectoryLimits.MAX_USERS + " accounts.");
+          AccountDirectoryRefusalReason.DIRECTORY_FULL,
+          "The directory is full: it has " + AccountDirectoryLimits.MAX_USERS + " accounts.");
     }
     put(user);
     return DirectoryResults.done();
@@ -99,31 +99,36 @@ final class UserTable {
         .or(() -> checkPasswordHash(command.getPasswordHash()))
         .or(() -> checkRoles(command.getRolesList()))
         .or(() -> DirectoryResults.checkId("user_id", command.getUserId()))
-        .or(() -> DirectoryResults.checkText("email", email, DirectoryLimits.MAX_EMAIL_LENGTH))
+        .or(
+            () ->
+                DirectoryResults.checkText("email", email, AccountDirectoryLimits.MAX_EMAIL_LENGTH))
         .or(
             () ->
                 DirectoryResults.checkText(
-                    "display_name", command.getDisplayName(), DirectoryLimits.MAX_TEXT_LENGTH));
+                    "display_name",
+                    command.getDisplayName(),
+                    AccountDirectoryLimits.MAX_TEXT_LENGTH));
   }
 
   private static Optional<DirectoryResult> checkPasswordHash(String hash) {
     return DirectoryResults.malformedIf(hash.isEmpty(), "password_hash: missing")
         .or(
             () ->
-                DirectoryResults.checkText("password_hash", hash, DirectoryLimits.MAX_TEXT_LENGTH));
+                DirectoryResults.checkText(
+                    "password_hash", hash, AccountDirectoryLimits.MAX_TEXT_LENGTH));
   }
 
   private static Optional<DirectoryResult> checkRoles(List<String> roles) {
     return DirectoryResults.malformedIf(
-            roles.size() > DirectoryLimits.MAX_ROLES_PER_USER,
-            "roles: at most " + DirectoryLimits.MAX_ROLES_PER_USER)
+            roles.size() > AccountDirectoryLimits.MAX_ROLES_PER_USER,
+            "roles: at most " + AccountDirectoryLimits.MAX_ROLES_PER_USER)
         .or(
             () ->
                 roles.stream()
                     .flatMap(
                         role ->
                             DirectoryResults.checkText(
-                                "roles", role, DirectoryLimits.MAX_TEXT_LENGTH)
+                                "roles", role, AccountDirectoryLimits.MAX_TEXT_LENGTH)
                                 .stream())
                     .findFirst());
   }
@@ -230,16 +235,16 @@ final class UserTable {
 
   private static Optional<DirectoryResult> checkTotp(SetTotp command) {
     return DirectoryResults.malformedIf(
-            command.getSecret().size() > DirectoryLimits.MAX_TOTP_SECRET_BYTES,
-            "secret: at most " + DirectoryLimits.MAX_TOTP_SECRET_BYTES + " bytes")
+            command.getSecret().size() > AccountDirectoryLimits.MAX_TOTP_SECRET_BYTES,
+            "secret: at most " + AccountDirectoryLimits.MAX_TOTP_SECRET_BYTES + " bytes")
         .or(
             () ->
                 DirectoryResults.malformedIf(
-                    command.getRecoveryCodeSha256Count() > DirectoryLimits.MAX_RECOVERY_CODES
+                    command.getRecoveryCodeSha256Count() > AccountDirectoryLimits.MAX_RECOVERY_CODES
                         || command.getRecoveryCodeSha256List().stream()
                             .anyMatch(code -> code.size() != SHA256_BYTES),
                     "recovery_code_sha256: at most "
-                        + DirectoryLimits.MAX_RECOVERY_CODES
+                        + AccountDirectoryLimits.MAX_RECOVERY_CODES
                         + " of 32 bytes"));
   }
 
@@ -260,7 +265,7 @@ final class UserTable {
         : checked.getTotpStep() <= account.getTotpStep()) {
       return Optional.of(
           DirectoryResults.refused(
-              DirectoryReason.TOTP_CODE_INVALID,
+              AccountDirectoryRefusalReason.TOTP_CODE_INVALID,
               "This code was already used; wait for the next one."));
     }
     put(
@@ -281,7 +286,7 @@ final class UserTable {
         ? Optional.empty()
         : Optional.of(
             DirectoryResults.refused(
-                DirectoryReason.CREDENTIALS_INVALID,
+                AccountDirectoryRefusalReason.CREDENTIALS_INVALID,
                 "The account was changed at the same time; try again."));
   }
 
@@ -300,7 +305,7 @@ final class UserTable {
 
   private static DirectoryResult lastOperator() {
     return DirectoryResults.refused(
-        DirectoryReason.LAST_OPERATOR,
+        AccountDirectoryRefusalReason.LAST_OPERATOR,
         "This is the only operator that can log in; give another account the role first.");
   }
 
@@ -316,16 +321,16 @@ final class UserTable {
   }
 
   /**
-   * Zero below {@link DirectoryLimits#LOGIN_FAILURES_BEFORE_LOCKOUT}, then 1 s, doubled with each
-   * failure up to {@link DirectoryLimits#MAX_LOCKOUT}.
+   * Zero below {@link AccountDirectoryLimits#LOGIN_FAILURES_BEFORE_LOCKOUT}, then 1 s, doubled with
+   * each failure up to {@link AccountDirectoryLimits#MAX_LOCKOUT}.
    */
   static Duration lockoutAfter(int failures) {
-    int doublings = failures - DirectoryLimits.LOGIN_FAILURES_BEFORE_LOCKOUT;
+    int doublings = failures - AccountDirectoryLimits.LOGIN_FAILURES_BEFORE_LOCKOUT;
     if (doublings < 0) {
       return Duration.ZERO;
     }
-    long maxMs = DirectoryLimits.MAX_LOCKOUT.toMillis();
-    long initialMs = DirectoryLimits.INITIAL_LOCKOUT.toMillis();
+    long maxMs = AccountDirectoryLimits.MAX_LOCKOUT.toMillis();
+    long initialMs = AccountDirectoryLimits.INITIAL_LOCKOUT.toMillis();
     // The shift is limited to avoid an overflow; 2^20 seconds exceed any maximum.
     return Duration.ofMillis(Math.min(maxMs, initialMs << Math.min(doublings, 20)));
   }

@@ -2,8 +2,9 @@
  * Accounts, sessions, payment methods and the journal of persistent actors: the replicated state of
  * the system group.
  *
- * <p>Start with {@link dev.usher.directory.DirectoryModel}, which applies the commands of {@code
- * directory_command.proto}. Other packages use {@link dev.usher.directory.Directory}.
+ * <p>Start with {@link dev.usher.directory.AccountDirectoryState}, which applies the commands of
+ * {@code directory_command.proto}. Other packages use {@link
+ * dev.usher.directory.AccountDirectoryClient}.
  *
  * <p>Depends on {@code raft} and {@code replica}. The state depends on the log alone: no clocks,
  * random numbers or password hashing here; the results come with the commands.

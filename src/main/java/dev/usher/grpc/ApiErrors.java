@@ -7,8 +7,8 @@ import com.google.rpc.BadRequest.FieldViolation;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
-import dev.usher.directory.DirectoryOutcome;
-import dev.usher.grpc.limit.CallLimits;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.ProposalOutcome;
@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Builds the errors of the public API (AIP-193): a status code, a message, an {@code ErrorInfo}
- * with the domain {@code usher} and an {@link ErrorReason}, and {@code RetryInfo} or
- * {@code BadRequest} where they apply.
+ * with the domain {@code usher} and an {@link ErrorReason}, and {@code RetryInfo} or {@code
+ * BadRequest} where they apply.
  */
 public final class ApiErrors {
   static final String DOMAIN = "usher";
@@ -81,15 +81,15 @@ public final class ApiErrors {
   }
 
   /** As for seats, for commands to the directory. */
-  public static DirectoryOutcome.Applied requireApplied(
-      DirectoryOutcome outcome, Optional<NodeId> leader) {
+  public static AccountDirectoryOutcome.Applied requireApplied(
+      AccountDirectoryOutcome outcome, Optional<NodeId> leader) {
     return switch (outcome) {
-      case DirectoryOutcome.Applied applied -> applied;
-      case DirectoryOutcome.Refused refused ->
+      case AccountDirectoryOutcome.Applied applied -> applied;
+      case AccountDirectoryOutcome.Refused refused ->
           throw ofReasonName(
               refused.refusal().getReason(), refused.refusal().getMessage(), RETRY_DELAY);
-      case DirectoryOutcome.Rejected rejected -> throw rejected(rejected.reason(), leader);
-      case DirectoryOutcome.Unknown unknown -> throw outcomeUnknown();
+      case AccountDirectoryOutcome.Rejected rejected -> throw rejected(rejected.reason(), leader);
+      case AccountDirectoryOutcome.Unknown unknown -> throw outcomeUnknown();
     };
   }
 
@@ -125,7 +125,7 @@ public final class ApiErrors {
   }
 
   /** The caller made too many calls. */
-  public static CallException rateLimited(CallLimits.Refusal refusal) {
+  public static CallException rateLimited(CallLimiter.Refusal refusal) {
     return build(ErrorReason.RATE_LIMITED, refusal.message(), Map.of(), refusal.retryAfter());
   }
 

@@ -1,10 +1,10 @@
 package dev.usher.grpc;
 
 import com.google.protobuf.Message;
-import dev.usher.auth.AuthProtocol;
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
-import dev.usher.grpc.limit.CallLimits;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.trace.CallTracer;
@@ -35,8 +35,8 @@ public final class CallAuthorizer {
 
   private final String service;
   private final ActorSystem<?> system;
-  private final ActorRef<AuthProtocol.Request> auth;
-  private final CallLimits limits;
+  private final ActorRef<AuthActorMessages.Request> auth;
+  private final CallLimiter limits;
   private final LongSupplier nanoTime;
   private final CallAudit audit;
   private final CallTracer tracer;
@@ -44,8 +44,8 @@ public final class CallAuthorizer {
   public CallAuthorizer(
       String service,
       ActorSystem<?> system,
-      ActorRef<AuthProtocol.Request> auth,
-      CallLimits limits,
+      ActorRef<AuthActorMessages.Request> auth,
+      CallLimiter limits,
       LongSupplier nanoTime,
       CallAudit audit,
       CallTracer tracer) {
@@ -202,7 +202,7 @@ public final class CallAuthorizer {
 
   private <T> Source<T, NotUsed> counted(CallContext call, Source<T, NotUsed> stream) {
     var caller =
-        limits.streamCaller(call.client(), call.caller().map(AuthProtocol.Principal::userId));
+        limits.streamCaller(call.client(), call.caller().map(AuthActorMessages.Principal::userId));
     if (!limits.openStream(caller)) {
       throw ApiErrors.of(
           ErrorReason.RATE_LIMITED,
@@ -308,10 +308,10 @@ public final class CallAuthorizer {
       CallContext anonymous, Secret token, boolean linearizable) {
     var deadline = anonymous.deadline();
     var timeout = deadline.stepTimeout();
-    CompletionStage<AuthProtocol.AuthenticateReply> reply =
+    CompletionStage<AuthActorMessages.AuthenticateReply> reply =
         AskPattern.ask(
             auth,
-            replyTo -> new AuthProtocol.Authenticate(token, linearizable, timeout, replyTo),
+            replyTo -> new AuthActorMessages.Authenticate(token, linearizable, timeout, replyTo),
             deadline.remaining().plusMillis(1),
             system.scheduler());
     // Without an executor, stages of AskPattern continue on the JDK's common pool.
@@ -321,9 +321,9 @@ public final class CallAuthorizer {
             throw authenticationFailed(failure);
           }
           return switch (answer) {
-            case AuthProtocol.Authenticated session ->
+            case AuthActorMessages.Authenticated session ->
                 new CallContext(Optional.of(session.principal()), anonymous.client(), deadline);
-            case AuthProtocol.Refused refused ->
+            case AuthActorMessages.Refused refused ->
                 throw ApiErrors.ofReasonName(
                     refused.reason(), refused.message(), refused.retryAfter());
           };

@@ -1,6 +1,6 @@
 package dev.usher.grpc;
 
-import dev.usher.auth.AuthProtocol;
+import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
 import dev.usher.grpc.limit.ClientAddress;
 import java.time.Duration;
@@ -15,9 +15,9 @@ import org.apache.pekko.grpc.javadsl.Metadata;
  * @param caller empty when the method allows anonymous calls and there is no session
  */
 public record CallContext(
-    Optional<AuthProtocol.Principal> caller, ClientAddress client, CallDeadline deadline) {
+    Optional<AuthActorMessages.Principal> caller, ClientAddress client, CallDeadline deadline) {
   /** The caller of a method that requires a role. */
-  public AuthProtocol.Principal principal() {
+  public AuthActorMessages.Principal principal() {
     return caller.orElseThrow(
         () -> new IllegalStateException("this method allows anonymous calls"));
   }

@@ -30,17 +30,17 @@ public final class DrainControl {
   private static final Set<String> SERVED_WHILE_DRAINING =
       Set.of(ClusterService.name, Health.name, RequestRouter.REFLECTION);
 
-  private final HeapLimit heapLimit;
+  private final HeapPressureGuard heapLimit;
   private final AtomicLong activeCalls = new AtomicLong();
   private final SharedKillSwitch untilShutdown = KillSwitches.shared("edge-streams");
   private volatile SharedKillSwitch untilDraining = KillSwitches.shared("edge-watches");
   private volatile State state = State.OPEN;
 
   public DrainControl() {
-    this(HeapLimit.ofProcess());
+    this(HeapPressureGuard.ofProcess());
   }
 
-  DrainControl(HeapLimit heapLimit) {
+  DrainControl(HeapPressureGuard heapLimit) {
     this.heapLimit = heapLimit;
   }
 

@@ -3,7 +3,7 @@ package dev.usher.grpc;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.cluster.v1.ClusterService;
-import dev.usher.grpc.limit.CallLimits;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import java.time.Duration;
 import java.util.Map;
@@ -36,7 +36,7 @@ import org.apache.pekko.util.ByteString;
 /**
  * Entry point of all calls: passes each gRPC request to its service. Rejects unknown methods (those
  * not in {@link MethodRoles}), compressed or large messages, callers above their {@linkplain
- * CallLimits limits}, and new calls while the node drains.
+ * CallLimiter limits}, and new calls while the node drains.
  */
 public final class RequestRouter {
   /** Pekko serves this version of the reflection protocol. */
@@ -63,7 +63,7 @@ public final class RequestRouter {
 
   private final Map<String, Handler> services;
   private final DrainControl drainControl;
-  private final CallLimits limits;
+  private final CallLimiter limits;
   private final ExceptionMapper exceptionMapper;
   private final RequestMetrics metrics;
   private final ActorSystem<?> system;
@@ -74,7 +74,7 @@ public final class RequestRouter {
   public RequestRouter(
       Map<String, Handler> services,
       DrainControl drainControl,
-      CallLimits limits,
+      CallLimiter limits,
       ExceptionMapper exceptionMapper,
       RequestMetrics metrics,
       ActorSystem<?> system) {
@@ -99,7 +99,7 @@ public final class RequestRouter {
   }
 
   /** Counts a request that is not a call, such as one for a page. Empty if it may be served. */
-  public Optional<CallLimits.Refusal> countRequest(HttpRequest request) {
+  public Optional<CallLimiter.Refusal> countRequest(HttpRequest request) {
     return limits.countCall("", limits.clientOf(request));
   }
 
@@ -196,7 +196,7 @@ public final class RequestRouter {
 
   /** gRPC-Web in text mode is base64, four bytes for three, and JSON needs about as much more. */
   private static long maxEntityBytes(String method) {
-    return (CallLimits.maxMessageBytes(method) + FRAME_HEADER_BYTES) * 4L / 3 + 4;
+    return (CallLimiter.maxMessageBytes(method) + FRAME_HEADER_BYTES) * 4L / 3 + 4;
   }
 
   private Flow<ByteString, ByteString, NotUsed> withinSizeLimit(HttpRequest request) {
@@ -253,9 +253,9 @@ public final class RequestRouter {
     private final Outlet<ByteString> out = Outlet.create("SizeLimit.out");
     private final String method;
     private final ClientAddress client;
-    private final CallLimits limits;
+    private final CallLimiter limits;
 
-    SizeLimit(String method, ClientAddress client, CallLimits limits) {
+    SizeLimit(String method, ClientAddress client, CallLimiter limits) {
       this.method = method;
       this.client = client;
       this.limits = limits;
@@ -325,7 +325,7 @@ public final class RequestRouter {
       }
 
       private RuntimeException tooLarge() {
-        return ApiErrors.messageTooLarge(CallLimits.maxMessageBytes(method));
+        return ApiErrors.messageTooLarge(CallLimiter.maxMessageBytes(method));
       }
 
       @Override

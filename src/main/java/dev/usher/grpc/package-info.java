@@ -4,8 +4,8 @@
  * on this one and never the other way round. Translates between the public API and the actors;
  * business rules belong in the actors.
  *
- * <p>Depends on {@code auth}, {@code directory}, {@code payment}, {@code replica} and
- * {@code seats}.
+ * <p>Depends on {@code auth}, {@code directory}, {@code payment}, {@code replica} and {@code
+ * seats}.
  */
 @NullMarked
 package dev.usher.grpc;

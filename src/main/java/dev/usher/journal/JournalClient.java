@@ -1,10 +1,10 @@
 package dev.usher.journal;
 
 import com.typesafe.config.Config;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryOutcome;
-import dev.usher.directory.DirectoryReason;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryRefusalReason;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryRefusal;
 import dev.usher.raft.Bytes;
@@ -21,11 +21,12 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /**
- * Writes and reads the journal in the {@link Directory}. Proposes a write again until its outcome
- * is known. Journal commands are idempotent, so they need no request key. Safe for any thread.
+ * Writes and reads the journal in the {@link AccountDirectoryClient}. Proposes a write again until
+ * its outcome is known. Journal commands are idempotent, so they need no request key. Safe for any
+ * thread.
  */
 final class JournalClient {
-  private final Directory directory;
+  private final AccountDirectoryClient directory;
   private final Duration timeout;
   private final Duration tryTimeout;
   private final LongSupplier nanoTime;
@@ -37,7 +38,7 @@ final class JournalClient {
    * @param retryExecutor runs retries after a delay
    */
   JournalClient(
-      Directory directory,
+      AccountDirectoryClient directory,
       Duration timeout,
       Duration tryTimeout,
       LongSupplier nanoTime,
@@ -49,7 +50,7 @@ final class JournalClient {
     this.retryExecutor = retryExecutor;
   }
 
-  static JournalClient create(Directory directory, Config config) {
+  static JournalClient create(AccountDirectoryClient directory, Config config) {
     var tryTimeout = config.getDuration("try-timeout");
     return new JournalClient(
         directory,
@@ -74,12 +75,12 @@ final class JournalClient {
         .thenCompose(
             outcome ->
                 switch (outcome) {
-                  case DirectoryOutcome.Applied applied ->
+                  case AccountDirectoryOutcome.Applied applied ->
                       CompletableFuture.completedFuture(Done.getInstance());
-                  case DirectoryOutcome.Refused refused -> refused(refused.refusal());
-                  case DirectoryOutcome.Unknown unknown ->
+                  case AccountDirectoryOutcome.Refused refused -> refused(refused.refusal());
+                  case AccountDirectoryOutcome.Unknown unknown ->
                       retry(command, deadlineNanos, "outcome unknown");
-                  case DirectoryOutcome.Rejected(var reason) ->
+                  case AccountDirectoryOutcome.Rejected(var reason) ->
                       retry(command, deadlineNanos, reason.name());
                 });
   }
@@ -95,18 +96,18 @@ final class JournalClient {
 
   private static CompletionStage<Done> refused(DirectoryRefusal refusal) {
     return CompletableFuture.failedFuture(
-        refusal.getReason().equals(DirectoryReason.JOURNAL_CONFLICT.name())
+        refusal.getReason().equals(AccountDirectoryRefusalReason.JOURNAL_CONFLICT.name())
             ? new JournalConflictException(refusal.getMessage())
             : new JournalFullException(refusal.getMessage()));
   }
 
   /** A linearizable read. */
-  <R> CompletionStage<R> read(Function<DirectoryView.JournalView, R> query) {
+  <R> CompletionStage<R> read(Function<AccountDirectoryView.JournalView, R> query) {
     return directory.read(view -> query.apply(view.journal()), timeout);
   }
 
   /** Reads this node's replica, which has at least what {@link #read} returned before. */
-  <R> CompletionStage<R> readStale(Function<DirectoryView.JournalView, R> query) {
+  <R> CompletionStage<R> readStale(Function<AccountDirectoryView.JournalView, R> query) {
     return directory.replica().readStale(view -> query.apply(view.journal()));
   }
 

@@ -1,21 +1,22 @@
 package dev.usher.journal;
 
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.setup.Setup;
 
 /**
- * Passes the {@link Directory} to the persistence plugins of an actor system. Part of the {@code
- * ActorSystemSetup} that the system is created with. The directory must outlive the system.
+ * Passes the {@link AccountDirectoryClient} to the persistence plugins of an actor system. Part of
+ * the {@code ActorSystemSetup} that the system is created with. The directory must outlive the
+ * system.
  */
 public final class JournalSetup extends Setup {
-  private final Directory directory;
+  private final AccountDirectoryClient directory;
 
-  public JournalSetup(Directory directory) {
+  public JournalSetup(AccountDirectoryClient directory) {
     this.directory = directory;
   }
 
-  static Directory directoryOf(ActorSystem system) {
+  static AccountDirectoryClient directoryOf(ActorSystem system) {
     return system
         .settings()
         .setup()

@@ -1,8 +1,8 @@
 package dev.usher.journal;
 
 import com.typesafe.config.Config;
-import dev.usher.directory.DirectoryLimits;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.AppendEvents;
 import dev.usher.directory.proto.DeleteEvents;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -99,14 +99,14 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
         events.add(encoded);
       }
       var encoded = new EncodedWrite(id, events, Optional.empty());
-      if (encoded.bytes() > DirectoryLimits.MAX_JOURNAL_WRITE_BYTES) {
+      if (encoded.bytes() > AccountDirectoryLimits.MAX_JOURNAL_WRITE_BYTES) {
         throw new JournalClient.JournalFullException(
             "a write of "
                 + id
                 + " has "
                 + encoded.bytes()
                 + " bytes, the maximum is "
-                + DirectoryLimits.MAX_JOURNAL_WRITE_BYTES);
+                + AccountDirectoryLimits.MAX_JOURNAL_WRITE_BYTES);
       }
       return encoded;
     } catch (Exception e) {
@@ -115,7 +115,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   }
 
   private static void checkSize(String persistenceId, JournalEvent event) {
-    if (event.getSerializedSize() > DirectoryLimits.MAX_JOURNAL_EVENT_BYTES) {
+    if (event.getSerializedSize() > AccountDirectoryLimits.MAX_JOURNAL_EVENT_BYTES) {
       throw new JournalClient.JournalFullException(
           "event "
               + event.getSequenceNumber()
@@ -124,7 +124,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
               + " has "
               + event.getSerializedSize()
               + " bytes, the maximum is "
-              + DirectoryLimits.MAX_JOURNAL_EVENT_BYTES);
+              + AccountDirectoryLimits.MAX_JOURNAL_EVENT_BYTES);
     }
   }
 
@@ -137,7 +137,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
       int to = from + 1;
       long bytes = writes.get(from).bytes();
       while (to < writes.size()
-          && bytes + writes.get(to).bytes() <= DirectoryLimits.MAX_JOURNAL_WRITE_BYTES) {
+          && bytes + writes.get(to).bytes() <= AccountDirectoryLimits.MAX_JOURNAL_WRITE_BYTES) {
         bytes += writes.get(to).bytes();
         to++;
       }
@@ -203,7 +203,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
    */
   private CompletionStage<Optional<Exception>> failAfterCatchUp(
       JournalClient.JournalConflictException conflict) {
-    return log.read(DirectoryView.JournalView::bytes)
+    return log.read(AccountDirectoryView.JournalView::bytes)
         .handle(
             (read, failure) -> {
               throw new CompletionException(conflict);
@@ -248,7 +248,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
    */
   @Override
   public Future<Long> doAsyncReadHighestSequenceNr(String persistenceId, long fromSequenceNr) {
-    Function<DirectoryView.JournalView, Long> query =
+    Function<AccountDirectoryView.JournalView, Long> query =
         journal -> journal.highestSequenceNumber(persistenceId);
     return JournalClient.asScala(
         inOrder(

@@ -1,7 +1,7 @@
 package dev.usher.journal;
 
 import com.typesafe.config.Config;
-import dev.usher.directory.DirectoryLimits;
+import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.DeleteSnapshots;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.SaveSnapshot;
@@ -49,14 +49,14 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
     try {
       var encoded = codec.encode(metadata, snapshot);
-      if (encoded.getSerializedSize() > DirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES) {
+      if (encoded.getSerializedSize() > AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES) {
         throw new JournalClient.JournalFullException(
             "a snapshot of "
                 + metadata.persistenceId()
                 + " has "
                 + encoded.getSerializedSize()
                 + " bytes, the maximum is "
-                + DirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES);
+                + AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES);
       }
       return write(
           DirectoryCommand.newBuilder()

@@ -1,18 +1,18 @@
 package dev.usher.node;
 
 import dev.usher.auth.AuthActor;
-import dev.usher.auth.AuthProtocol;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.auth.OperatorAccountActor;
+import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.OperatorBootstrapActor;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.audit.AuditLogs;
-import dev.usher.booking.BookingBackend;
+import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.BookingSaga;
-import dev.usher.booking.LocalBookings;
 import dev.usher.booking.PaymentChangeRelay;
-import dev.usher.booking.PendingSagas;
+import dev.usher.booking.PendingSagaReader;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.PersistentSaga;
+import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.FailedRefundRecovery;
@@ -26,7 +26,7 @@ import dev.usher.chat.ChatClient;
 import dev.usher.chat.ChatbotActor;
 import dev.usher.chat.Languages;
 import dev.usher.chat.ShardedChatClient;
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
@@ -79,17 +79,17 @@ final class ApplicationActors {
   private final ActorSystem<?> system;
   private final NodeSettings settings;
   private final SecureRandom random;
-  private final Directory directory;
+  private final AccountDirectoryClient directory;
   private final SeatGroups seats;
   private final ReplicatedGroups replication;
-  private final ActorRef<AuthProtocol.Request> auth;
+  private final ActorRef<AuthActorMessages.Request> auth;
   private final PaymentClient payments;
   private final DeclineLimiter declines = new DeclineLimiter(ApplicationActors::monotonicMs);
   private final AtomicLong sagaCount = new AtomicLong();
   private final FailedRefundRecovery failedRefunds;
   private final ActorRef<RecoveryActor.Command> recovery;
   private final PaymentWebhookHandler webhook;
-  private final LocalBookings bookings;
+  private final SagaBookingCoordinator bookings;
   private final PaymentReconciliation reconciliation;
   private final ChatClient chats;
 
@@ -105,7 +105,7 @@ final class ApplicationActors {
     this.settings = settings;
     this.random = random;
     this.replication = replication;
-    this.directory = new Directory(replication.directory());
+    this.directory = new AccountDirectoryClient(replication.directory());
     this.seats = new SeatGroups(replication.seats());
     this.auth = spawn(authActor(), "auth");
     this.payments =
@@ -117,9 +117,9 @@ final class ApplicationActors {
             system.scheduler(),
             settings.payment().requestTimeout());
     var backend =
-        new BookingBackend(seats, directory, payments, settings.payment().requestTimeout());
+        new BookingDependencies(seats, directory, payments, settings.payment().requestTimeout());
     var settlements = new PendingSettlementExecutor(backend);
-    var pendingSagas = new PendingSagas(directory, backend.timeout());
+    var pendingSagas = new PendingSagaReader(directory, backend.timeout());
     var orphans =
         new OrphanAuthorizationCleanup(
             backend,
@@ -138,13 +138,13 @@ final class ApplicationActors {
             BookingSaga.SagaSettings.DEFAULT,
             System::currentTimeMillis);
     this.bookings =
-        new LocalBookings(
+        new SagaBookingCoordinator(
             saga -> spawn(saga, "booking-saga-" + sagaCount.incrementAndGet()),
             system.scheduler(),
             flow,
             seats,
             settlements,
-            LocalBookings.MAX_SAGAS);
+            SagaBookingCoordinator.MAX_SAGAS);
     this.failedRefunds = new FailedRefundRecovery(backend, System::currentTimeMillis);
     this.recovery =
         spawn(
@@ -171,7 +171,7 @@ final class ApplicationActors {
   /** Creates the operator's account if it does not exist. */
   void createOperatorAccount(Secret password) {
     spawn(
-        OperatorAccountActor.create(auth, directory, settings.operator().email(), password),
+        OperatorBootstrapActor.create(auth, directory, settings.operator().email(), password),
         "operator-account");
   }
 
@@ -229,7 +229,7 @@ final class ApplicationActors {
   }
 
   private PaymentWebhookHandler.PaymentListener paymentListener(
-      PendingSagas pendingSagas, Supplier<Optional<PaymentChangeRelay>> relay) {
+      PendingSagaReader pendingSagas, Supplier<Optional<PaymentChangeRelay>> relay) {
     return new PaymentWebhookHandler.PaymentListener() {
       @Override
       public void paymentChanged(String bookingId) {
@@ -257,7 +257,7 @@ final class ApplicationActors {
     };
   }
 
-  private Behavior<AuthProtocol.Request> authActor() {
+  private Behavior<AuthActorMessages.Request> authActor() {
     var executor =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.password-dispatcher"));
     var hasher = new PasswordHasher(executor, MAX_PENDING_PASSWORDS, random);

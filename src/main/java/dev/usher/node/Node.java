@@ -1,9 +1,9 @@
 package dev.usher.node;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.audit.AuditLogs;
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.journal.JournalSetup;
@@ -143,7 +143,7 @@ public final class Node {
             replication.clusterSettings(tls.nodes()),
             replication.clusterPeers(),
             this::onClusterLost,
-            new JournalSetup(new Directory(replication.directory())));
+            new JournalSetup(new AccountDirectoryClient(replication.directory())));
     replication.setClusteredSystem(clustered);
     var services =
         new ApplicationActors(system, settings, replication, provider, clustered, random);

@@ -3,7 +3,7 @@ package dev.usher.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import dev.usher.directory.DirectoryLimits;
+import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.raft.NodeId;
@@ -238,12 +238,12 @@ public record NodeSettings(
   /** The directory refuses longer sessions, so a larger value would make every login fail. */
   private static Duration sessionLifetime(Config config, String key) {
     var lifetime = positive(config, key);
-    if (lifetime.compareTo(DirectoryLimits.MAX_SESSION_LIFETIME) > 0) {
+    if (lifetime.compareTo(AccountDirectoryLimits.MAX_SESSION_LIFETIME) > 0) {
       throw new ConfigurationException(
           "usher: "
               + key
               + " must be at most "
-              + DirectoryLimits.MAX_SESSION_LIFETIME.toDays()
+              + AccountDirectoryLimits.MAX_SESSION_LIFETIME.toDays()
               + " days");
     }
     return lifetime;

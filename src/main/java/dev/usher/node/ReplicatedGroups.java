@@ -1,9 +1,9 @@
 package dev.usher.node;
 
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryView;
-import dev.usher.node.cluster.ClusterTls;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.node.cluster.ClusteredSystem;
+import dev.usher.node.cluster.PekkoRemotingTls;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.replica.MemberAddress;
@@ -17,7 +17,7 @@ import dev.usher.replica.cluster.MemberControl;
 import dev.usher.replica.cluster.ReplicaNode;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.peer.KnownNodes;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.state.SeatStateMachine;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.tls.TlsCredentials;
@@ -54,8 +54,8 @@ public final class ReplicatedGroups {
   private final NodeSettings settings;
   private final LongSupplier uptimeSeconds;
   private final ReplicaNode replicaNode;
-  private final Replica<DirectoryView> directory;
-  private final List<Replica<SeatView>> seats;
+  private final Replica<AccountDirectoryView> directory;
+  private final List<Replica<SeatGroupView>> seats;
   private volatile @Nullable ClusteredSystem clustered;
   private volatile LongSupplier activeCalls = () -> 0;
 
@@ -67,7 +67,7 @@ public final class ReplicatedGroups {
       Consumer<Throwable> onFatal) {
     this.settings = settings;
     this.uptimeSeconds = uptimeSeconds;
-    var directorySpec = DirectoryModel.group();
+    var directorySpec = AccountDirectoryState.group();
     var files = ScratchFile.Factory.in(settings.dataDir());
     var seatSpecs =
         IntStream.range(0, settings.seatGroups())
@@ -95,11 +95,11 @@ public final class ReplicatedGroups {
     return new ReplicatedGroups(system, settings, tls, uptimeSeconds, onFatal);
   }
 
-  Replica<DirectoryView> directory() {
+  Replica<AccountDirectoryView> directory() {
     return directory;
   }
 
-  List<Replica<SeatView>> seats() {
+  List<Replica<SeatGroupView>> seats() {
     return seats;
   }
 
@@ -182,7 +182,7 @@ public final class ReplicatedGroups {
         own.port(),
         listen.host(),
         listen.port(),
-        tls.map(credentials -> new ClusterTls(credentials, this::isMember)));
+        tls.map(credentials -> new PekkoRemotingTls(credentials, this::isMember)));
   }
 
   ClusteredSystem.ClusterPeers clusterPeers() {

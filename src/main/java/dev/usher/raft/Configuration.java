@@ -41,8 +41,8 @@ public record Configuration(
    * @param directory its data directory; unknown until the group's first leader has recorded it
    * @param address for peers, in a format that only the transport reads; empty if unknown
    */
-  public record Identity(DirectoryId directory, String address) {
-    public static final Identity UNKNOWN = new Identity(DirectoryId.UNKNOWN, "");
+  public record Identity(DataDirectoryId directory, String address) {
+    public static final Identity UNKNOWN = new Identity(DataDirectoryId.UNKNOWN, "");
   }
 
   public Configuration {
@@ -93,7 +93,7 @@ public record Configuration(
   }
 
   /** True if the node is a member and its data directory can be the recorded one. */
-  public boolean recognizes(NodeId node, DirectoryId directory) {
+  public boolean recognizes(NodeId node, DataDirectoryId directory) {
     Identity identity = members.get(node);
     return identity != null && identity.directory().isCompatibleWith(directory);
   }
@@ -127,7 +127,7 @@ public record Configuration(
     return new Configuration(voters, new TreeSet<>(), learners, remaining, history);
   }
 
-  public Configuration withDirectory(NodeId node, DirectoryId directory) {
+  public Configuration withDirectory(NodeId node, DataDirectoryId directory) {
     Identity before = members.getOrDefault(node, Identity.UNKNOWN);
     return new Configuration(
         voters,
@@ -233,7 +233,7 @@ public record Configuration(
           default -> throw new IllegalArgumentException("unknown role '" + role + "' of " + node);
         }
       }
-      members.put(node, new Identity(new DirectoryId(fields[2]), fields[3]));
+      members.put(node, new Identity(new DataDirectoryId(fields[2]), fields[3]));
     }
     return new Configuration(voters, outgoing, learners, members, history);
   }

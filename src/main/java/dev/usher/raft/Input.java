@@ -13,10 +13,10 @@ public sealed interface Input {
    *
    * @param directory the sender's data directory, from the handshake
    */
-  record Received(NodeId from, DirectoryId directory, Message message) implements Input {
+  record Received(NodeId from, DataDirectoryId directory, Message message) implements Input {
     /** From a sender whose directory is not known. */
     public Received(NodeId from, Message message) {
-      this(from, DirectoryId.UNKNOWN, message);
+      this(from, DataDirectoryId.UNKNOWN, message);
     }
   }
 

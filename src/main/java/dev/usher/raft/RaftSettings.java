@@ -23,7 +23,7 @@ import java.util.TreeSet;
  */
 public record RaftSettings(
     NodeId self,
-    DirectoryId directory,
+    DataDirectoryId directory,
     SortedSet<NodeId> voters,
     long heartbeatMs,
     long electionTimeoutMinMs,
@@ -99,7 +99,7 @@ public record RaftSettings(
       int maxInFlightAppends) {
     this(
         self,
-        DirectoryId.UNKNOWN,
+        DataDirectoryId.UNKNOWN,
         voters,
         heartbeatMs,
         electionTimeoutMinMs,
@@ -117,7 +117,7 @@ public record RaftSettings(
     return new RaftSettings(self, voters, 50, 150, 300, 4096, 16L << 20, 1024, 1 << 20, 16);
   }
 
-  public RaftSettings withDirectory(DirectoryId newDirectory) {
+  public RaftSettings withDirectory(DataDirectoryId newDirectory) {
     return with(newDirectory, snapshots);
   }
 
@@ -125,7 +125,7 @@ public record RaftSettings(
     return with(directory, newSnapshots);
   }
 
-  private RaftSettings with(DirectoryId newDirectory, SnapshotSettings newSnapshots) {
+  private RaftSettings with(DataDirectoryId newDirectory, SnapshotSettings newSnapshots) {
     return new RaftSettings(
         self,
         newDirectory,

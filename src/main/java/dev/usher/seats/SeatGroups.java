@@ -32,12 +32,12 @@ public final class SeatGroups {
 
   private record CaptureRequest(RecordCapture capture, Duration timeout) {}
 
-  private final List<Replica<SeatView>> groups;
+  private final List<Replica<SeatGroupView>> groups;
 
   /** One for each group: a capture's record shares its entry with others made meanwhile. */
   private final List<Batcher<CaptureRequest, SeatOutcome>> captures;
 
-  public SeatGroups(List<Replica<SeatView>> groups) {
+  public SeatGroups(List<Replica<SeatGroupView>> groups) {
     if (groups.isEmpty()) {
       throw new IllegalArgumentException("at least one seat group is needed");
     }
@@ -51,14 +51,14 @@ public final class SeatGroups {
             .toList();
   }
 
-  public List<Replica<SeatView>> all() {
+  public List<Replica<SeatGroupView>> all() {
     return groups;
   }
 
   /**
    * @param id of an event or venue
    */
-  public Replica<SeatView> groupOf(String id) {
+  public Replica<SeatGroupView> groupOf(String id) {
     return groups.get(indexOf(id));
   }
 
@@ -70,7 +70,7 @@ public final class SeatGroups {
 
   /** Linearizable read of all groups as one sorted list. Fails if any group has no leader. */
   public <T> CompletionStage<List<T>> readAll(
-      Function<SeatView, List<T>> query, Comparator<? super T> order, Duration timeout) {
+      Function<SeatGroupView, List<T>> query, Comparator<? super T> order, Duration timeout) {
     var reads =
         groups.stream().map(group -> group.read(query, timeout).toCompletableFuture()).toList();
     return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
@@ -97,7 +97,7 @@ public final class SeatGroups {
   }
 
   private static CompletionStage<SeatOutcome> propose(
-      Replica<SeatView> group, String requestKey, SeatCommand command, Duration timeout) {
+      Replica<SeatGroupView> group, String requestKey, SeatCommand command, Duration timeout) {
     byte[] bytes = command.toByteArray();
     var proposal =
         isIdempotent(command.getCommandCase())
@@ -107,7 +107,7 @@ public final class SeatGroups {
   }
 
   private static CompletionStage<List<SeatOutcome>> recordCaptures(
-      Replica<SeatView> group, List<CaptureRequest> requests) {
+      Replica<SeatGroupView> group, List<CaptureRequest> requests) {
     var timeout = requests.stream().map(CaptureRequest::timeout).max(Duration::compareTo).get();
     if (requests.size() == 1) {
       var single = SeatCommand.newBuilder().setRecordCapture(requests.getFirst().capture()).build();
@@ -196,7 +196,7 @@ public final class SeatGroups {
 
   /** The id of another order is reported as the request key of another request would be. */
   private static SeatOutcome refused(long revision, Refusal refusal) {
-    return refusal.getReason().equals(SeatReason.REQUEST_ID_REUSED.name())
+    return refusal.getReason().equals(SeatRefusalReason.REQUEST_ID_REUSED.name())
         ? new SeatOutcome.Rejected(ProposalOutcome.Reason.REQUEST_ID_REUSED)
         : new SeatOutcome.Refused(revision, refusal);
   }

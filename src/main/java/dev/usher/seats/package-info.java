@@ -1,6 +1,7 @@
 /**
  * Venues, events, seats, holds, bookings and tickets, as other packages see them. They propose
- * commands through {@link dev.usher.seats.SeatGroups} and read {@link dev.usher.seats.SeatView}.
+ * commands through {@link dev.usher.seats.SeatGroups} and read {@link
+ * dev.usher.seats.SeatGroupView}.
  *
  * <p>{@code seats.state} has the replicated state behind it, {@code seats.plan} the geometry of
  * seating plans, and {@code seats.pretix} their file format. Nothing here reads a clock or random

@@ -8,25 +8,25 @@ import static dev.usher.auth.AuthFixture.credentials;
 import static dev.usher.auth.AuthFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.auth.AuthProtocol.ChangePassword;
-import dev.usher.auth.AuthProtocol.CreateTotpSecret;
-import dev.usher.auth.AuthProtocol.DisableTotp;
-import dev.usher.auth.AuthProtocol.Done;
-import dev.usher.auth.AuthProtocol.EnableTotp;
-import dev.usher.auth.AuthProtocol.EraseUser;
-import dev.usher.auth.AuthProtocol.ListSessions;
-import dev.usher.auth.AuthProtocol.ListUsers;
-import dev.usher.auth.AuthProtocol.LoggedIn;
-import dev.usher.auth.AuthProtocol.NewTotpSecret;
-import dev.usher.auth.AuthProtocol.Principal;
-import dev.usher.auth.AuthProtocol.RecoveryCodes;
-import dev.usher.auth.AuthProtocol.ResetPassword;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.auth.AuthProtocol.TemporaryPassword;
-import dev.usher.auth.AuthProtocol.UserCreated;
-import dev.usher.auth.AuthProtocol.UserPage;
-import dev.usher.auth.AuthProtocol.UserSessions;
-import dev.usher.directory.DirectoryView;
+import dev.usher.auth.AuthActorMessages.ChangePassword;
+import dev.usher.auth.AuthActorMessages.CreateTotpSecret;
+import dev.usher.auth.AuthActorMessages.DisableTotp;
+import dev.usher.auth.AuthActorMessages.Done;
+import dev.usher.auth.AuthActorMessages.EnableTotp;
+import dev.usher.auth.AuthActorMessages.EraseUser;
+import dev.usher.auth.AuthActorMessages.ListSessions;
+import dev.usher.auth.AuthActorMessages.ListUsers;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.NewTotpSecret;
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.AuthActorMessages.RecoveryCodes;
+import dev.usher.auth.AuthActorMessages.ResetPassword;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.AuthActorMessages.TemporaryPassword;
+import dev.usher.auth.AuthActorMessages.UserCreated;
+import dev.usher.auth.AuthActorMessages.UserPage;
+import dev.usher.auth.AuthActorMessages.UserSessions;
+import dev.usher.directory.AccountDirectoryView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,8 +150,12 @@ class AccountLifeTest {
 
     assertThat(first.next()).isEqualTo(ids.get(2));
     assertThat(second.next()).isEmpty();
-    assertThat(first.users()).extracting(DirectoryView.User::userId).isEqualTo(ids.subList(0, 3));
-    assertThat(second.users()).extracting(DirectoryView.User::userId).isEqualTo(ids.subList(3, 5));
+    assertThat(first.users())
+        .extracting(AccountDirectoryView.User::userId)
+        .isEqualTo(ids.subList(0, 3));
+    assertThat(second.users())
+        .extracting(AccountDirectoryView.User::userId)
+        .isEqualTo(ids.subList(3, 5));
     assertThat(list("", Optional.of(Role.GATE), "", 3).users()).hasSize(1);
     assertThat(list("USER1@example.org", Optional.empty(), "", 3).users()).hasSize(1);
   }

@@ -5,9 +5,9 @@ import static dev.usher.auth.AuthFixture.PASSWORD;
 import static dev.usher.auth.AuthFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.auth.AuthProtocol.FoundUser;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.auth.AuthProtocol.UserCreated;
+import dev.usher.auth.AuthActorMessages.FoundUser;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.AuthActorMessages.UserCreated;
 import java.nio.charset.StandardCharsets;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;

@@ -3,7 +3,7 @@ package dev.usher.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.PasswordHasher.Argon2;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;

@@ -1,25 +1,25 @@
 package dev.usher.auth;
 
-import dev.usher.auth.AuthProtocol.AccountReply;
-import dev.usher.auth.AuthProtocol.Authenticate;
-import dev.usher.auth.AuthProtocol.AuthenticateReply;
-import dev.usher.auth.AuthProtocol.ChangePassword;
-import dev.usher.auth.AuthProtocol.CreateUser;
-import dev.usher.auth.AuthProtocol.CreateUserReply;
-import dev.usher.auth.AuthProtocol.Credentials;
-import dev.usher.auth.AuthProtocol.GetUser;
-import dev.usher.auth.AuthProtocol.GetUserReply;
-import dev.usher.auth.AuthProtocol.LoggedIn;
-import dev.usher.auth.AuthProtocol.Login;
-import dev.usher.auth.AuthProtocol.LoginReply;
-import dev.usher.auth.AuthProtocol.Logout;
-import dev.usher.auth.AuthProtocol.LogoutReply;
-import dev.usher.auth.AuthProtocol.Refused;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.auth.AuthProtocol.UpdateUser;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryView;
+import dev.usher.auth.AuthActorMessages.AccountReply;
+import dev.usher.auth.AuthActorMessages.Authenticate;
+import dev.usher.auth.AuthActorMessages.AuthenticateReply;
+import dev.usher.auth.AuthActorMessages.ChangePassword;
+import dev.usher.auth.AuthActorMessages.CreateUser;
+import dev.usher.auth.AuthActorMessages.CreateUserReply;
+import dev.usher.auth.AuthActorMessages.Credentials;
+import dev.usher.auth.AuthActorMessages.GetUser;
+import dev.usher.auth.AuthActorMessages.GetUserReply;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.Login;
+import dev.usher.auth.AuthActorMessages.LoginReply;
+import dev.usher.auth.AuthActorMessages.Logout;
+import dev.usher.auth.AuthActorMessages.LogoutReply;
+import dev.usher.auth.AuthActorMessages.Refused;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.AuthActorMessages.UpdateUser;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import java.security.SecureRandom;
@@ -42,10 +42,10 @@ final class AuthFixture {
   static final String CLIENT = "203.0.113.7";
   private static final int HASH_MEMORY_KIB = 64;
 
-  final LocalReplica<DirectoryView> replica =
-      new LocalReplica<>(new GroupId("system"), new DirectoryModel());
-  final Directory directory = new Directory(replica);
-  final ActorRef<AuthProtocol.Request> auth;
+  final LocalReplica<AccountDirectoryView> replica =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
+  final AccountDirectoryClient directory = new AccountDirectoryClient(replica);
+  final ActorRef<AuthActorMessages.Request> auth;
   private final ActorTestKit kit;
 
   AuthFixture(
@@ -67,13 +67,13 @@ final class AuthFixture {
   }
 
   private <R> TestProbe<R> send(
-      Class<R> type, Function<ActorRef<R>, AuthProtocol.Request> request) {
+      Class<R> type, Function<ActorRef<R>, AuthActorMessages.Request> request) {
     var probe = kit.<R>createTestProbe(type);
     auth.tell(request.apply(probe.getRef()));
     return probe;
   }
 
-  private <R> R ask(Class<R> type, Function<ActorRef<R>, AuthProtocol.Request> request) {
+  private <R> R ask(Class<R> type, Function<ActorRef<R>, AuthActorMessages.Request> request) {
     return send(type, request).receiveMessage(TIMEOUT);
   }
 
@@ -109,7 +109,7 @@ final class AuthFixture {
   }
 
   /** Sends a request and returns its reply, which has this type unless it is a refusal. */
-  AccountReply request(Function<ActorRef<AccountReply>, AuthProtocol.Request> request) {
+  AccountReply request(Function<ActorRef<AccountReply>, AuthActorMessages.Request> request) {
     return ask(AccountReply.class, request);
   }
 

@@ -5,12 +5,12 @@ import static dev.usher.auth.AuthFixture.PASSWORD;
 import static dev.usher.auth.AuthFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.auth.AuthProtocol.Credentials;
-import dev.usher.auth.AuthProtocol.LoggedIn;
-import dev.usher.auth.AuthProtocol.LoginReply;
-import dev.usher.auth.AuthProtocol.Refused;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.directory.DirectoryOutcome;
+import dev.usher.auth.AuthActorMessages.Credentials;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.LoginReply;
+import dev.usher.auth.AuthActorMessages.Refused;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.replica.ProposalOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -180,7 +180,8 @@ class LoginTest {
   /** Clients repeat the one and not the other. */
   @Test
   void aFullDiskIsNotReportedAsOverload() {
-    assertThat(AuthErrors.of(new DirectoryOutcome.Rejected(ProposalOutcome.Reason.DISK_FULL)))
+    assertThat(
+            AuthErrors.of(new AccountDirectoryOutcome.Rejected(ProposalOutcome.Reason.DISK_FULL)))
         .map(Refused::reason)
         .contains("DISK_FULL");
   }

@@ -2,7 +2,7 @@ package dev.usher.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Secret;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -5,13 +5,13 @@ import static dev.usher.auth.AuthFixture.PASSWORD;
 import static dev.usher.auth.AuthFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.auth.AuthProtocol.Authenticated;
-import dev.usher.auth.AuthProtocol.FoundUser;
-import dev.usher.auth.AuthProtocol.LoggedIn;
-import dev.usher.auth.AuthProtocol.LoggedOut;
-import dev.usher.auth.AuthProtocol.Secret;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryView;
+import dev.usher.auth.AuthActorMessages.Authenticated;
+import dev.usher.auth.AuthActorMessages.FoundUser;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.LoggedOut;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
@@ -50,7 +50,7 @@ class SessionTest {
   void aTokenIsAuthenticated() {
     var session = session();
     var principal =
-        new AuthProtocol.Principal(
+        new AuthActorMessages.Principal(
             session.user().userId(), session.session().sessionId(), Set.of(Role.CUSTOMER));
 
     assertThat(fixture.authenticate(session.token(), true)).isEqualTo(new Authenticated(principal));
@@ -153,20 +153,21 @@ class SessionTest {
     var sessions =
         KIT.spawn(
             AuthActor.create(
-                new Directory(slow),
+                new AccountDirectoryClient(slow),
                 new PasswordHasher(Runnable::run, 1, new SecureRandom()),
                 new SecureRandom(),
                 fixture.clock(),
                 AuthActor.AuthSettings.DEFAULT));
-    var probe = KIT.createTestProbe(AuthProtocol.AuthenticateReply.class);
+    var probe = KIT.createTestProbe(AuthActorMessages.AuthenticateReply.class);
     for (int caller = 0; caller < 20; caller++) {
       sessions.tell(
-          new AuthProtocol.Authenticate(
+          new AuthActorMessages.Authenticate(
               session.token(), true, AuthFixture.TIMEOUT, probe.getRef()));
     }
     // The actor has handled all requests when it answers this one, which needs no read.
     sessions.tell(
-        new AuthProtocol.Authenticate(new Secret(""), true, AuthFixture.TIMEOUT, probe.getRef()));
+        new AuthActorMessages.Authenticate(
+            new Secret(""), true, AuthFixture.TIMEOUT, probe.getRef()));
     assertThat(reason(probe.receiveMessage(AuthFixture.TIMEOUT))).isEqualTo("SESSION_REQUIRED");
 
     slow.release();
@@ -177,12 +178,12 @@ class SessionTest {
   }
 
   /** Holds linearizable reads back until they are released. */
-  private static final class SlowReads implements Replica<DirectoryView> {
-    private final Replica<DirectoryView> replica;
+  private static final class SlowReads implements Replica<AccountDirectoryView> {
+    private final Replica<AccountDirectoryView> replica;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final AtomicInteger reads = new AtomicInteger();
 
-    SlowReads(Replica<DirectoryView> replica) {
+    SlowReads(Replica<AccountDirectoryView> replica) {
       this.replica = replica;
     }
 
@@ -195,13 +196,13 @@ class SessionTest {
     }
 
     @Override
-    public <R> CompletionStage<R> read(Function<DirectoryView, R> query, Duration timeout) {
+    public <R> CompletionStage<R> read(Function<AccountDirectoryView, R> query, Duration timeout) {
       reads.incrementAndGet();
       return released.thenCompose(now -> replica.read(query, timeout));
     }
 
     @Override
-    public <R> CompletionStage<R> readStale(Function<DirectoryView, R> query) {
+    public <R> CompletionStage<R> readStale(Function<AccountDirectoryView, R> query) {
       return replica.readStale(query);
     }
 
@@ -237,7 +238,7 @@ class SessionTest {
     for (int node = 1; node <= 3; node++) {
       var operator =
           KIT.spawn(
-              OperatorAccountActor.create(
+              OperatorBootstrapActor.create(
                   fixture.auth, fixture.directory, "Op@usher.local", PASSWORD));
       probe.expectTerminated(operator, AuthFixture.TIMEOUT);
     }
@@ -260,7 +261,7 @@ class SessionTest {
                 KIT.system(),
                 () ->
                     KIT.spawn(
-                        OperatorAccountActor.create(
+                        OperatorBootstrapActor.create(
                             fixture.auth,
                             fixture.directory,
                             EMAIL,
@@ -277,7 +278,7 @@ class SessionTest {
     fixture.setRoles(userId(), Role.OPERATOR);
     var operator =
         KIT.spawn(
-            OperatorAccountActor.create(
+            OperatorBootstrapActor.create(
                 fixture.auth, fixture.directory, "op@usher.local", PASSWORD));
     KIT.createTestProbe().expectTerminated(operator, AuthFixture.TIMEOUT);
 
@@ -297,7 +298,7 @@ class SessionTest {
                 KIT.system(),
                 () ->
                     KIT.spawn(
-                        OperatorAccountActor.create(
+                        OperatorBootstrapActor.create(
                             fixture.auth, fixture.directory, EMAIL, PASSWORD)));
     fixture.replica.setAvailable(true);
 

@@ -1,6 +1,6 @@
 package dev.usher.auth;
 
-import dev.usher.auth.AuthProtocol.Principal;
+import dev.usher.auth.AuthActorMessages.Principal;
 import java.util.Set;
 
 /** Callers whose session was checked. */

@@ -3,7 +3,7 @@ package dev.usher.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages.Secret;
 import java.security.SecureRandom;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;

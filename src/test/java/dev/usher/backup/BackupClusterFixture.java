@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.usher.cli.local.ClusterLayoutWriter;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
@@ -16,7 +16,7 @@ import dev.usher.replica.Replica;
 import dev.usher.replica.ReplicaSettings;
 import dev.usher.replica.cluster.ReplicaNode;
 import dev.usher.replica.engine.GroupSpec;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.state.SeatStateMachine;
 import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
@@ -38,9 +38,9 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 final class BackupClusterFixture implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofSeconds(60);
   static final int SEGMENT_BYTES = 8 << 20;
-  static final GroupSpec<SeatView> SEATS =
+  static final GroupSpec<SeatGroupView> SEATS =
       SeatStateMachine.group(0, ScratchFile.Factory.inTemporaryDirectory());
-  static final GroupSpec<DirectoryView> SYSTEM = DirectoryModel.group();
+  static final GroupSpec<AccountDirectoryView> SYSTEM = AccountDirectoryState.group();
 
   private static final String CONFIGURATION =
       """
@@ -106,11 +106,11 @@ final class BackupClusterFixture implements AutoCloseable {
     return List.copyOf(running.values());
   }
 
-  Replica<SeatView> seats() {
+  Replica<SeatGroupView> seats() {
     return any().replica(SEATS);
   }
 
-  Replica<DirectoryView> system() {
+  Replica<AccountDirectoryView> system() {
     return any().replica(SYSTEM);
   }
 
@@ -118,7 +118,7 @@ final class BackupClusterFixture implements AutoCloseable {
   void save(Path backup) throws IOException {
     try (var writer = new BackupWriter(backup)) {
       for (GroupId group : List.of(SEATS.id(), SYSTEM.id())) {
-        for (var parts = new SnapshotMessages(name, get(any().export(group, TIMEOUT)));
+        for (var parts = new SnapshotExportIterator(name, get(any().export(group, TIMEOUT)));
             parts.hasNext(); ) {
           writer.write(parts.next());
         }

@@ -152,7 +152,7 @@ class BackupWriterTest {
     var state =
         new StateExport(new GroupId(group), point, TIME_MS, List.of(Bytes.wrap(piece)).iterator());
     var parts = new ArrayList<ExportSnapshotResponse>();
-    new SnapshotMessages("old", state).forEachRemaining(parts::add);
+    new SnapshotExportIterator("old", state).forEachRemaining(parts::add);
     return parts;
   }
 }

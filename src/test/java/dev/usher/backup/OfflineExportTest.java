@@ -22,7 +22,7 @@ import dev.usher.raft.log.WriteAheadLog;
 import dev.usher.raft.log.WriteAheadLog.LogSettings;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateMachineHost;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ class OfflineExportTest {
   void runANode() throws IOException {
     data = directory.resolve("node-1");
     log = data.resolve("log");
-    var host = new StateMachineHost<>(new SeatModel());
+    var host = new StateMachineHost<>(new SeatGroupState());
     try (var wal = WriteAheadLog.open(DISK, log, new LogSettings(1 << 16, Runnable::run))) {
       append(wal, 1, entries(1, 5), Optional.empty());
       entries(1, 5).forEach(host::apply);

@@ -5,8 +5,8 @@ import static dev.usher.backup.BackupClusterFixture.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryOutcome;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
@@ -15,9 +15,9 @@ import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.ReplicaNode;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateExport;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -98,17 +98,17 @@ class SnapshotRestoreTest {
           assertThat(rows(get(node.export(group.group(), TIMEOUT)))).isEqualTo(rows(group));
         }
       }
-      assertThat(state(fresh, "A-1")).isEqualTo(SeatView.SeatState.BOOKED);
+      assertThat(state(fresh, "A-1")).isEqualTo(SeatGroupView.SeatState.BOOKED);
       assertThat(state(fresh, "A-2"))
           .as("booked after it was saved")
-          .isEqualTo(SeatView.SeatState.FREE);
+          .isEqualTo(SeatGroupView.SeatState.FREE);
       var alice = get(fresh.system().read(view -> view.user("alice"), TIMEOUT));
       assertThat(alice).isPresent();
 
       // The request results are saved too, so a repeated request gets the same booking.
       seats(fresh, "book-1", booking("b1", "A-1"));
       seats(fresh, "book-3", booking("b3", "A-2"));
-      assertThat(state(fresh, "A-2")).isEqualTo(SeatView.SeatState.BOOKED);
+      assertThat(state(fresh, "A-2")).isEqualTo(SeatGroupView.SeatState.BOOKED);
     }
   }
 
@@ -121,8 +121,8 @@ class SnapshotRestoreTest {
       seats(fresh, "book-3", booking("b3", "A-2"));
     }
     try (var again = new BackupClusterFixture(KIT, "new", directory, node)) {
-      assertThat(state(again, "A-1")).isEqualTo(SeatView.SeatState.BOOKED);
-      assertThat(state(again, "A-2")).isEqualTo(SeatView.SeatState.BOOKED);
+      assertThat(state(again, "A-1")).isEqualTo(SeatGroupView.SeatState.BOOKED);
+      assertThat(state(again, "A-2")).isEqualTo(SeatGroupView.SeatState.BOOKED);
     }
   }
 
@@ -214,7 +214,7 @@ class SnapshotRestoreTest {
     try (var fresh = new BackupClusterFixture(KIT, "new", directory, node)) {
       assertThat(state(fresh, "A-2"))
           .as("booked after the backup")
-          .isEqualTo(SeatView.SeatState.BOOKED);
+          .isEqualTo(SeatGroupView.SeatState.BOOKED);
       seats(fresh, "book-3", booking("b3", "A-3"));
     }
   }
@@ -258,7 +258,7 @@ class SnapshotRestoreTest {
     return rows.subList(1, rows.size());
   }
 
-  private static SeatView.SeatState state(BackupClusterFixture cluster, String seat) {
+  private static SeatGroupView.SeatState state(BackupClusterFixture cluster, String seat) {
     return get(
         cluster.seats().read(view -> view.seat("hamlet", seat).orElseThrow().state(), TIMEOUT));
   }
@@ -279,8 +279,11 @@ class SnapshotRestoreTest {
                     .setPasswordHash("none")
                     .addRoles("CUSTOMER"))
             .build();
-    assertThat(get(new Directory(cluster.system()).propose("", Bytes.EMPTY, command, TIMEOUT)))
-        .isInstanceOf(DirectoryOutcome.Applied.class);
+    assertThat(
+            get(
+                new AccountDirectoryClient(cluster.system())
+                    .propose("", Bytes.EMPTY, command, TIMEOUT)))
+        .isInstanceOf(AccountDirectoryOutcome.Applied.class);
   }
 
   private static SeatCommand.Builder booking(String id, String seat) {

@@ -6,19 +6,19 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.TestPrincipal;
+import dev.usher.booking.BookingCoordinator.Booked;
+import dev.usher.booking.BookingCoordinator.BookingRequest;
+import dev.usher.booking.BookingCoordinator.Refused;
+import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingOrder.BookingIntent;
 import dev.usher.booking.BookingOrder.Price;
-import dev.usher.booking.Bookings.Booked;
-import dev.usher.booking.Bookings.BookingRequest;
-import dev.usher.booking.Bookings.Refused;
-import dev.usher.booking.Bookings.Result;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.SettlementRecovery;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.journal.JournalSetup;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentActor;
@@ -30,13 +30,13 @@ import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.retry.Backoff;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -84,23 +84,23 @@ public final class BookingFixture implements AutoCloseable {
 
   final ActorTestKit kit;
   final AtomicLong nowMs = new AtomicLong(LocalReplica.START_MS);
-  final LocalReplica<SeatView> seatLog =
-      new LocalReplica<>(new GroupId("seats-0"), new SeatModel());
+  final LocalReplica<SeatGroupView> seatLog =
+      new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState());
   final LossyReplica lossySeatLog = new LossyReplica(seatLog);
-  final LocalReplica<DirectoryView> directoryLog =
-      new LocalReplica<>(new GroupId("system"), new DirectoryModel());
+  final LocalReplica<AccountDirectoryView> directoryLog =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
 
   /** The group of {@link #OTHER_GROUPS_EVENT}. */
-  private final LocalReplica<SeatView> otherSeatLog =
-      new LocalReplica<>(new GroupId("seats-1"), new SeatModel());
+  private final LocalReplica<SeatGroupView> otherSeatLog =
+      new LocalReplica<>(new GroupId("seats-1"), new SeatGroupState());
 
   public final SeatGroups seats = new SeatGroups(List.of(lossySeatLog, otherSeatLog));
-  final Directory directory = new Directory(directoryLog);
+  final AccountDirectoryClient directory = new AccountDirectoryClient(directoryLog);
   public final FakePaymentProvider fakeProvider =
       new FakePaymentProvider(() -> seatLog.applied().size(), () -> 0);
-  public final PendingSagas pendingSagas = new PendingSagas(directory, TIMEOUT);
+  public final PendingSagaReader pendingSagas = new PendingSagaReader(directory, TIMEOUT);
   public final PaymentClient payments;
-  public final BookingBackend backend;
+  public final BookingDependencies backend;
   public final PendingSettlementExecutor settlements;
   public final OrphanAuthorizationCleanup orphans;
   private final BookingSaga.SagaSettings settings;
@@ -126,14 +126,14 @@ public final class BookingFixture implements AutoCloseable {
             kit.spawn(PaymentActor.create(provider.orElse(fakeProvider))),
             kit.scheduler(),
             STEP_TIMEOUT);
-    backend = new BookingBackend(seats, directory, payments, STEP_TIMEOUT);
+    backend = new BookingDependencies(seats, directory, payments, STEP_TIMEOUT);
     settlements = new PendingSettlementExecutor(backend);
     orphans = orphans(Duration.ZERO, System::currentTimeMillis);
     this.settings = settings;
     BookingTestData.openSale(seats, EVENT);
   }
 
-  private static ActorTestKit sagaKit(Directory directory) {
+  private static ActorTestKit sagaKit(AccountDirectoryClient directory) {
     return ActorTestKit.create(
         ActorSystem.create(
             Behaviors.empty(),
@@ -301,7 +301,9 @@ public final class BookingFixture implements AutoCloseable {
   }
 
   List<String> pendingBookingIds() {
-    return await(pendingSagas.list(100)).stream().map(PendingSagas.PendingSaga::bookingId).toList();
+    return await(pendingSagas.list(100)).stream()
+        .map(PendingSagaReader.PendingSaga::bookingId)
+        .toList();
   }
 
   public Optional<BookingRecord> record(String name, String requestId) {

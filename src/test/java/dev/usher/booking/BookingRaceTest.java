@@ -4,9 +4,9 @@ import static dev.usher.booking.BookingFixture.order;
 import static dev.usher.booking.BookingFixture.paying;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.booking.Bookings.Booked;
-import dev.usher.booking.Bookings.BookingRequest;
-import dev.usher.booking.Bookings.Refused;
+import dev.usher.booking.BookingCoordinator.Booked;
+import dev.usher.booking.BookingCoordinator.BookingRequest;
+import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -67,7 +67,7 @@ class BookingRaceTest {
     assertThat(fixture.fakeProvider.payments()).hasSize(1);
   }
 
-  private List<Bookings.Result> race(Stream<BookingRequest> orders) {
+  private List<BookingCoordinator.Result> race(Stream<BookingRequest> orders) {
     var all = orders.toList();
     var results =
         IntStream.range(0, BUYERS)
@@ -76,7 +76,7 @@ class BookingRaceTest {
     return results.stream().map(BookingFixture::await).toList();
   }
 
-  private void assertOneWinner(List<Bookings.Result> results) {
+  private void assertOneWinner(List<BookingCoordinator.Result> results) {
     assertThat(results)
         .filteredOn(result -> result instanceof Booked)
         .singleElement()

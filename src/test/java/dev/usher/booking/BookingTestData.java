@@ -2,8 +2,8 @@ package dev.usher.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryOutcome;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -63,7 +63,7 @@ public final class BookingTestData {
     assertThat(await(seats.propose(key, command, TIMEOUT))).isInstanceOf(SeatOutcome.Applied.class);
   }
 
-  static void user(Directory directory, String name) {
+  static void user(AccountDirectoryClient directory, String name) {
     enter(
         directory,
         DirectoryCommand.newBuilder()
@@ -77,7 +77,7 @@ public final class BookingTestData {
             .build());
   }
 
-  static void card(Directory directory, String name, String paymentMethodId) {
+  static void card(AccountDirectoryClient directory, String name, String paymentMethodId) {
     enter(
         directory,
         DirectoryCommand.newBuilder()
@@ -90,9 +90,9 @@ public final class BookingTestData {
             .build());
   }
 
-  private static void enter(Directory directory, DirectoryCommand command) {
+  private static void enter(AccountDirectoryClient directory, DirectoryCommand command) {
     assertThat(await(directory.propose("", Bytes.EMPTY, command, TIMEOUT)))
-        .isInstanceOf(DirectoryOutcome.Applied.class);
+        .isInstanceOf(AccountDirectoryOutcome.Applied.class);
   }
 
   static <T> T await(CompletionStage<T> stage) {

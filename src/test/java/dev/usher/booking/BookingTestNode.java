@@ -22,12 +22,12 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.Passivate
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.ShardCommand;
 
 /** A node with its {@link BookingSaga}s, and one shard with its {@link PersistentSaga}s. */
-public final class BookingTestNode implements Bookings {
+public final class BookingTestNode implements BookingCoordinator {
   private final BookingFixture fixture;
   private final Shard shard;
   private final SagaFlow flow;
   private final List<ActorRef<BookingSaga.Command>> sagas = new CopyOnWriteArrayList<>();
-  private final LocalBookings bookings;
+  private final SagaBookingCoordinator bookings;
 
   BookingTestNode(BookingFixture fixture) {
     this(fixture, Integer.MAX_VALUE);
@@ -38,7 +38,7 @@ public final class BookingTestNode implements Bookings {
     this.shard = new Shard();
     this.flow = fixture.flow(shard);
     this.bookings =
-        new LocalBookings(
+        new SagaBookingCoordinator(
             this::spawn,
             fixture.kit.scheduler(),
             flow,

@@ -2,9 +2,9 @@ package dev.usher.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.booking.Bookings.Booked;
-import dev.usher.booking.Bookings.Refused;
-import dev.usher.booking.Bookings.Result;
+import dev.usher.booking.BookingCoordinator.Booked;
+import dev.usher.booking.BookingCoordinator.Refused;
+import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.CrashScenario.FailingPart;
 import dev.usher.booking.CrashScenario.Plot;
 import dev.usher.booking.SimulatedBookingNode.When;

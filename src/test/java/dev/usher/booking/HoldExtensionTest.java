@@ -5,8 +5,8 @@ import static dev.usher.booking.BookingFixture.reasonOf;
 import static dev.usher.booking.BookingFixture.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.booking.Bookings.Authorizing;
-import dev.usher.booking.Bookings.BookingRequest;
+import dev.usher.booking.BookingCoordinator.Authorizing;
+import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord.State;

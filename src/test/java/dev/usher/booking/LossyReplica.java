@@ -6,7 +6,7 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.LocalReplica;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A replica that loses proposals or their outcomes on demand. */
-final class LossyReplica implements Replica<SeatView> {
+final class LossyReplica implements Replica<SeatGroupView> {
   enum ReplicaFault {
     APPLIED_BUT_UNANSWERED,
     LOST,
@@ -26,10 +26,10 @@ final class LossyReplica implements Replica<SeatView> {
 
   private record Planned(CommandCase command, ReplicaFault fault) {}
 
-  private final LocalReplica<SeatView> log;
+  private final LocalReplica<SeatGroupView> log;
   private final Deque<Planned> faults = new ArrayDeque<>();
 
-  LossyReplica(LocalReplica<SeatView> log) {
+  LossyReplica(LocalReplica<SeatGroupView> log) {
     this.log = log;
   }
 
@@ -69,12 +69,12 @@ final class LossyReplica implements Replica<SeatView> {
   }
 
   @Override
-  public <R> CompletionStage<R> read(Function<SeatView, R> query, Duration timeout) {
+  public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
     return log.read(query, timeout);
   }
 
   @Override
-  public <R> CompletionStage<R> readStale(Function<SeatView, R> query) {
+  public <R> CompletionStage<R> readStale(Function<SeatGroupView, R> query) {
     return log.readStale(query);
   }
 

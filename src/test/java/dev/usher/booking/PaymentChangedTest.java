@@ -3,7 +3,7 @@ package dev.usher.booking;
 import static dev.usher.booking.BookingFixture.paying;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.booking.Bookings.BookingRequest;
+import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.seats.proto.BookingRecord.State;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -43,7 +43,8 @@ class PaymentChangedTest {
 
   @Test
   void anEventMakesTheSagaContinueAtOnce() {
-    assertThat(node.book(interactive("r1", "a-1"))).isInstanceOf(Bookings.Authorizing.class);
+    assertThat(node.book(interactive("r1", "a-1")))
+        .isInstanceOf(BookingCoordinator.Authorizing.class);
     fixture.fakeProvider.authenticate(true);
 
     node.paymentChanged(ResourceIds.bookingId("ann", "r1"));
@@ -55,7 +56,8 @@ class PaymentChangedTest {
   @Test
   void theSagaLooksItsPaymentUpAndDoesNotSearchForIt() {
     fixture.fakeProvider.freezeSearch();
-    assertThat(node.book(interactive("r2", "a-2"))).isInstanceOf(Bookings.Authorizing.class);
+    assertThat(node.book(interactive("r2", "a-2")))
+        .isInstanceOf(BookingCoordinator.Authorizing.class);
     fixture.fakeProvider.authenticate(true);
 
     node.paymentChanged(ResourceIds.bookingId("ann", "r2"));
@@ -73,7 +75,7 @@ class PaymentChangedTest {
             BookingFixture.TIMEOUT,
             () -> {
               assertThat(otherNode.book(interactive("r1", "a-1")))
-                  .isInstanceOf(Bookings.Authorizing.class);
+                  .isInstanceOf(BookingCoordinator.Authorizing.class);
               return true;
             });
     kit.createTestProbe().expectNoMessage(Duration.ofMillis(600));
@@ -96,10 +98,12 @@ class PaymentChangedTest {
 
   @Test
   void afterAnEventThatCameTooEarlyTheSagaStillWaits() {
-    assertThat(node.book(interactive("r3", "a-3"))).isInstanceOf(Bookings.Authorizing.class);
+    assertThat(node.book(interactive("r3", "a-3")))
+        .isInstanceOf(BookingCoordinator.Authorizing.class);
     var bookingId = ResourceIds.bookingId("ann", "r3");
     node.paymentChanged(bookingId);
-    assertThat(node.book(interactive("r3", "a-3"))).isInstanceOf(Bookings.Authorizing.class);
+    assertThat(node.book(interactive("r3", "a-3")))
+        .isInstanceOf(BookingCoordinator.Authorizing.class);
 
     fixture.fakeProvider.authenticate(true);
     node.paymentChanged(bookingId);
@@ -110,7 +114,8 @@ class PaymentChangedTest {
   /** The result of the query in flight is older than the event. */
   @Test
   void anEventDuringAQueryLeadsToAnotherQuery() {
-    assertThat(node.book(interactive("r4", "a-4"))).isInstanceOf(Bookings.Authorizing.class);
+    assertThat(node.book(interactive("r4", "a-4")))
+        .isInstanceOf(BookingCoordinator.Authorizing.class);
     var bookingId = ResourceIds.bookingId("ann", "r4");
     fixture.fakeProvider.holdBackLookups(true);
     node.paymentChanged(bookingId);

@@ -6,8 +6,8 @@ import static dev.usher.booking.BookingFixture.reasonOf;
 import static dev.usher.booking.BookingFixture.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.booking.Bookings.PaymentUnknown;
-import dev.usher.booking.Bookings.Unavailable;
+import dev.usher.booking.BookingCoordinator.PaymentUnknown;
+import dev.usher.booking.BookingCoordinator.Unavailable;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.retry.Backoff;

@@ -38,7 +38,7 @@ class SagaRecoveryTest {
 
     fixture.directoryLog.setAvailable(true);
 
-    assertThat(BookingFixture.await(waiting)).isInstanceOf(Bookings.Authorizing.class);
+    assertThat(BookingFixture.await(waiting)).isInstanceOf(BookingCoordinator.Authorizing.class);
     assertThat(fixture.pendingBookingIds()).containsExactly(BOOKING);
   }
 
@@ -78,7 +78,7 @@ class SagaRecoveryTest {
     assertThat(
             ConfigFactory.parseResources("usher-cluster.conf")
                 .getStringList("usher.journal.local-recovery"))
-        .containsExactly(PendingSagas.PERSISTENCE_ID_PREFIX);
+        .containsExactly(PendingSagaReader.PERSISTENCE_ID_PREFIX);
   }
 
   @Test

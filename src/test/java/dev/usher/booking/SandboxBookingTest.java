@@ -96,9 +96,11 @@ class SandboxBookingTest {
 
     var results = node.bookAll(orders);
 
-    assertThat(results).filteredOn(result -> result instanceof Bookings.Booked).hasSize(1);
     assertThat(results)
-        .filteredOn(result -> result instanceof Bookings.Refused)
+        .filteredOn(result -> result instanceof BookingCoordinator.Booked)
+        .hasSize(1);
+    assertThat(results)
+        .filteredOn(result -> result instanceof BookingCoordinator.Refused)
         .hasSize(buyers - 1);
     assertThat(payments())
         .extracting(Payment::state)

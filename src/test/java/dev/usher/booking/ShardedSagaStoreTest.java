@@ -46,17 +46,17 @@ class ShardedSagaStoreTest {
   private static final AtomicReference<ShardedEntities<PersistentSaga.Command>> shards =
       new AtomicReference<>();
 
-  private static Bookings bookings(
+  private static BookingCoordinator bookings(
       Supplier<Optional<ShardedEntities<PersistentSaga.Command>>> entities) {
     var store =
         new PersistentSaga.ShardedSagaStore(local.system(), entities, Duration.ofMillis(500));
-    return new LocalBookings(
+    return new SagaBookingCoordinator(
         local::spawn,
         local.scheduler(),
         fixture.flow(store),
         fixture.seats,
         fixture.settlements,
-        LocalBookings.MAX_SAGAS);
+        SagaBookingCoordinator.MAX_SAGAS);
   }
 
   private static Config clusterConfig() {
@@ -99,7 +99,7 @@ class ShardedSagaStoreTest {
     var bookings = bookings(() -> Optional.ofNullable(shards.get()));
 
     assertThat(BookingFixture.await(bookings.book(interactive("r1", "a-1"), TIMEOUT)))
-        .isInstanceOf(Bookings.Authorizing.class);
+        .isInstanceOf(BookingCoordinator.Authorizing.class);
     assertThat(fixture.pendingBookingIds()).containsExactly(ResourceIds.bookingId("ann", "r1"));
 
     fixture.fakeProvider.authenticate(true);
@@ -121,10 +121,10 @@ class ShardedSagaStoreTest {
     assertThat(stateOf(BookingFixture.await(outside.book(order("ann", "r2", "a-2"), TIMEOUT))))
         .isEqualTo(State.STATE_CONFIRMED);
     assertThat(BookingFixture.await(outside.book(interactive("r3", "a-3"), Duration.ofSeconds(1))))
-        .isInstanceOf(Bookings.PaymentUnknown.class);
+        .isInstanceOf(BookingCoordinator.PaymentUnknown.class);
   }
 
-  private static Bookings.BookingRequest interactive(String requestId, String seatId) {
+  private static BookingCoordinator.BookingRequest interactive(String requestId, String seatId) {
     return BookingFixture.interactive(
         paying("ann", requestId, FakePaymentProvider.THREE_D_SECURE_CARD, "", seatId));
   }

@@ -47,7 +47,7 @@ final class SimulatedBookingNode {
   }
 
   /** Starts a saga. The caller gets the result only if the node is alive at its end. */
-  void book(BookingOrder order, Consumer<Bookings.Result> caller) {
+  void book(BookingOrder order, Consumer<BookingCoordinator.Result> caller) {
     running.add(order.bookingId());
     new Run(caller, false).enter(system.flow.check(order, true, CHECK_TIMEOUT));
   }
@@ -69,10 +69,10 @@ final class SimulatedBookingNode {
   }
 
   private final class Run {
-    private final Consumer<Bookings.Result> caller;
+    private final Consumer<BookingCoordinator.Result> caller;
     private boolean saved;
 
-    Run(Consumer<Bookings.Result> caller, boolean saved) {
+    Run(Consumer<BookingCoordinator.Result> caller, boolean saved) {
       this.caller = caller;
       this.saved = saved;
     }

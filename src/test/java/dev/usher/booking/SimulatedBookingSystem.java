@@ -3,14 +3,14 @@ package dev.usher.booking;
 import com.google.protobuf.ByteString;
 import dev.usher.booking.BookingSaga.SagaSettings;
 import dev.usher.booking.SagaStore.SavedSaga;
-import dev.usher.booking.audit.BookingAudit;
+import dev.usher.booking.audit.BookingInvariantChecker;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.SettlementRecovery;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryOutcome;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.AppendEvents;
 import dev.usher.directory.proto.DeleteEvents;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -22,12 +22,12 @@ import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.retry.Backoff;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.SeatState;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,31 +51,31 @@ final class SimulatedBookingSystem {
   private record Recovered(Optional<SavedSaga> saga, long lastSequenceNumber) {}
 
   final SimulatedClock clock;
-  final LocalReplica<SeatView> seatLog =
-      new LocalReplica<>(new GroupId("seats-0"), new SeatModel());
-  final LocalReplica<DirectoryView> directoryLog =
-      new LocalReplica<>(new GroupId("system"), new DirectoryModel());
-  final SimulatedReplica<SeatView> seatReplica;
-  final SimulatedReplica<DirectoryView> directoryReplica;
+  final LocalReplica<SeatGroupView> seatLog =
+      new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState());
+  final LocalReplica<AccountDirectoryView> directoryLog =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
+  final SimulatedReplica<SeatGroupView> seatReplica;
+  final SimulatedReplica<AccountDirectoryView> directoryReplica;
   final FakePaymentProvider fakeProvider;
   final SeatGroups seats;
   final SimulatedPaymentClient payments;
   final SagaStore store = new SimulatedJournal();
   final SagaFlow flow;
-  private final Directory directory;
-  private final PendingSagas pendingSagas;
+  private final AccountDirectoryClient directory;
+  private final PendingSagaReader pendingSagas;
   // The journal holds indexes into this list.
   private final List<SavedSaga> events = new ArrayList<>();
 
   SimulatedBookingSystem(long seed) {
     clock = new SimulatedClock(new SplittableRandom(seed), LocalReplica.START_MS);
-    seatReplica = new SimulatedReplica<>(seatLog, clock, SeatModel::new);
-    directoryReplica = new SimulatedReplica<>(directoryLog, clock, DirectoryModel::new);
-    directory = new Directory(directoryReplica);
+    seatReplica = new SimulatedReplica<>(seatLog, clock, SeatGroupState::new);
+    directoryReplica = new SimulatedReplica<>(directoryLog, clock, AccountDirectoryState::new);
+    directory = new AccountDirectoryClient(directoryReplica);
     seats = new SeatGroups(List.of(seatReplica));
     fakeProvider = new FakePaymentProvider(() -> 0, clock::nowMs);
     payments = new SimulatedPaymentClient(fakeProvider, clock);
-    var backend = new BookingBackend(seats, directory, payments, TIMEOUT);
+    var backend = new BookingDependencies(seats, directory, payments, TIMEOUT);
     var settlements = new PendingSettlementExecutor(backend);
     flow =
         new SagaFlow(
@@ -85,15 +85,15 @@ final class SimulatedBookingSystem {
             new DeclineLimiter(clock::nowMs),
             SagaSettings.DEFAULT,
             clock::nowMs);
-    pendingSagas = new PendingSagas(directory, TIMEOUT);
+    pendingSagas = new PendingSagaReader(directory, TIMEOUT);
     BookingTestData.openSale(new SeatGroups(List.of(seatLog)), BookingTestData.EVENT);
     for (var name : List.of("ann", "bob")) {
-      BookingTestData.user(new Directory(directoryLog), name);
-      BookingTestData.card(new Directory(directoryLog), name, "pm-" + name);
+      BookingTestData.user(new AccountDirectoryClient(directoryLog), name);
+      BookingTestData.card(new AccountDirectoryClient(directoryLog), name, "pm-" + name);
     }
     for (var card :
         List.of(FakePaymentProvider.DECLINED_CARD, FakePaymentProvider.THREE_D_SECURE_CARD)) {
-      BookingTestData.card(new Directory(directoryLog), "ann", card);
+      BookingTestData.card(new AccountDirectoryClient(directoryLog), "ann", card);
     }
     clock.every(Duration.ofSeconds(1), () -> seatLog.setTime(clock.nowMs()));
     recover(new SettlementRecovery(seats, settlements, every(Duration.ofSeconds(2))));
@@ -141,7 +141,7 @@ final class SimulatedBookingSystem {
 
   List<String> pendingBookingIds() {
     return pendingSagas.list(100).toCompletableFuture().join().stream()
-        .map(PendingSagas.PendingSaga::bookingId)
+        .map(PendingSagaReader.PendingSaga::bookingId)
         .toList();
   }
 
@@ -163,11 +163,11 @@ final class SimulatedBookingSystem {
                           .thenCompose(
                               outcome ->
                                   switch (outcome) {
-                                    case DirectoryOutcome.Applied applied ->
+                                    case AccountDirectoryOutcome.Applied applied ->
                                         CompletableFuture.completedFuture(saga);
-                                    case DirectoryOutcome.Refused conflict when !caughtUp ->
+                                    case AccountDirectoryOutcome.Refused conflict when !caughtUp ->
                                         save(saga, true);
-                                    case DirectoryOutcome other ->
+                                    case AccountDirectoryOutcome other ->
                                         CompletableFuture.failedFuture(
                                             new IllegalStateException(other.toString()));
                                   }));
@@ -184,9 +184,9 @@ final class SimulatedBookingSystem {
      * @param caughtUp whether the copy is up to date, as after a write that was refused
      */
     private CompletionStage<Recovered> recover(String bookingId, boolean caughtUp) {
-      Function<DirectoryView, Recovered> query =
+      Function<AccountDirectoryView, Recovered> query =
           view -> {
-            var id = PendingSagas.PERSISTENCE_ID_PREFIX + bookingId;
+            var id = PendingSagaReader.PERSISTENCE_ID_PREFIX + bookingId;
             return new Recovered(
                 view.journal().events(id, 1, Long.MAX_VALUE, 9, 1 << 20).stream()
                     .map(
@@ -199,13 +199,13 @@ final class SimulatedBookingSystem {
       return caughtUp ? directory.read(query, TIMEOUT) : directoryReplica.readStale(query);
     }
 
-    private CompletionStage<DirectoryOutcome> persist(
+    private CompletionStage<AccountDirectoryOutcome> persist(
         String bookingId, long sequenceNumber, SavedSaga saga) {
       events.add(saga);
       var index = ByteBuffer.allocate(4).putInt(0, events.size() - 1);
       var append =
           AppendEvents.newBuilder()
-              .setPersistenceId(PendingSagas.PERSISTENCE_ID_PREFIX + bookingId)
+              .setPersistenceId(PendingSagaReader.PERSISTENCE_ID_PREFIX + bookingId)
               .setExpireAfterMillis(saga.declined() ? 86_400_000 : 0)
               .addEvents(
                   JournalEvent.newBuilder()
@@ -213,7 +213,7 @@ final class SimulatedBookingSystem {
                       .addAllTags(
                           saga.declined()
                               ? List.of()
-                              : List.of(PendingSagas.homeTag(BookingFixture.NODE_ID)))
+                              : List.of(PendingSagaReader.homeTag(BookingFixture.NODE_ID)))
                       .setPayload(JournalValue.newBuilder().setData(ByteString.copyFrom(index))));
       return directory.propose(
           "", Bytes.EMPTY, DirectoryCommand.newBuilder().setAppendEvents(append).build(), TIMEOUT);
@@ -223,7 +223,7 @@ final class SimulatedBookingSystem {
     public void delete(String bookingId) {
       var range =
           EventRange.newBuilder()
-              .setPersistenceId(PendingSagas.PERSISTENCE_ID_PREFIX + bookingId)
+              .setPersistenceId(PendingSagaReader.PERSISTENCE_ID_PREFIX + bookingId)
               .setToSequenceNumber(Long.MAX_VALUE);
       directory.propose(
           "",
@@ -235,7 +235,7 @@ final class SimulatedBookingSystem {
     }
   }
 
-  BookingAudit.Report audit() {
+  BookingInvariantChecker.Report audit() {
     var booked = new HashSet<String>();
     seatLog
         .readStale(view -> view.seats(BookingTestData.EVENT))
@@ -243,9 +243,11 @@ final class SimulatedBookingSystem {
         .join()
         .stream()
         .filter(seat -> seat.state() == SeatState.BOOKED)
-        .forEach(seat -> booked.add(BookingAudit.seatName(BookingTestData.EVENT, seat.seatId())));
-    return BookingAudit.check(
-        new BookingAudit.AuditInput(
+        .forEach(
+            seat ->
+                booked.add(BookingInvariantChecker.seatName(BookingTestData.EVENT, seat.seatId())));
+    return BookingInvariantChecker.check(
+        new BookingInvariantChecker.AuditInput(
             fakeProvider.payments(),
             Set.copyOf(pendingBookingIds()),
             seatLog

@@ -1,10 +1,10 @@
 package dev.usher.chat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryOutcome;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -20,9 +20,9 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 
 /** A directory in one process, with users, their cards and the journal of the conversations. */
 final class ChatDirectoryFixture {
-  final LocalReplica<DirectoryView> replica =
-      new LocalReplica<>(new GroupId("system"), new DirectoryModel());
-  final Directory directory = new Directory(replica);
+  final LocalReplica<AccountDirectoryView> replica =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
+  final AccountDirectoryClient directory = new AccountDirectoryClient(replica);
 
   ChatDirectoryFixture() {
     addUser("anna");
@@ -84,7 +84,7 @@ final class ChatDirectoryFixture {
 
   private void apply(DirectoryCommand command) {
     var outcome = directory.propose("", Bytes.EMPTY, command, ChatFixture.TIMEOUT);
-    if (!(outcome.toCompletableFuture().join() instanceof DirectoryOutcome.Applied)) {
+    if (!(outcome.toCompletableFuture().join() instanceof AccountDirectoryOutcome.Applied)) {
       throw new AssertionError("refused: " + command);
     }
   }

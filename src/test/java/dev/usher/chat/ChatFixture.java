@@ -1,12 +1,12 @@
 package dev.usher.chat;
 
 import dev.usher.auth.TestPrincipal;
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -16,7 +16,7 @@ import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VisitorInfo;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -36,8 +36,8 @@ final class ChatFixture {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   private static final Languages LANGUAGES = new Languages(LONDON);
 
-  final LocalReplica<SeatView> replica =
-      new LocalReplica<>(new GroupId("seats-0"), new SeatModel());
+  final LocalReplica<SeatGroupView> replica =
+      new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState());
   final SeatGroups seats = new SeatGroups(List.of(replica));
   final FakeBookings bookings = new FakeBookings(seats);
   final ChatDirectoryFixture directory;
@@ -152,7 +152,7 @@ final class ChatFixture {
             .toCompletableFuture()
             .join();
     var request =
-        new Bookings.BookingRequest(
+        new BookingCoordinator.BookingRequest(
             TestPrincipal.customer("other"),
             "other-" + eventId + seatIds,
             eventId,
@@ -164,7 +164,7 @@ final class ChatFixture {
             false,
             BookingRecord.State.STATE_CONFIRMED);
     var result = bookings.commit(request).toCompletableFuture().join();
-    if (!(result instanceof Bookings.Booked)) {
+    if (!(result instanceof BookingCoordinator.Booked)) {
       throw new AssertionError("not booked: " + result);
     }
   }
@@ -195,7 +195,7 @@ final class ChatFixture {
         .join();
   }
 
-  private static long priceOf(SeatView view, String eventId, String seatId) {
+  private static long priceOf(SeatGroupView view, String eventId, String seatId) {
     return view.seat(eventId, seatId).orElseThrow().priceMinor();
   }
 

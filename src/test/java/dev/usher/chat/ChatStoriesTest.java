@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.usher.auth.TestPrincipal;
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.dialogue.DialogueReply;
 import dev.usher.chat.language.IntentId;
 import dev.usher.seats.proto.Refusal;
@@ -178,12 +178,12 @@ class ChatStoriesTest {
       }
     }
 
-    private static Bookings.Result trouble(String reason) {
+    private static BookingCoordinator.Result trouble(String reason) {
       return switch (reason) {
-        case "PAYMENT_UNKNOWN" -> new Bookings.PaymentUnknown("hamlet-fri", "b1");
+        case "PAYMENT_UNKNOWN" -> new BookingCoordinator.PaymentUnknown("hamlet-fri", "b1");
         case "NO_LEADER", "OVERLOADED", "PROVIDER_UNAVAILABLE", "OUTCOME_UNKNOWN" ->
-            new Bookings.Unavailable(reason, "trouble");
-        default -> new Bookings.Refused(Refusal.newBuilder().setReason(reason).build());
+            new BookingCoordinator.Unavailable(reason, "trouble");
+        default -> new BookingCoordinator.Refused(Refusal.newBuilder().setReason(reason).build());
       };
     }
 

@@ -3,8 +3,8 @@ package dev.usher.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestPrincipal;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryState;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import java.time.Duration;
@@ -132,9 +132,11 @@ class ChatbotActorTest {
 
   @Test
   void onlyATurnThatOffersAPaymentReadsTheCards() {
-    var unavailable = new LocalReplica<>(new GroupId("system"), new DirectoryModel());
+    var unavailable = new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
     unavailable.setAvailable(false);
-    var actions = new ActionExecutor(fixture.seats, new Directory(unavailable), fixture.bookings);
+    var actions =
+        new ActionExecutor(
+            fixture.seats, new AccountDirectoryClient(unavailable), fixture.bookings);
     var chat = KIT.spawn(ChatbotActor.create(id, with(actions, fixture.deps.idleTimeout())));
     chat.tell(say("what's on", "1"));
     chat.tell(say("two tickets for the jazz evening", "2"));

@@ -1,6 +1,6 @@
 package dev.usher.chat;
 
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * Books on the seat model as the saga does, without a payment provider. The payment method {@code
  * pm_poor} is declined. The {@code next…} methods change the result of the next call.
  */
-final class FakeBookings implements Bookings {
+final class FakeBookings implements BookingCoordinator {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   private final SeatGroups seats;

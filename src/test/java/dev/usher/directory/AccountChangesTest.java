@@ -1,16 +1,16 @@
 package dev.usher.directory;
 
-import static dev.usher.directory.DirectoryModelFixture.card;
-import static dev.usher.directory.DirectoryModelFixture.disabled;
-import static dev.usher.directory.DirectoryModelFixture.erase;
-import static dev.usher.directory.DirectoryModelFixture.operator;
-import static dev.usher.directory.DirectoryModelFixture.password;
-import static dev.usher.directory.DirectoryModelFixture.renew;
-import static dev.usher.directory.DirectoryModelFixture.roles;
-import static dev.usher.directory.DirectoryModelFixture.session;
-import static dev.usher.directory.DirectoryModelFixture.token;
-import static dev.usher.directory.DirectoryModelFixture.totp;
-import static dev.usher.directory.DirectoryModelFixture.user;
+import static dev.usher.directory.AccountDirectoryStateFixture.card;
+import static dev.usher.directory.AccountDirectoryStateFixture.disabled;
+import static dev.usher.directory.AccountDirectoryStateFixture.erase;
+import static dev.usher.directory.AccountDirectoryStateFixture.operator;
+import static dev.usher.directory.AccountDirectoryStateFixture.password;
+import static dev.usher.directory.AccountDirectoryStateFixture.renew;
+import static dev.usher.directory.AccountDirectoryStateFixture.roles;
+import static dev.usher.directory.AccountDirectoryStateFixture.session;
+import static dev.usher.directory.AccountDirectoryStateFixture.token;
+import static dev.usher.directory.AccountDirectoryStateFixture.totp;
+import static dev.usher.directory.AccountDirectoryStateFixture.user;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The commands that change an account after its creation. */
 class AccountChangesTest {
-  private final DirectoryModelFixture directory = new DirectoryModelFixture();
+  private final AccountDirectoryStateFixture directory = new AccountDirectoryStateFixture();
 
   @Test
   void aNewPasswordEndsAllSessionsButTheOneThatSetIt() {
@@ -57,7 +57,7 @@ class AccountChangesTest {
     var login = login("s1", 1, CheckedCredentials.newBuilder().setVersion(0));
     directory.done(password("ann", "new hash", ""));
 
-    directory.refused(DirectoryReason.CREDENTIALS_INVALID, login);
+    directory.refused(AccountDirectoryRefusalReason.CREDENTIALS_INVALID, login);
     directory.done(login("s1", 1, CheckedCredentials.newBuilder().setVersion(1)));
   }
 
@@ -74,11 +74,13 @@ class AccountChangesTest {
     var credentials = CheckedCredentials.newBuilder().setVersion(1).setTotpStep(100);
 
     directory.done(login("s1", 1, credentials));
-    directory.refused(DirectoryReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
+    directory.refused(AccountDirectoryRefusalReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
     directory.refused(
-        DirectoryReason.TOTP_CODE_INVALID, login("s2", 2, credentials.clone().setTotpStep(99)));
+        AccountDirectoryRefusalReason.TOTP_CODE_INVALID,
+        login("s2", 2, credentials.clone().setTotpStep(99)));
     directory.refused(
-        DirectoryReason.TOTP_CODE_INVALID, login("s2", 2, credentials.clone().clearTotpStep()));
+        AccountDirectoryRefusalReason.TOTP_CODE_INVALID,
+        login("s2", 2, credentials.clone().clearTotpStep()));
     directory.done(login("s2", 2, credentials.setTotpStep(101)));
   }
 
@@ -91,7 +93,7 @@ class AccountChangesTest {
             .setRecoveryCodeSha256(ByteString.copyFrom(token(7).toArray()));
 
     directory.done(login("s1", 1, credentials));
-    directory.refused(DirectoryReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
+    directory.refused(AccountDirectoryRefusalReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
   }
 
   @Test
@@ -123,13 +125,13 @@ class AccountChangesTest {
     directory.done(operator("op", "op@example.org"));
     assertThat(directory.view().hasOperator()).isTrue();
 
-    directory.refused(DirectoryReason.LAST_OPERATOR, roles("op", "CUSTOMER"));
-    directory.refused(DirectoryReason.LAST_OPERATOR, disabled("op", true));
-    directory.refused(DirectoryReason.LAST_OPERATOR, erase("op"));
+    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, roles("op", "CUSTOMER"));
+    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, disabled("op", true));
+    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, erase("op"));
 
     directory.done(roles("ann", "OPERATOR"));
     directory.done(erase("op"));
-    directory.refused(DirectoryReason.LAST_OPERATOR, disabled("ann", true));
+    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, disabled("ann", true));
   }
 
   @Test

@@ -1,19 +1,19 @@
 package dev.usher.directory;
 
-import static dev.usher.directory.DirectoryModelFixture.card;
-import static dev.usher.directory.DirectoryModelFixture.delete;
-import static dev.usher.directory.DirectoryModelFixture.disabled;
-import static dev.usher.directory.DirectoryModelFixture.erase;
-import static dev.usher.directory.DirectoryModelFixture.password;
-import static dev.usher.directory.DirectoryModelFixture.remove;
-import static dev.usher.directory.DirectoryModelFixture.renew;
-import static dev.usher.directory.DirectoryModelFixture.roles;
-import static dev.usher.directory.DirectoryModelFixture.rotatedKey;
-import static dev.usher.directory.DirectoryModelFixture.session;
-import static dev.usher.directory.DirectoryModelFixture.ticketKey;
-import static dev.usher.directory.DirectoryModelFixture.token;
-import static dev.usher.directory.DirectoryModelFixture.totp;
-import static dev.usher.directory.DirectoryModelFixture.user;
+import static dev.usher.directory.AccountDirectoryStateFixture.card;
+import static dev.usher.directory.AccountDirectoryStateFixture.delete;
+import static dev.usher.directory.AccountDirectoryStateFixture.disabled;
+import static dev.usher.directory.AccountDirectoryStateFixture.erase;
+import static dev.usher.directory.AccountDirectoryStateFixture.password;
+import static dev.usher.directory.AccountDirectoryStateFixture.remove;
+import static dev.usher.directory.AccountDirectoryStateFixture.renew;
+import static dev.usher.directory.AccountDirectoryStateFixture.roles;
+import static dev.usher.directory.AccountDirectoryStateFixture.rotatedKey;
+import static dev.usher.directory.AccountDirectoryStateFixture.session;
+import static dev.usher.directory.AccountDirectoryStateFixture.ticketKey;
+import static dev.usher.directory.AccountDirectoryStateFixture.token;
+import static dev.usher.directory.AccountDirectoryStateFixture.totp;
+import static dev.usher.directory.AccountDirectoryStateFixture.user;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -37,12 +37,12 @@ import org.junit.jupiter.api.Test;
 class DirectorySnapshotCodecTest {
   @Property(tries = 100)
   void aRestoredDirectoryIsTheSameAndStaysTheSame(@ForAll long seed) {
-    var directory = new DirectoryModelFixture();
+    var directory = new AccountDirectoryStateFixture();
     var random = new Random(seed);
     for (int i = 0; i < 60; i++) {
       act(directory, random.nextInt(1000), i);
     }
-    var restored = DirectoryModelFixture.restored(directory.model.snapshot(), directory);
+    var restored = AccountDirectoryStateFixture.restored(directory.model.snapshot(), directory);
     assertThat(restored.model.digest()).isEqualTo(directory.model.digest());
 
     for (int i = 60; i < 120; i++) {
@@ -57,12 +57,12 @@ class DirectorySnapshotCodecTest {
 
   @Test
   void theOldestSessionIsStillTheOldest() {
-    var directory = new DirectoryModelFixture();
-    for (int i = 0; i < DirectoryLimits.MAX_SESSIONS_PER_USER; i++) {
+    var directory = new AccountDirectoryStateFixture();
+    for (int i = 0; i < AccountDirectoryLimits.MAX_SESSIONS_PER_USER; i++) {
       // The ids are in reverse order of creation.
       directory.done(session("s" + (999 - i), "ann", i));
     }
-    var restored = DirectoryModelFixture.restored(directory.model.snapshot(), directory);
+    var restored = AccountDirectoryStateFixture.restored(directory.model.snapshot(), directory);
 
     restored.done(session("one-more", "ann", 1000));
 
@@ -74,12 +74,12 @@ class DirectorySnapshotCodecTest {
   void anInvalidPieceIsRefused() {
     var invalid = List.of(Bytes.wrap(new byte[] {(byte) 0xff, 1})).iterator();
 
-    assertThatThrownBy(() -> new DirectoryModel().restore(invalid))
+    assertThatThrownBy(() -> new AccountDirectoryState().restore(invalid))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("not a piece");
   }
 
-  private static void act(DirectoryModelFixture directory, int choice, int i) {
+  private static void act(AccountDirectoryStateFixture directory, int choice, int i) {
     int who = choice % 7;
     switch (choice % 17) {
       case 0 -> propose(directory, user("u" + who, "u" + who + "@example.org"));
@@ -140,11 +140,12 @@ class DirectorySnapshotCodecTest {
                 .setSnapshot(JournalSnapshot.newBuilder().setSequenceNumber(number)));
   }
 
-  private static void propose(DirectoryModelFixture directory, DirectoryCommand.Builder command) {
+  private static void propose(
+      AccountDirectoryStateFixture directory, DirectoryCommand.Builder command) {
     directory.raw(Bytes.wrap(command.build().toByteArray()));
   }
 
-  private static List<Bytes> drain(DirectoryModelFixture directory) {
+  private static List<Bytes> drain(AccountDirectoryStateFixture directory) {
     List<Bytes> drained = new ArrayList<>();
     directory.model.snapshot().forEachRemaining(drained::add);
     return drained;

@@ -28,7 +28,7 @@ record JournalMemory(long state, long snapshot) {
 
   /** Each writes one event of 200 bytes and deletes it, within an hour of log time. */
   static JournalMemory ofFinishedActors(int count) {
-    var model = new DirectoryModel();
+    var model = new AccountDirectoryState();
     long before = usedHeap();
     for (int i = 0; i < count; i++) {
       var id = "booking|0123456789abcdef0123456789" + i;
@@ -60,7 +60,8 @@ record JournalMemory(long state, long snapshot) {
     }
   }
 
-  private static void apply(DirectoryModel model, int index, DirectoryCommand.Builder command) {
+  private static void apply(
+      AccountDirectoryState model, int index, DirectoryCommand.Builder command) {
     model.advance(index, index);
     model.apply(index, index, Bytes.wrap(command.build().toByteArray()));
   }

@@ -28,7 +28,7 @@ class JournalTableTest {
   void whoHasNothingLeftIsForgottenAfterAWhile() {
     append(0, "a", 0, event(1, 10), event(2, 10));
     delete(1000, "a", 2);
-    long memoryMs = DirectoryLimits.EMPTY_JOURNAL_RETENTION.toMillis();
+    long memoryMs = AccountDirectoryLimits.EMPTY_JOURNAL_RETENTION.toMillis();
 
     table.expire(1000 + memoryMs - 1);
     assertThat(table.highestSequenceNumber("a")).isEqualTo(2);
@@ -57,7 +57,7 @@ class JournalTableTest {
             .build());
     assertThat(reasonOf(append(1000, "b", 0, event(1, 11)))).isEqualTo("JOURNAL_CONFLICT");
 
-    table.expire(1000 + DirectoryLimits.SHORT_LIVED_JOURNAL_RETENTION.toMillis());
+    table.expire(1000 + AccountDirectoryLimits.SHORT_LIVED_JOURNAL_RETENTION.toMillis());
 
     assertThat(table.highestSequenceNumber("a")).isOne();
     assertThat(table.highestSequenceNumber("b")).isZero();
@@ -127,19 +127,20 @@ class JournalTableTest {
 
     assertThat(table.pendingActors("saga|", 9))
         .containsExactly(
-            open("saga|a"), new DirectoryView.JournalView.PendingActor("saga|e", List.of("home")));
+            open("saga|a"),
+            new AccountDirectoryView.JournalView.PendingActor("saga|e", List.of("home")));
     append(700, "saga|a", 0, event(2, 10));
     assertThat(table.pendingActors("saga|", 9)).last().isEqualTo(open("saga|a"));
     assertThat(table.pendingActors("saga|", 1)).hasSize(1);
   }
 
-  private static DirectoryView.JournalView.PendingActor open(String id) {
-    return new DirectoryView.JournalView.PendingActor(id, List.of());
+  private static AccountDirectoryView.JournalView.PendingActor open(String id) {
+    return new AccountDirectoryView.JournalView.PendingActor(id, List.of());
   }
 
   @Test
   void anActorHasNoMoreEventsThanItMay() {
-    int limit = DirectoryLimits.MAX_JOURNAL_EVENTS_PER_ID;
+    int limit = AccountDirectoryLimits.MAX_JOURNAL_EVENTS_PER_ID;
     append(
         0,
         "a",
@@ -155,7 +156,7 @@ class JournalTableTest {
   void theJournalHasNoMoreBytesThanItMay() {
     int size = 200_000;
     var large = event(1, size);
-    long fits = DirectoryLimits.MAX_JOURNAL_BYTES / (size + 1_000);
+    long fits = AccountDirectoryLimits.MAX_JOURNAL_BYTES / (size + 1_000);
     for (int i = 0; i < fits; i++) {
       assertThat(append(0, "a" + i, 0, large).hasDone()).isTrue();
     }
@@ -165,7 +166,7 @@ class JournalTableTest {
     }
 
     assertThat(reasonOf(last)).isEqualTo("JOURNAL_FULL");
-    assertThat(table.bytes()).isLessThanOrEqualTo(DirectoryLimits.MAX_JOURNAL_BYTES);
+    assertThat(table.bytes()).isLessThanOrEqualTo(AccountDirectoryLimits.MAX_JOURNAL_BYTES);
   }
 
   @Test
@@ -177,7 +178,8 @@ class JournalTableTest {
       conversations++;
     }
 
-    assertThat(table.bytes()).isLessThanOrEqualTo(DirectoryLimits.MAX_EXPIRING_JOURNAL_BYTES);
+    assertThat(table.bytes())
+        .isLessThanOrEqualTo(AccountDirectoryLimits.MAX_EXPIRING_JOURNAL_BYTES);
     assertThat(append(0, "saga", 0, large).hasDone()).isTrue();
     table.expire(1_000);
     assertThat(append(1_000, "chat", 1_000, large).hasDone()).isTrue();
@@ -190,7 +192,8 @@ class JournalTableTest {
     assertThat(reasonOf(append(0, "a", 0, event(0, 1)))).isEqualTo("MALFORMED_COMMAND");
     assertThat(reasonOf(append(0, "a", 0, event(2, 1), event(2, 1))))
         .isEqualTo("MALFORMED_COMMAND");
-    assertThat(reasonOf(append(0, "a", 0, event(1, DirectoryLimits.MAX_JOURNAL_EVENT_BYTES))))
+    assertThat(
+            reasonOf(append(0, "a", 0, event(1, AccountDirectoryLimits.MAX_JOURNAL_EVENT_BYTES))))
         .isEqualTo("MALFORMED_COMMAND");
   }
 

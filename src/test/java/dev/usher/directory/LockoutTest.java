@@ -1,6 +1,6 @@
 package dev.usher.directory;
 
-import static dev.usher.directory.DirectoryModelFixture.session;
+import static dev.usher.directory.AccountDirectoryStateFixture.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.directory.proto.DirectoryCommand;
@@ -9,7 +9,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class LockoutTest {
-  private final DirectoryModelFixture directory = new DirectoryModelFixture();
+  private final AccountDirectoryStateFixture directory = new AccountDirectoryStateFixture();
 
   @Test
   void fourFailuresAreFreeAndTheFifthLocksForASecond() {
@@ -48,7 +48,7 @@ class LockoutTest {
   void noSessionBeginsDuringALockout() {
     directory.fail(5);
 
-    directory.refused(DirectoryReason.LOGIN_THROTTLED, session("s1", "ann", 1));
+    directory.refused(AccountDirectoryRefusalReason.LOGIN_THROTTLED, session("s1", "ann", 1));
     directory.advanceTime(Duration.ofSeconds(1));
     directory.done(session("s1", "ann", 1));
   }
@@ -73,7 +73,7 @@ class LockoutTest {
   @Test
   void aFailureOfAnUnknownAccountIsNotFound() {
     directory.refused(
-        DirectoryReason.RESOURCE_NOT_FOUND,
+        AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND,
         DirectoryCommand.newBuilder()
             .setRecordLoginFailure(RecordLoginFailure.newBuilder().setUserId("nobody")));
   }

@@ -7,9 +7,9 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.usher.tools.demo.WebDemo;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,9 +60,9 @@ class DemoPageIT {
    *
    * @param id of the event and its venue
    */
-  static SaleScenario saleOfTheatre(EndToEndFixture fixture, String id) throws IOException {
+  static SaleClusterFixture saleOfTheatre(EndToEndFixture fixture, String id) throws IOException {
     var sale = fixture.sale();
-    var organizer = new Organizer(sale.operator());
+    var organizer = new OrganizerClient(sale.operator());
     var plan = Files.readAllBytes(Path.of("conf", "venues", "theatre.json"));
     var event =
         organizer.publish(
@@ -71,7 +71,7 @@ class DemoPageIT {
             organizer.importVenue(id, plan),
             sale.price(),
             Instant.now().truncatedTo(ChronoUnit.DAYS).plus(Duration.ofDays(90).plusHours(19)));
-    return new SaleScenario(
+    return new SaleClusterFixture(
         sale.cluster(),
         sale.channels(),
         sale.anonymous(),

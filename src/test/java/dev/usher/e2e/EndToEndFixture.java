@@ -21,7 +21,7 @@ import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -58,11 +58,11 @@ final class EndToEndFixture implements AutoCloseable {
 
   private final LocalCluster cluster;
   private final Thread onExit;
-  private final SaleScenario sale;
+  private final SaleClusterFixture sale;
   private final List<Buyer> sharedBuyers = new ArrayList<>();
   private int nextSeat;
 
-  private EndToEndFixture(LocalCluster cluster, Thread onExit, SaleScenario sale) {
+  private EndToEndFixture(LocalCluster cluster, Thread onExit, SaleClusterFixture sale) {
     this.cluster = cluster;
     this.onExit = onExit;
     this.sale = sale;
@@ -98,7 +98,7 @@ final class EndToEndFixture implements AutoCloseable {
     try {
       cluster.start(progress -> {});
       return new EndToEndFixture(
-          cluster, onExit, SaleScenario.open(cluster, plan(), Amounts.parse("45", "EUR")));
+          cluster, onExit, SaleClusterFixture.open(cluster, plan(), Amounts.parse("45", "EUR")));
     } catch (RuntimeException e) {
       cluster.close();
       throw e;
@@ -121,7 +121,7 @@ final class EndToEndFixture implements AutoCloseable {
     }
   }
 
-  SaleScenario sale() {
+  SaleClusterFixture sale() {
     return sale;
   }
 

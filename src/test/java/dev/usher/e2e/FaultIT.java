@@ -17,9 +17,9 @@ import dev.usher.cli.term.Amounts;
 import dev.usher.raft.log.FaultInjection;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -70,7 +70,7 @@ class FaultIT {
   private final List<Path> mounts = new ArrayList<>();
   private ClusterLayout layout;
   private LocalCluster cluster;
-  private SaleScenario scenario;
+  private SaleClusterFixture scenario;
   private UsherClient operator;
 
   @BeforeAll
@@ -99,7 +99,7 @@ class FaultIT {
             LIMIT);
     cluster.start(progress -> {});
     byte[] plan = Files.readAllBytes(Path.of("conf", "venues", "playhouse.json"));
-    scenario = SaleScenario.open(cluster, plan, Amounts.parse("45", "EUR"));
+    scenario = SaleClusterFixture.open(cluster, plan, Amounts.parse("45", "EUR"));
     operator = scenario.operator().withDeadline(LIMIT);
   }
 
@@ -242,7 +242,7 @@ class FaultIT {
    */
   private void useUpLogFile(BooleanSupplier until) {
     byte[] plan = SeatSupply.ArenaPlan.of(100, 50);
-    var organizer = new Organizer(operator);
+    var organizer = new OrganizerClient(operator);
     long end = System.nanoTime() + LIMIT.toNanos();
     for (int i = 0; !until.getAsBoolean(); i++) {
       assertThat(System.nanoTime()).as("another node leads in time").isLessThan(end);

@@ -23,7 +23,7 @@ import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -65,7 +65,7 @@ class GrowthIT {
   private final List<Booking> acknowledged = Collections.synchronizedList(new ArrayList<>());
   private final AtomicInteger nextSeat = new AtomicInteger();
   private LocalCluster cluster;
-  private SaleScenario sale;
+  private SaleClusterFixture sale;
   private UsherClient operator;
   private List<Buyer> buyers;
   private List<Seat> seats;
@@ -79,7 +79,7 @@ class GrowthIT {
             START_LIMIT);
     cluster.start(progress -> {});
     byte[] plan = Files.readAllBytes(Path.of("conf", "venues", "playhouse.json"));
-    sale = SaleScenario.open(cluster, plan, Amounts.parse("45", "EUR"));
+    sale = SaleClusterFixture.open(cluster, plan, Amounts.parse("45", "EUR"));
     operator = sale.operator().withDeadline(LIMIT).withAttemptTimeout(Duration.ofSeconds(20));
     buyers = sale.buyers(BUYERS, TestCard.OK.card());
     seats = sale.seats();

@@ -16,7 +16,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.booking.v1.Seat;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -515,7 +515,7 @@ class PageIT {
 
   /** Returns the name of a new event with 20,000 seats. */
   private static String publishArena(EndToEndFixture fixture, String id) {
-    var organizer = new Organizer(fixture.sale().operator());
+    var organizer = new OrganizerClient(fixture.sale().operator());
     var venue = organizer.importVenue(id, arena());
     var start = Instant.now().plus(Duration.ofDays(9));
     return organizer.publish(id, "Cup final", venue, fixture.sale().price(), start).getName();

@@ -8,7 +8,7 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.NodeChannels;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.ProcessLauncher;
@@ -77,7 +77,7 @@ class SnapshotIT {
   private static Optional<Set<String>> bookedSeats(UsherClient visitor, String event) {
     try {
       return Optional.of(
-          Pagination.seats(visitor, event, false).stream()
+          PageFetcher.seats(visitor, event, false).stream()
               .filter(seat -> seat.getState() == Seat.State.STATE_BOOKED)
               .map(Seat::getName)
               .collect(Collectors.toSet()));

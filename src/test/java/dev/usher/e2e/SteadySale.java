@@ -9,13 +9,13 @@ import dev.usher.api.cluster.v1.VerifyConsistencyRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.cli.client.CallFailedException;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.tools.scenario.Buyer;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.tools.scenario.SeatSupply;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +36,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * afterwards.
  */
 final class SteadySale implements AutoCloseable {
-  private final SaleScenario scenario;
+  private final SaleClusterFixture scenario;
   private final UsherClient operator;
   private final Duration limit;
   private final Duration pause;
@@ -55,13 +55,17 @@ final class SteadySale implements AutoCloseable {
    * @param pause between two bookings of a buyer, so that they leave the machine time for the nodes
    */
   SteadySale(
-      SaleScenario scenario, UsherClient operator, int buyers, Duration limit, Duration pause) {
+      SaleClusterFixture scenario,
+      UsherClient operator,
+      int buyers,
+      Duration limit,
+      Duration pause) {
     this.scenario = scenario;
     this.operator = operator;
     this.limit = limit;
     this.pause = pause;
     capturesBefore = scenario.ledgerTotals().captures();
-    seats = SeatSupply.open(new Organizer(operator), scenario.price(), 1000);
+    seats = SeatSupply.open(new OrganizerClient(operator), scenario.price(), 1000);
     for (Buyer buyer : scenario.buyers(buyers, TestCard.OK.card())) {
       threads.execute(() -> book(buyer));
     }
@@ -155,7 +159,7 @@ final class SteadySale implements AutoCloseable {
   void assertSeatsAndMoneyAgree() {
     sold.forEach(
         (event, names) ->
-            assertThat(Pagination.seats(operator, event, false))
+            assertThat(PageFetcher.seats(operator, event, false))
                 .filteredOn(seat -> seat.getState() == Seat.State.STATE_BOOKED)
                 .extracting(Seat::getName)
                 .containsExactlyInAnyOrderElementsOf(names));

@@ -26,7 +26,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
 import java.net.URI;
@@ -80,7 +80,7 @@ class UpgradeIT {
   private ClusterLayout layout;
   private LocalCluster oldRelease;
   private LocalCluster newRelease;
-  private SaleScenario sale;
+  private SaleClusterFixture sale;
   private UsherClient operator;
 
   @BeforeEach
@@ -108,7 +108,7 @@ class UpgradeIT {
     oldRelease.startNodes(progress -> {});
     awaitFirstLogin();
     byte[] plan = Files.readAllBytes(Path.of("conf", "venues", "playhouse.json"));
-    sale = SaleScenario.open(oldRelease, plan, Amounts.parse("45", "EUR"));
+    sale = SaleClusterFixture.open(oldRelease, plan, Amounts.parse("45", "EUR"));
     operator = sale.operator().withDeadline(LIMIT).withAttemptTimeout(Duration.ofSeconds(40));
   }
 

@@ -69,7 +69,7 @@ class DrainControlTest {
   @Test
   void aNodeWhoseHeapIsFullRefusesWhatAddsToTheState() throws Exception {
     var heap = new AtomicLong(700);
-    var limited = new DrainControl(new HeapLimit(heap::get, 1_000));
+    var limited = new DrainControl(new HeapPressureGuard(heap::get, 1_000));
     assertThat(isServed(limited, "CreateBooking")).isTrue();
 
     heap.set(800);
@@ -96,7 +96,7 @@ class DrainControlTest {
 
   @Test
   void theHeapOfThisProcessIsNotFull() {
-    var limit = HeapLimit.ofProcess();
+    var limit = HeapPressureGuard.ofProcess();
 
     assertThat(limit.usedBytes().getAsLong()).isBetween(0L, limit.maxHeapBytes());
     assertThat(limit.refuses("/" + BookingService.name + "/CreateBooking")).isFalse();

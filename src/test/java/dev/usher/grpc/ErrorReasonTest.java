@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.rpc.Code;
 import com.google.rpc.RetryInfo;
-import dev.usher.directory.DirectoryReason;
+import dev.usher.directory.AccountDirectoryRefusalReason;
 import dev.usher.replica.ProposalOutcome;
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,14 +43,14 @@ class ErrorReasonTest {
           "REQ_MORE");
 
   @ParameterizedTest
-  @EnumSource(SeatReason.class)
-  void everyReasonOfTheSeatsHasACode(SeatReason reason) {
+  @EnumSource(SeatRefusalReason.class)
+  void everyReasonOfTheSeatsHasACode(SeatRefusalReason reason) {
     assertThat(ErrorReason.of(reason.name())).isPresent();
   }
 
   @ParameterizedTest
-  @EnumSource(DirectoryReason.class)
-  void everyReasonOfTheDirectoryHasACode(DirectoryReason reason) {
+  @EnumSource(AccountDirectoryRefusalReason.class)
+  void everyReasonOfTheDirectoryHasACode(AccountDirectoryRefusalReason reason) {
     assertThat(ErrorReason.of(reason.name())).isPresent();
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.audit.AuditLogs;
-import dev.usher.grpc.limit.CallLimits;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.trace.CallTracer;
@@ -34,8 +34,8 @@ class ExpensiveCallsTest {
 
   private final AtomicLong nanos = new AtomicLong();
   private final CompletableFuture<Boolean> running = new CompletableFuture<>();
-  private final CallLimits limits =
-      new CallLimits(
+  private final CallLimiter limits =
+      new CallLimiter(
           LimitSettings.from(
               ConfigFactory.parseString("calls-per-address = 2")
                   .withFallback(

@@ -2,9 +2,9 @@ package dev.usher.journal;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -26,16 +26,16 @@ final class JournalFixture {
               """)
           .withFallback(ConfigFactory.load());
 
-  final LocalReplica<DirectoryView> replica =
-      new LocalReplica<>(new GroupId("system"), new DirectoryModel());
-  final Directory directory = new Directory(replica);
+  final LocalReplica<AccountDirectoryView> replica =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
+  final AccountDirectoryClient directory = new AccountDirectoryClient(replica);
 
   /** A new actor system with the same directory, like another node or a restarted one. */
   ActorSystem<Void> system(String name) {
     return system(name, CONFIG, directory);
   }
 
-  static ActorSystem<Void> system(String name, Config config, Directory directory) {
+  static ActorSystem<Void> system(String name, Config config, AccountDirectoryClient directory) {
     return Adapter.toTyped(
         org.apache.pekko.actor.ActorSystem.create(
             name,

@@ -2,8 +2,8 @@ package dev.usher.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.replica.statemachine.HeldReplica;
 import java.time.Duration;
 import java.util.List;
@@ -33,9 +33,10 @@ class JournalOrderTest {
   private static final Duration SILENCE = Duration.ofMillis(100);
 
   private static final JournalFixture store = new JournalFixture();
-  private static final HeldReplica<DirectoryView> slowLog = new HeldReplica<>(store.replica);
+  private static final HeldReplica<AccountDirectoryView> slowLog = new HeldReplica<>(store.replica);
   private static final ActorSystem system =
-      JournalFixture.system("order", JournalFixture.CONFIG, new Directory(slowLog)).classicSystem();
+      JournalFixture.system("order", JournalFixture.CONFIG, new AccountDirectoryClient(slowLog))
+          .classicSystem();
 
   private final ActorRef journal =
       Persistence.get(system)

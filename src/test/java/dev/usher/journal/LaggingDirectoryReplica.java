@@ -1,7 +1,7 @@
 package dev.usher.journal;
 
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
@@ -15,18 +15,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A replica on a node that lags behind until the next linearizable read. */
-final class LaggingDirectoryReplica implements Replica<DirectoryView> {
-  private final LocalReplica<DirectoryView> log;
-  private volatile LocalReplica<DirectoryView> local;
+final class LaggingDirectoryReplica implements Replica<AccountDirectoryView> {
+  private final LocalReplica<AccountDirectoryView> log;
+  private volatile LocalReplica<AccountDirectoryView> local;
 
-  LaggingDirectoryReplica(LocalReplica<DirectoryView> log) {
+  LaggingDirectoryReplica(LocalReplica<AccountDirectoryView> log) {
     this.log = log;
     this.local = log;
   }
 
   /** Later writes do not reach the local replica. */
   void startLagging() {
-    local = log.copy(new DirectoryModel());
+    local = log.copy(new AccountDirectoryState());
   }
 
   @Override
@@ -35,13 +35,13 @@ final class LaggingDirectoryReplica implements Replica<DirectoryView> {
   }
 
   @Override
-  public <R> CompletionStage<R> read(Function<DirectoryView, R> query, Duration timeout) {
+  public <R> CompletionStage<R> read(Function<AccountDirectoryView, R> query, Duration timeout) {
     local = log;
     return log.read(query, timeout);
   }
 
   @Override
-  public <R> CompletionStage<R> readStale(Function<DirectoryView, R> query) {
+  public <R> CompletionStage<R> readStale(Function<AccountDirectoryView, R> query) {
     return local.readStale(query);
   }
 

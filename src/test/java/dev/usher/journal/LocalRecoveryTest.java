@@ -1,7 +1,7 @@
 package dev.usher.journal;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -30,7 +30,7 @@ class LocalRecoveryTest {
               "here",
               ConfigFactory.parseString("usher.journal.local-recovery = [\"local|\"]")
                   .withFallback(JournalFixture.CONFIG),
-              new Directory(replica)));
+              new AccountDirectoryClient(replica)));
 
   @BeforeEach
   void startLagging() {

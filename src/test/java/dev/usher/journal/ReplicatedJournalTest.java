@@ -2,7 +2,7 @@ package dev.usher.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.directory.DirectoryLimits;
+import dev.usher.directory.AccountDirectoryLimits;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -108,7 +108,7 @@ class ReplicatedJournalTest {
 
   @Test
   void anEventThatIsTooBigIsRejected() {
-    var big = "x".repeat(DirectoryLimits.MAX_JOURNAL_EVENT_BYTES);
+    var big = "x".repeat(AccountDirectoryLimits.MAX_JOURNAL_EVENT_BYTES);
 
     var rejected = (WriteMessageRejected) tell(List.of(event(6, big))).getFirst();
 

@@ -2,7 +2,7 @@ package dev.usher.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.directory.DirectoryLimits;
+import dev.usher.directory.AccountDirectoryLimits;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.actor.ActorRef;
@@ -111,7 +111,9 @@ class ReplicatedSnapshotStoreTest {
   @Test
   void oneThatIsTooBigOrNotSerializableFailsAndChangesNothing() {
     for (var bad :
-        new Object[] {new Object(), "x".repeat(DirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES)}) {
+        new Object[] {
+          new Object(), "x".repeat(AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOT_BYTES)
+        }) {
       snapshots.tell(new SaveSnapshot(new SnapshotMetadata(id, 20, 0), bad), probe.getRef());
       probe.expectMsgClass(SaveSnapshotFailure.class);
     }
@@ -121,7 +123,7 @@ class ReplicatedSnapshotStoreTest {
 
   @Test
   void beyondTheLimitOneMoreFails() {
-    for (int i = 6; i <= DirectoryLimits.MAX_JOURNAL_SNAPSHOTS_PER_ID; i++) {
+    for (int i = 6; i <= AccountDirectoryLimits.MAX_JOURNAL_SNAPSHOTS_PER_ID; i++) {
       save(i + 9, "s-" + i);
     }
     snapshots.tell(new SaveSnapshot(new SnapshotMetadata(id, 99, 0), "more"), probe.getRef());

@@ -3,8 +3,8 @@ package dev.usher.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.GroupId;
-import dev.usher.seats.SeatView.SettlementBacklog;
-import dev.usher.seats.SeatView.SettlementKind;
+import dev.usher.seats.SeatGroupView.SettlementBacklog;
+import dev.usher.seats.SeatGroupView.SettlementKind;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -97,7 +97,7 @@ class TracedNodeTest {
       var anonymous = UsherClient.of(channels, Duration.ofMinutes(1));
       var buyer = Buyer.create(anonymous, EMAIL, "Ada", TestCard.OK.card());
       var organizer =
-          new Organizer(
+          new OrganizerClient(
               Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword()));
       var venue =
           organizer.importVenue(

@@ -1,8 +1,8 @@
 package dev.usher.seats;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.captured;
-import static dev.usher.seats.state.SeatModelFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.captured;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -12,8 +12,8 @@ import dev.usher.replica.statemachine.HeldReplica;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.state.SeatModel;
-import dev.usher.seats.state.SeatModelFixture;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,15 +21,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SeatGroupsTest {
-  private final LocalReplica<SeatView> log =
-      new LocalReplica<>(new GroupId("seats-0"), new SeatModel());
-  private final HeldReplica<SeatView> slowLog = new HeldReplica<>(log);
+  private final LocalReplica<SeatGroupView> log =
+      new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState());
+  private final HeldReplica<SeatGroupView> slowLog = new HeldReplica<>(log);
   private final SeatGroups groups = new SeatGroups(List.of(slowLog));
 
   @BeforeEach
   void fourBookings() {
-    propose("1", SeatModelFixture.event(EVENT)).join();
-    propose("2", SeatModelFixture.publish(EVENT)).join();
+    propose("1", SeatGroupStateFixture.event(EVENT)).join();
+    propose("2", SeatGroupStateFixture.publish(EVENT)).join();
     for (int i = 1; i <= 4; i++) {
       propose("", commit("b" + i, "ann", 2500, "a-" + i)).join();
     }
@@ -52,12 +52,12 @@ class SeatGroupsTest {
     assertThat(bookingOf(second)).isEqualTo("b2");
     assertThat(bookingOf(last)).isEqualTo("b4");
     assertThat(((SeatOutcome.Refused) wrong.join()).refusal().getReason())
-        .isEqualTo(SeatReason.CAPTURE_MISMATCH.name());
+        .isEqualTo(SeatRefusalReason.CAPTURE_MISMATCH.name());
   }
 
   @Test
   void idempotentCommandsLeaveNoResultAndAnotherOrderIsARejectionLikeAReusedKey() {
-    var order = SeatModelFixture.commitOf("b9", "ann", 2500, b -> b.addSeatIds("a-5"));
+    var order = SeatGroupStateFixture.commitOf("b9", "ann", 2500, b -> b.addSeatIds("a-5"));
     order.getCommitBookingBuilder().setOrderDigest(digest("one"));
     var first = propose("key", order).join();
     var again = propose("key", order).join();

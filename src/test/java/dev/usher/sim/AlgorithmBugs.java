@@ -1,7 +1,7 @@
 package dev.usher.sim;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeCondition;
@@ -68,7 +68,7 @@ final class AlgorithmBugs {
     Input changed = input;
     if (input
         instanceof
-        Input.Received(NodeId from, DirectoryId directory, Message.VoteRequest request)) {
+        Input.Received(NodeId from, DataDirectoryId directory, Message.VoteRequest request)) {
       changed =
           new Input.Received(
               from,
@@ -77,7 +77,7 @@ final class AlgorithmBugs {
                   request.term(), Long.MAX_VALUE, Long.MAX_VALUE, request.transfer()));
     } else if (input
         instanceof
-        Input.Received(NodeId from, DirectoryId directory, Message.PreVoteRequest request)) {
+        Input.Received(NodeId from, DataDirectoryId directory, Message.PreVoteRequest request)) {
       changed =
           new Input.Received(
               from,
@@ -101,7 +101,7 @@ final class AlgorithmBugs {
     Input changed = input;
     if (input
             instanceof
-            Input.Received(NodeId from, DirectoryId directory, Message.AppendSucceeded response)
+            Input.Received(NodeId from, DataDirectoryId directory, Message.AppendSucceeded response)
         && response.term() == memory.core.status().term()) {
       changed =
           new Input.Received(

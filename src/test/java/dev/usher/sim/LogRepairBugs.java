@@ -1,6 +1,6 @@
 package dev.usher.sim;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeId;
@@ -29,7 +29,7 @@ final class LogRepairBugs {
     List<Output> outputs = new ArrayList<>();
     if (input
             instanceof
-            Input.Received(NodeId from, DirectoryId directory, Message.AppendRequest request)
+            Input.Received(NodeId from, DataDirectoryId directory, Message.AppendRequest request)
         && request.entries().isEmpty()) {
       outputs.addAll(
           memory.core.step(

@@ -1,6 +1,6 @@
 package dev.usher.sim;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.Message;
@@ -243,7 +243,10 @@ public enum Mutant {
       }
       if (input
               instanceof
-              Input.Received(NodeId from, DirectoryId directory, Message.AppendSucceeded response)
+              Input.Received(
+                  NodeId from,
+                  DataDirectoryId directory,
+                  Message.AppendSucceeded response)
           && response.term() == term) {
         matches.merge(from, response.matchIndex(), Math::max);
       }

@@ -1,6 +1,6 @@
 package dev.usher.sim;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.Output;
 import dev.usher.raft.RecoveredState;
 import dev.usher.raft.SnapshotMeta;
@@ -34,7 +34,7 @@ final class RealLog {
   private WriteAheadLog log;
   private boolean failed;
 
-  RealLog(DirectoryId directory, int segmentBytes) {
+  RealLog(DataDirectoryId directory, int segmentBytes) {
     this.segmentBytes = segmentBytes;
     try {
       disk.writeAtomically(

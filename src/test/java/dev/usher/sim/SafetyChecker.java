@@ -3,7 +3,7 @@ package dev.usher.sim;
 import static dev.usher.sim.SimulationFailure.check;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.Message;
@@ -307,7 +307,7 @@ final class SafetyChecker {
   static final class StepDownRule {
     private static final long RECENT_US = 100_000;
 
-    private record Response(DirectoryId directory, long timeUs) {}
+    private record Response(DataDirectoryId directory, long timeUs) {}
 
     private final SimulatedNode node;
     private final Map<NodeId, Response> responses = new HashMap<>();
@@ -345,7 +345,7 @@ final class SafetyChecker {
           .filter(member -> members.isVoter(member) && !member.equals(node.id))
           .allMatch(
               voter ->
-                  responses.get(voter) instanceof Response(DirectoryId directory, long timeUs)
+                  responses.get(voter) instanceof Response(DataDirectoryId directory, long timeUs)
                       && members.recognizes(voter, directory)
                       && nowUs - timeUs < RECENT_US);
     }

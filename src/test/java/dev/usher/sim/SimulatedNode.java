@@ -1,7 +1,7 @@
 package dev.usher.sim;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.Input;
@@ -65,7 +65,7 @@ final class SimulatedNode {
   }
 
   /** What a node tells when it connects to another. */
-  record Hello(NodeId from, DirectoryId directory, HistoryId history) {}
+  record Hello(NodeId from, DataDirectoryId directory, HistoryId history) {}
 
   private static final long WALL_START_MS = 1_700_000_000_000L;
   private static final long TIME_ADVANCE_INTERVAL_US = 250_000;
@@ -137,7 +137,8 @@ final class SimulatedNode {
     boolean isFounder = founders.contains(id);
     return parameters
         .settings(id, isFounder ? founders : new TreeSet<>())
-        .withDirectory(isFounder ? DirectoryId.ofFounder(disk) : DirectoryId.ofJoiner(disk));
+        .withDirectory(
+            isFounder ? DataDirectoryId.ofFounder(disk) : DataDirectoryId.ofJoiner(disk));
   }
 
   private RealLog newLog() {
@@ -157,7 +158,7 @@ final class SimulatedNode {
             : engine.configuration().recognizes(caller.from(), caller.directory()));
   }
 
-  DirectoryId directory() {
+  DataDirectoryId directory() {
     return settings.directory();
   }
 

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Appends records to files of JSON lines. Each line has the SHA-256 of the line before it, so a
- * changed or missing line is detected ({@link AuditCheck}).
+ * changed or missing line is detected ({@link AuditLogVerification}).
  *
  * <p>No record is dropped: callers {@linkplain #reserve reserve} a place before they act, and are
  * refused when there is none, or when the disk cannot be written. A writer thread appends the
@@ -230,7 +230,8 @@ public final class AuditLog implements AutoCloseable {
         }
         if (!lines.isEmpty()) {
           int start = lines.lastIndexOf('\n', lines.length() - 2) + 1;
-          files.previousSha256 = AuditCheck.sha256(lines.substring(start, lines.length() - 1));
+          files.previousSha256 =
+              AuditLogVerification.sha256(lines.substring(start, lines.length() - 1));
         }
       }
       // A line that was cut off by a crash was never acknowledged.
@@ -281,7 +282,7 @@ public final class AuditLog implements AutoCloseable {
       while (count < records.size() && bytes + text.length() < maxBytes) {
         var line = records.get(count).record().json(previous);
         text.append(line).append('\n');
-        previous = AuditCheck.sha256(line);
+        previous = AuditLogVerification.sha256(line);
         count++;
       }
       var encoded = ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.ISO_8859_1));

@@ -1,11 +1,11 @@
 package dev.usher.booking.audit;
 
-import dev.usher.booking.BookingBackend;
-import dev.usher.booking.PendingSagas;
-import dev.usher.booking.audit.BookingAudit.AuditInput;
-import dev.usher.booking.audit.BookingAudit.Difference;
-import dev.usher.booking.audit.BookingAudit.Promise;
-import dev.usher.booking.audit.BookingAudit.Report;
+import dev.usher.booking.BookingDependencies;
+import dev.usher.booking.PendingSagaReader;
+import dev.usher.booking.audit.BookingInvariantChecker.AuditInput;
+import dev.usher.booking.audit.BookingInvariantChecker.Difference;
+import dev.usher.booking.audit.BookingInvariantChecker.Promise;
+import dev.usher.booking.audit.BookingInvariantChecker.Report;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup.BookingName;
 import dev.usher.payment.PaymentProvider;
@@ -15,9 +15,9 @@ import dev.usher.payment.PaymentProvider.Page;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.SeatState;
 import dev.usher.seats.proto.BookingRecord;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,10 +38,11 @@ import java.util.stream.Collectors;
 
 /**
  * Reads payments, pending sagas, bookings and seats page by page and compares them with {@link
- * BookingAudit}: the seats event by event, the payments in the parts of an {@link AuditFile}. Only
- * one event or part is in memory at a time. Data may change while it is read, so a difference is
- * reported only if a second run finds it as well. A recent authorization counts as a pending saga:
- * its saga may run on any node, without a record in the journal. Safe for any thread.
+ * BookingInvariantChecker}: the seats event by event, the payments in the parts of an {@link
+ * ReconciliationSpillFile}. Only one event or part is in memory at a time. Data may change while it
+ * is read, so a difference is reported only if a second run finds it as well. A recent
+ * authorization counts as a pending saga: its saga may run on any node, without a record in the
+ * journal. Safe for any thread.
  */
 public final class PaymentReconciliation {
   private static final int PAYMENTS_PER_PAGE = 100;
@@ -60,7 +61,7 @@ public final class PaymentReconciliation {
   private final SeatGroups seats;
   private final PaymentProvider payments;
   private final Duration timeout;
-  private final PendingSagas sagas;
+  private final PendingSagaReader sagas;
   private final OrphanAuthorizationCleanup orphans;
   private final Path directory;
 
@@ -72,8 +73,8 @@ public final class PaymentReconciliation {
    * @param directory for a temporary file with the payments and bookings
    */
   public PaymentReconciliation(
-      BookingBackend backend,
-      PendingSagas sagas,
+      BookingDependencies backend,
+      PendingSagaReader sagas,
       OrphanAuthorizationCleanup orphans,
       Path directory) {
     this.seats = backend.seats();
@@ -153,12 +154,12 @@ public final class PaymentReconciliation {
   }
 
   private Report readAndCompare(long sinceMs, BooleanSupplier isExpired) {
-    try (var file = AuditFile.create(directory)) {
+    try (var file = ReconciliationSpillFile.create(directory)) {
       var comparison = new Comparison(file);
       readPayments(sinceMs, isExpired, comparison::addPayment);
       var pending =
           await(sagas.list(MAX_SAGAS)).stream()
-              .map(PendingSagas.PendingSaga::bookingId)
+              .map(PendingSagaReader.PendingSaga::bookingId)
               .collect(Collectors.toSet());
       seats.all().forEach(group -> comparison.readGroup(group, isExpired));
       return comparison.finish(pending, sinceMs);
@@ -198,7 +199,7 @@ public final class PaymentReconciliation {
 
   /** One comparison of everything: counts what it reads, and collects the differences. */
   private final class Comparison {
-    private final AuditFile file;
+    private final ReconciliationSpillFile file;
     private final List<Difference> differences = new ArrayList<>();
 
     /** Bookings with a recent authorization: their sagas may still run, on any node. */
@@ -210,7 +211,7 @@ public final class PaymentReconciliation {
     private int pendingSettlementCount;
     private int omittedCount;
 
-    Comparison(AuditFile file) {
+    Comparison(ReconciliationSpillFile file) {
       this.file = file;
     }
 
@@ -223,11 +224,12 @@ public final class PaymentReconciliation {
     }
 
     /** Reads the bookings, which are sorted by event, and compares each event's with its seats. */
-    void readGroup(Replica<SeatView> group, BooleanSupplier isExpired) {
+    void readGroup(Replica<SeatGroupView> group, BooleanSupplier isExpired) {
       List<String> eventIds =
           await(
               group.read(
-                  view -> view.events().stream().map(SeatView.Event::eventId).toList(), timeout));
+                  view -> view.events().stream().map(SeatGroupView.Event::eventId).toList(),
+                  timeout));
       var eventsWithoutBookings = new TreeSet<>(eventIds);
       var sold = new ArrayList<BookingRecord>();
       var last = BookingRecord.getDefaultInstance();
@@ -242,7 +244,7 @@ public final class PaymentReconciliation {
             eventsWithoutBookings.remove(booking.getEventId());
           }
           addBooking(booking);
-          if (BookingAudit.hasSeats(booking)) {
+          if (BookingInvariantChecker.hasSeats(booking)) {
             sold.add(booking);
           }
           last = booking;
@@ -252,7 +254,7 @@ public final class PaymentReconciliation {
       eventsWithoutBookings.forEach(eventId -> compareSeats(group, eventId, List.of()));
     }
 
-    private List<BookingRecord> readBookings(Replica<SeatView> group, BookingRecord after) {
+    private List<BookingRecord> readBookings(Replica<SeatGroupView> group, BookingRecord after) {
       return await(
           group.read(
               view ->
@@ -263,15 +265,16 @@ public final class PaymentReconciliation {
     private void addBooking(BookingRecord booking) {
       file.add(booking);
       bookingCount++;
-      if (BookingAudit.hasPendingSettlement(booking)) {
+      if (BookingInvariantChecker.hasPendingSettlement(booking)) {
         pendingSettlementCount++;
       }
     }
 
-    private void compareSeats(Replica<SeatView> group, String eventId, List<BookingRecord> sold) {
+    private void compareSeats(
+        Replica<SeatGroupView> group, String eventId, List<BookingRecord> sold) {
       var booked = Set.copyOf(await(group.read(view -> bookedSeatNames(view, eventId), timeout)));
       bookedSeatCount += booked.size();
-      addDifferences(BookingAudit.checkSeats(sold, booked));
+      addDifferences(BookingInvariantChecker.checkSeats(sold, booked));
     }
 
     Report finish(Set<String> savedSagas, long sinceMs) {
@@ -281,7 +284,7 @@ public final class PaymentReconciliation {
           .map(
               part ->
                   new AuditInput(part.payments(), pendingSagas, part.bookings(), Set.of(), sinceMs))
-          .map(BookingAudit::checkRequests)
+          .map(BookingInvariantChecker::checkRequests)
           .forEach(this::addDifferences);
       return new Report(
           paymentCount,
@@ -300,10 +303,10 @@ public final class PaymentReconciliation {
     }
   }
 
-  private static List<String> bookedSeatNames(SeatView view, String eventId) {
+  private static List<String> bookedSeatNames(SeatGroupView view, String eventId) {
     return view.seats(eventId).stream()
         .filter(seat -> seat.state() == SeatState.BOOKED)
-        .map(seat -> BookingAudit.seatName(eventId, seat.seatId()))
+        .map(seat -> BookingInvariantChecker.seatName(eventId, seat.seatId()))
         .toList();
   }
 

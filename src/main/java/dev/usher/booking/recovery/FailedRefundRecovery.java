@@ -1,6 +1,6 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.booking.BookingBackend;
+import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup.BookingName;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Found;
@@ -49,7 +49,7 @@ public final class FailedRefundRecovery implements RecoveryTask<String> {
   /**
    * @param wallClock milliseconds since 1970
    */
-  public FailedRefundRecovery(BookingBackend backend, LongSupplier wallClock) {
+  public FailedRefundRecovery(BookingDependencies backend, LongSupplier wallClock) {
     this.seats = backend.seats();
     this.payments = backend.payments();
     this.timeout = backend.timeout();

@@ -1,7 +1,7 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.booking.BookingBackend;
-import dev.usher.booking.PendingSagas;
+import dev.usher.booking.BookingDependencies;
+import dev.usher.booking.PendingSagaReader;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.Settled;
@@ -45,7 +45,7 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   private final SeatGroups seats;
   private final PaymentProvider payments;
   private final Duration timeout;
-  private final PendingSagas sagas;
+  private final PendingSagaReader sagas;
   private final Timing timing;
   private final Duration minAge;
   private final LongSupplier wallClock;
@@ -55,8 +55,8 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
    * @param wallClock milliseconds since 1970
    */
   public OrphanAuthorizationCleanup(
-      BookingBackend backend,
-      PendingSagas sagas,
+      BookingDependencies backend,
+      PendingSagaReader sagas,
       Timing timing,
       Duration minAge,
       LongSupplier wallClock) {

@@ -1,8 +1,8 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.booking.LocalBookings;
-import dev.usher.booking.PendingSagas;
-import dev.usher.booking.PendingSagas.PendingSaga;
+import dev.usher.booking.PendingSagaReader;
+import dev.usher.booking.PendingSagaReader.PendingSaga;
+import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaStore;
 import dev.usher.raft.NodeId;
 import dev.usher.retry.Backoff;
@@ -30,9 +30,9 @@ public final class SagaRecovery implements RecoveryTask<PendingSaga> {
           new Backoff(Duration.ofSeconds(4), Duration.ofSeconds(30)),
           256);
 
-  private final PendingSagas sagas;
+  private final PendingSagaReader sagas;
   private final SagaStore store;
-  private final LocalBookings bookings;
+  private final SagaBookingCoordinator bookings;
   private final NodeId self;
   private final Supplier<Set<NodeId>> liveNodes;
 
@@ -43,9 +43,9 @@ public final class SagaRecovery implements RecoveryTask<PendingSaga> {
    *     majority
    */
   public SagaRecovery(
-      PendingSagas sagas,
+      PendingSagaReader sagas,
       SagaStore store,
-      LocalBookings bookings,
+      SagaBookingCoordinator bookings,
       NodeId self,
       Supplier<Set<NodeId>> liveNodes) {
     this.sagas = sagas;

@@ -6,10 +6,10 @@ import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.understanding.EventCatalog;
-import dev.usher.chat.understanding.SeatWishes;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.Event;
-import dev.usher.seats.SeatView.Seat;
+import dev.usher.chat.understanding.SeatPreferences;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.SeatGroupView.Seat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -124,7 +124,7 @@ final class CatalogHandler {
     }
     var event = read.event().get();
     var slots = form.slots();
-    boolean accessible = slots.wishes().has(SeatWishes.Wish.ACCESSIBLE);
+    boolean accessible = slots.wishes().has(SeatPreferences.Wish.ACCESSIBLE);
     if (accessible && read.seats().stream().noneMatch(SeatMatcher::isAccessible)) {
       return new Respond(
           keepBookingForm(conversation, form),
@@ -180,14 +180,14 @@ final class CatalogHandler {
   }
 
   /** The prices of the categories with an accessible seat. */
-  private static List<SeatView.Price> accessiblePrices(Event event, List<Seat> free) {
+  private static List<SeatGroupView.Price> accessiblePrices(Event event, List<Seat> free) {
     return event.prices().stream()
         .filter(price -> free.stream().anyMatch(seat -> seat.category().equals(price.category())))
         .toList();
   }
 
   private DialogueReply describeCategories(
-      Event event, List<Seat> free, List<SeatView.Price> prices) {
+      Event event, List<Seat> free, List<SeatGroupView.Price> prices) {
     return formatter.reply(
         ReplyId.AVAILABILITY,
         "event",
@@ -200,7 +200,7 @@ final class CatalogHandler {
         categories(event, free, prices));
   }
 
-  private String categories(Event event, List<Seat> free, List<SeatView.Price> prices) {
+  private String categories(Event event, List<Seat> free, List<SeatGroupView.Price> prices) {
     var counts = new HashMap<String, Integer>();
     free.forEach(seat -> counts.merge(seat.category(), 1, Integer::sum));
     var lines = new ArrayList<String>();

@@ -1,6 +1,6 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.dialogue.ConfirmationRequest.OfBooking;
 import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
@@ -19,12 +19,12 @@ import java.util.List;
  */
 final class ConfirmationHandler {
   private final ReplyFormatter formatter;
-  private final BookingHandler bookingHandler;
+  private final BookingFormHandler bookingHandler;
   private final ConfirmationPrompt confirmationPrompt;
 
   ConfirmationHandler(
       ReplyFormatter formatter,
-      BookingHandler bookingHandler,
+      BookingFormHandler bookingHandler,
       ConfirmationPrompt confirmationPrompt) {
     this.formatter = formatter;
     this.bookingHandler = bookingHandler;
@@ -101,21 +101,25 @@ final class ConfirmationHandler {
         confirmation.totalMinor(),
         confirmation.currency(),
         confirmation.card().paymentMethodId(),
-        (Bookings.Result result) -> handleResult(conversation, confirmation, input, result));
+        (BookingCoordinator.Result result) ->
+            handleResult(conversation, confirmation, input, result));
   }
 
   private DialogueAction handleResult(
-      Conversation conversation, OfBooking confirmation, TurnInput input, Bookings.Result result) {
+      Conversation conversation,
+      OfBooking confirmation,
+      TurnInput input,
+      BookingCoordinator.Result result) {
     return switch (result) {
-      case Bookings.Booked booked -> booked(conversation, confirmation, booked.booking());
-      case Bookings.Refused refused ->
+      case BookingCoordinator.Booked booked -> booked(conversation, confirmation, booked.booking());
+      case BookingCoordinator.Refused refused ->
           refused(conversation, confirmation, input, refused.refusal());
-      case Bookings.PaymentUnknown unknown ->
+      case BookingCoordinator.PaymentUnknown unknown ->
           paymentUnknown(conversation, confirmation, unknown.eventId(), unknown.bookingId());
       // Only when another client began it with the same request id: the chat can't open a web page.
-      case Bookings.Authorizing begun ->
+      case BookingCoordinator.Authorizing begun ->
           paymentUnknown(conversation, confirmation, begun.eventId(), begun.bookingId());
-      case Bookings.Unavailable unavailable ->
+      case BookingCoordinator.Unavailable unavailable ->
           new Respond(
               outcomePending(conversation, confirmation),
               formatter.reply(

@@ -3,7 +3,7 @@ package dev.usher.chat.dialogue;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.usher.chat.model.Sha256;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import java.util.List;
@@ -76,14 +76,17 @@ public sealed interface ConfirmationRequest {
     }
 
     static OfBooking of(
-        SeatView.Event event, List<SeatView.Seat> seats, SavedCard card, HoldRecord hold) {
+        SeatGroupView.Event event,
+        List<SeatGroupView.Seat> seats,
+        SavedCard card,
+        HoldRecord hold) {
       return new OfBooking(
           event.eventId(),
           event.displayName(),
           event.venueDisplayName(),
           event.startTimeMs(),
           hold.getSeatIdsList(),
-          seats.stream().map(SeatView.Seat::priceMinor).toList(),
+          seats.stream().map(SeatGroupView.Seat::priceMinor).toList(),
           hold.getTotalMinor(),
           hold.getCurrency(),
           hold.getTotalMinor() == 0 ? SavedCard.NONE : card,
@@ -156,12 +159,12 @@ public sealed interface ConfirmationRequest {
       seatIds = List.copyOf(seatIds);
     }
 
-    static OfCancellation of(BookingRecord booking, Optional<SeatView.Event> event) {
+    static OfCancellation of(BookingRecord booking, Optional<SeatGroupView.Event> event) {
       return new OfCancellation(
           booking.getEventId(),
           booking.getBookingId(),
-          event.map(SeatView.Event::displayName).orElse(""),
-          event.map(SeatView.Event::startTimeMs).orElse(0L),
+          event.map(SeatGroupView.Event::displayName).orElse(""),
+          event.map(SeatGroupView.Event::startTimeMs).orElse(0L),
           booking.getSeatIdsList(),
           booking.getTotalMinor() - booking.getRefundedMinor(),
           booking.getCurrency(),

@@ -8,7 +8,7 @@ import dev.usher.chat.model.Sha256;
 import dev.usher.chat.understanding.DialogueContext;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.chat.understanding.SeatWishes;
+import dev.usher.chat.understanding.SeatPreferences;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,7 @@ public record Conversation(
   }
 
   /** A request from a message, without its text. */
-  record Request(IntentId intent, List<Entity> entities, SeatWishes wishes) {
+  record Request(IntentId intent, List<Entity> entities, SeatPreferences wishes) {
     Request {
       entities = List.copyOf(entities);
     }
@@ -356,7 +356,7 @@ public record Conversation(
    * @param wishes of the message; null when an older node has stored the conversation
    */
   record Disambiguation(
-      IntentId first, IntentId second, List<Entity> entities, @Nullable SeatWishes wishes) {
+      IntentId first, IntentId second, List<Entity> entities, @Nullable SeatPreferences wishes) {
     Disambiguation {
       entities = List.copyOf(entities);
     }
@@ -384,7 +384,7 @@ public record Conversation(
                       entities,
                       answer.reasons(),
                       answer.model(),
-                      wishes == null ? SeatWishes.NONE : wishes));
+                      wishes == null ? SeatPreferences.NONE : wishes));
     }
 
     private Optional<IntentId> chosenIntent(String number) {

@@ -1,8 +1,8 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.booking.Bookings;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.Seat;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import java.util.List;
@@ -49,7 +49,7 @@ public sealed interface DialogueAction {
       long totalMinor,
       String currency,
       String paymentMethodId,
-      Function<Bookings.Result, DialogueAction> then)
+      Function<BookingCoordinator.Result, DialogueAction> then)
       implements DialogueAction {}
 
   /**
@@ -62,7 +62,7 @@ public sealed interface DialogueAction {
       String requestId,
       String eventId,
       String bookingId,
-      Function<Bookings.Result, DialogueAction> then)
+      Function<BookingCoordinator.Result, DialogueAction> then)
       implements DialogueAction {}
 
   /** The same action, but the response that ends the turn is replaced. */
@@ -108,7 +108,7 @@ public sealed interface DialogueAction {
    * No hold.
    *
    * @param reason an {@code ErrorInfo.reason}
-   * @param details of a refusal; see {@link dev.usher.seats.SeatReason}
+   * @param details of a refusal; see {@link dev.usher.seats.SeatRefusalReason}
    * @param outcomeUnknown whether the seats may be held after all
    */
   record HoldFailed(String reason, Map<String, String> details, boolean outcomeUnknown)
@@ -123,9 +123,9 @@ public sealed interface DialogueAction {
    *
    * @param event empty when it is not on sale
    */
-  record EventSeats(Optional<SeatView.Event> event, List<SeatView.Seat> seats) {}
+  record EventSeats(Optional<SeatGroupView.Event> event, List<SeatGroupView.Seat> seats) {}
 
-  record OwnBooking(BookingRecord booking, Optional<SeatView.Event> event) {}
+  record OwnBooking(BookingRecord booking, Optional<SeatGroupView.Event> event) {}
 
   /** The seats to hold. */
   sealed interface SeatRequest {

@@ -34,9 +34,9 @@ public final class DialogueManager {
   private final ReplyFormatter formatter;
   private final ConfirmationPrompt confirmationPrompt;
   private final EventResolver.EventFilter eventFilter;
-  private final VisitorQuestions visitorQuestions;
+  private final VisitorQuestionHandler visitorQuestions;
   private final CatalogHandler catalogHandler;
-  private final BookingHandler bookingHandler;
+  private final BookingFormHandler bookingHandler;
   private final ConsentRule consentRule;
   private final MessageInterpreter interpreter;
   private final ConfirmationHandler confirmationHandler;
@@ -52,12 +52,12 @@ public final class DialogueManager {
     this.formatter = new ReplyFormatter(language, zone);
     this.confirmationPrompt = new ConfirmationPrompt(formatter);
     this.eventFilter = new EventResolver.EventFilter(zone);
-    this.visitorQuestions = new VisitorQuestions(formatter, language.lexicon());
+    this.visitorQuestions = new VisitorQuestionHandler(formatter, language.lexicon());
     this.consentRule = new ConsentRule(language.consent(), eventFilter);
     this.interpreter = new MessageInterpreter(language, eventFilter);
     var eventResolver = new EventResolver(formatter, eventFilter);
     this.catalogHandler = new CatalogHandler(formatter, eventFilter, eventResolver);
-    this.bookingHandler = new BookingHandler(formatter, eventResolver, confirmationPrompt);
+    this.bookingHandler = new BookingFormHandler(formatter, eventResolver, confirmationPrompt);
     this.confirmationHandler =
         new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt);
     this.myBookingsHandler = new MyBookingsHandler(formatter, eventFilter, confirmationPrompt);

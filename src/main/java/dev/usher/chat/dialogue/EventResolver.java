@@ -4,8 +4,8 @@ import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.EventCatalog;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.Event;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Event;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -100,11 +100,11 @@ final class EventResolver {
     }
 
     /** In catalog order. */
-    List<SeatView.Event> matching(Form.SlotValues slots, EventCatalog catalog) {
+    List<SeatGroupView.Event> matching(Form.SlotValues slots, EventCatalog catalog) {
       return catalog.events().stream().filter(event -> matches(event, slots)).toList();
     }
 
-    boolean matches(SeatView.Event event, Form.SlotValues slots) {
+    boolean matches(SeatGroupView.Event event, Form.SlotValues slots) {
       return (slots.eventIds().isEmpty() || slots.eventIds().contains(event.eventId()))
           && (slots.city().isEmpty() || slots.city().equals(event.city()))
           && (slots.venue().isEmpty() || slots.venue().equals(event.venueDisplayName()))

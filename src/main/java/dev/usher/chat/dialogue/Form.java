@@ -4,7 +4,7 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.chat.understanding.SeatWishes;
+import dev.usher.chat.understanding.SeatPreferences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -93,9 +93,9 @@ public record Form(
       String city,
       String venue,
       String paymentMethodId,
-      SeatWishes wishes) {
+      SeatPreferences wishes) {
     static final SlotValues EMPTY =
-        new SlotValues(List.of(), 0, List.of(), "", "", "", "", "", SeatWishes.NONE);
+        new SlotValues(List.of(), 0, List.of(), "", "", "", "", "", SeatPreferences.NONE);
 
     /**
      * @param wishes null in conversations that an older node has stored
@@ -109,7 +109,7 @@ public record Form(
         String city,
         String venue,
         String paymentMethodId,
-        @Nullable SeatWishes wishes) {
+        @Nullable SeatPreferences wishes) {
       this.eventIds = List.copyOf(eventIds);
       this.quantity = quantity;
       this.seats = List.copyOf(seats);
@@ -118,7 +118,7 @@ public record Form(
       this.city = city;
       this.venue = venue;
       this.paymentMethodId = paymentMethodId;
-      this.wishes = wishes == null ? SeatWishes.NONE : wishes;
+      this.wishes = wishes == null ? SeatPreferences.NONE : wishes;
     }
 
     /** A mutable copy. */
@@ -131,7 +131,7 @@ public record Form(
       private String city;
       private String venue;
       private String paymentMethodId;
-      private SeatWishes wishes;
+      private SeatPreferences wishes;
 
       Draft(SlotValues values) {
         eventIds = values.eventIds;
@@ -219,7 +219,7 @@ public record Form(
     }
 
     /** Seats that were named earlier no longer count. */
-    private SlotValues withWishes(SeatWishes newer) {
+    private SlotValues withWishes(SeatPreferences newer) {
       return with(
           draft -> {
             draft.wishes = wishes.merge(newer);
@@ -227,7 +227,7 @@ public record Form(
           });
     }
 
-    SlotValues withWishesInstead(SeatWishes others) {
+    SlotValues withWishesInstead(SeatPreferences others) {
       return with(draft -> draft.wishes = others);
     }
 

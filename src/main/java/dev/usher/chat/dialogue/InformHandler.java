@@ -11,14 +11,14 @@ import java.util.List;
 final class InformHandler {
   private final ReplyFormatter formatter;
   private final CatalogHandler catalogHandler;
-  private final BookingHandler bookingHandler;
+  private final BookingFormHandler bookingHandler;
   private final MyBookingsHandler myBookingsHandler;
   private final int outOfScopeThousandths;
 
   InformHandler(
       ReplyFormatter formatter,
       CatalogHandler catalogHandler,
-      BookingHandler bookingHandler,
+      BookingFormHandler bookingHandler,
       MyBookingsHandler myBookingsHandler,
       int outOfScopeThousandths) {
     this.formatter = formatter;

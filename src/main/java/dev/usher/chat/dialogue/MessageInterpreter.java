@@ -9,11 +9,11 @@ import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.chat.understanding.IntentOverrideRules;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.chat.understanding.SeatWishes;
-import dev.usher.chat.understanding.TopicRules;
-import dev.usher.chat.understanding.Wording;
-import dev.usher.seats.SeatView.Event;
+import dev.usher.chat.understanding.PhraseMatcher;
+import dev.usher.chat.understanding.SeatPreferences;
+import dev.usher.seats.SeatGroupView.Event;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
@@ -34,13 +34,13 @@ final class MessageInterpreter {
       Set.of(IntentId.EVENT_INFO, IntentId.ASK_PRICE, IntentId.CHECK_AVAILABILITY);
 
   private final Lexicon lexicon;
-  private final TopicRules topicRules;
+  private final IntentOverrideRules topicRules;
   private final SynonymNormalizer normalizer;
   private final EventResolver.EventFilter eventFilter;
 
   MessageInterpreter(Language language, EventResolver.EventFilter eventFilter) {
     this.lexicon = language.lexicon();
-    this.topicRules = new TopicRules(lexicon);
+    this.topicRules = new IntentOverrideRules(lexicon);
     this.normalizer = language.normalizer();
     this.eventFilter = eventFilter;
   }
@@ -123,7 +123,8 @@ final class MessageInterpreter {
    * Of several numbers, the total or the correction counts. Otherwise none does, and the user is
    * asked.
    */
-  private NluResult withOneQuantity(Conversation conversation, NluResult message, Wording wording) {
+  private NluResult withOneQuantity(
+      Conversation conversation, NluResult message, PhraseMatcher wording) {
     var numbers =
         message.entitiesOf(SlotId.QUANTITY).stream()
             .map(one -> Integer.valueOf(one.value()))
@@ -142,7 +143,7 @@ final class MessageInterpreter {
       return message;
     }
     boolean part =
-        wording.has(lexicon.cues().part()) || message.wishes().has(SeatWishes.Wish.ACCESSIBLE);
+        wording.has(lexicon.cues().part()) || message.wishes().has(SeatPreferences.Wish.ACCESSIBLE);
     int number =
         part
             ? Collections.max(numbers)
@@ -200,7 +201,7 @@ final class MessageInterpreter {
                                     >= ReplyFormatter.minorUnits(budget, event.currency())));
     return reached
         ? message
-        : message.withWishes(new SeatWishes(budget, true, message.wishes().wishes()));
+        : message.withWishes(new SeatPreferences(budget, true, message.wishes().wishes()));
   }
 
   /** "One less" and "two more tickets" change the number of tickets of the current booking. */
@@ -293,7 +294,7 @@ final class MessageInterpreter {
   }
 
   /** "Oh no, wrong day, cancel that" right after a booking, whatever else the message says. */
-  private boolean undoesBooking(Conversation conversation, Wording wording) {
+  private boolean undoesBooking(Conversation conversation, PhraseMatcher wording) {
     return conversation.lastAct() == SystemAct.DONE
         && !conversation.task().recentBooking().isEmpty()
         && wording.has(lexicon.undoPhrases())
@@ -400,7 +401,7 @@ final class MessageInterpreter {
     }
     if ((message.intent() == IntentId.OUT_OF_SCOPE
             || (message.intent() == IntentId.CHECK_AVAILABILITY && !question))
-        && message.wishes().has(SeatWishes.Wish.ACCESSIBLE)) {
+        && message.wishes().has(SeatPreferences.Wish.ACCESSIBLE)) {
       return message.withIntent(
           message.entitiesOf(SlotId.QUANTITY).isEmpty()
               ? IntentId.CHECK_AVAILABILITY
@@ -426,7 +427,7 @@ final class MessageInterpreter {
         return message.withIntent(IntentId.CANCEL_BOOKING);
       }
       if (message.has(SlotId.QUANTITY)) {
-        return message.asRequest(IntentId.AFFIRM, List.of(), SeatWishes.NONE);
+        return message.asRequest(IntentId.AFFIRM, List.of(), SeatPreferences.NONE);
       }
       if (question
           && (message.intent() == IntentId.ASK_PRICE || message.intent() == IntentId.AFFIRM)) {
@@ -458,15 +459,15 @@ final class MessageInterpreter {
     return switch (message.intent()) {
       case ASK_PRICE ->
           !message.has(SlotId.QUANTITY)
-              && (!question || message.wishes().has(SeatWishes.Wish.CHEAPEST));
+              && (!question || message.wishes().has(SeatPreferences.Wish.CHEAPEST));
       // "what is the best pizza in town?"
       case OUT_OF_SCOPE ->
           !question
               || message.outOfScopeProbability() < SURELY_OUT_OF_SCOPE
-              || !message.wishes().has(SeatWishes.Wish.BEST);
+              || !message.wishes().has(SeatPreferences.Wish.BEST);
       case HUMAN_AGENT, CANCEL_BOOKING -> false;
       // "Too expensive, forget it" gives up; naming a place does not.
-      case ABORT -> VisitorQuestions.PLACES.stream().anyMatch(message.wishes()::has);
+      case ABORT -> VisitorQuestionHandler.PLACES.stream().anyMatch(message.wishes()::has);
       case GOODBYE, THANK -> message.has(SlotId.MONEY);
       case CHANGE_BOOKING -> true;
       default -> !question || changesBooking(message.intent());

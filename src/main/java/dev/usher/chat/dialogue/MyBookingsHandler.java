@@ -1,6 +1,6 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
 import dev.usher.chat.dialogue.DialogueAction.ReadBookings;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
@@ -8,7 +8,7 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.seats.SeatView.Event;
+import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -153,9 +153,9 @@ final class MyBookingsHandler {
   private DialogueAction handleResult(
       Conversation conversation,
       ConfirmationRequest.OfCancellation confirmation,
-      Bookings.Result result) {
+      BookingCoordinator.Result result) {
     return switch (result) {
-      case Bookings.Booked booked -> {
+      case BookingCoordinator.Booked booked -> {
         var booking = booked.booking();
         String name = DialogueReply.bookingName(booking.getEventId(), booking.getBookingId());
         var reply =
@@ -171,14 +171,14 @@ final class MyBookingsHandler {
                 formatter.money(confirmation.refundMinor(), confirmation.currency()));
         yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
       }
-      case Bookings.Refused refused ->
+      case BookingCoordinator.Refused refused ->
           new Respond(
               conversation.withActionCompleted(null), refused(refused.refusal().getReason()));
-      case Bookings.PaymentUnknown unknown ->
+      case BookingCoordinator.PaymentUnknown unknown ->
           respondOutcomePending(conversation, confirmation, RefusalReason.OUTCOME_UNKNOWN.name());
-      case Bookings.Authorizing authorizing ->
+      case BookingCoordinator.Authorizing authorizing ->
           respondOutcomePending(conversation, confirmation, RefusalReason.OUTCOME_UNKNOWN.name());
-      case Bookings.Unavailable unavailable ->
+      case BookingCoordinator.Unavailable unavailable ->
           respondOutcomePending(conversation, confirmation, unavailable.reason());
     };
   }

@@ -5,7 +5,7 @@ import dev.usher.chat.language.Language;
 import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -198,8 +198,9 @@ final class ReplyFormatter {
   }
 
   /** Name, date, venue and lowest price. */
-  String eventLine(SeatView.Event event) {
-    long lowest = event.prices().stream().mapToLong(SeatView.Price::priceMinor).min().orElse(0);
+  String eventLine(SeatGroupView.Event event) {
+    long lowest =
+        event.prices().stream().mapToLong(SeatGroupView.Price::priceMinor).min().orElse(0);
     var line = event.city().isEmpty() ? ReplyId.EVENT_LINE : ReplyId.EVENT_LINE_CITY;
     return text(
         line,

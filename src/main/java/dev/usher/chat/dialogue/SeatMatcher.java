@@ -1,7 +1,7 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatState;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
 import java.util.List;

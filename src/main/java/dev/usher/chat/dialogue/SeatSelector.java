@@ -3,11 +3,11 @@ package dev.usher.chat.dialogue;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.understanding.SeatWishes;
-import dev.usher.chat.understanding.SeatWishes.Wish;
-import dev.usher.seats.PreferredSeats;
-import dev.usher.seats.SeatView.Event;
-import dev.usher.seats.SeatView.Seat;
+import dev.usher.chat.understanding.SeatPreferences;
+import dev.usher.chat.understanding.SeatPreferences.Wish;
+import dev.usher.seats.PreferredSeatChooser;
+import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.Comparator;
 import java.util.List;
@@ -86,7 +86,7 @@ final class SeatSelector {
             .filter(seat -> marked || !SeatMatcher.isAccessible(seat))
             .collect(Collectors.toSet());
     int count = slots.quantity();
-    var preferred = new PreferredSeats(plan);
+    var preferred = new PreferredSeatChooser(plan);
     var place = place(wishes);
     boolean aisle = wishes.has(Wish.AISLE);
     long limitMinor = limitMinor(event, wishes, count);
@@ -115,7 +115,7 @@ final class SeatSelector {
       long eventFree = plan.stream().filter(SeatMatcher::isFree).count();
       return tooFew(event, slots, (int) free, (int) eventFree);
     }
-    var cheapest = wishes.merge(new SeatWishes(null, false, Set.of(Wish.CHEAPEST)));
+    var cheapest = wishes.merge(new SeatPreferences(null, false, Set.of(Wish.CHEAPEST)));
     return withRemark(
         formatter.text(ReplyId.OVER_BUDGET, "price", formatter.money(limitMinor, event.currency())),
         chooseByWishes(event, plan, slots.withWishesInstead(cheapest)));
@@ -128,7 +128,7 @@ final class SeatSelector {
   }
 
   /** Maximum price of one ticket; {@link Long#MAX_VALUE} without a budget. */
-  static long limitMinor(Event event, SeatWishes wishes, int count) {
+  static long limitMinor(Event event, SeatPreferences wishes, int count) {
     var budget = wishes.budget();
     if (budget == null) {
       return Long.MAX_VALUE;
@@ -137,17 +137,20 @@ final class SeatSelector {
     return wishes.altogether() ? minor / count : minor;
   }
 
-  private static PreferredSeats.Place place(SeatWishes wishes) {
+  private static PreferredSeatChooser.Place place(SeatPreferences wishes) {
     if (wishes.has(Wish.FRONT)) {
-      return PreferredSeats.Place.FRONT;
+      return PreferredSeatChooser.Place.FRONT;
     }
     if (wishes.has(Wish.MIDDLE) && !wishes.has(Wish.BACK)) {
-      return PreferredSeats.Place.MIDDLE;
+      return PreferredSeatChooser.Place.MIDDLE;
     }
-    return wishes.has(Wish.BACK) ? PreferredSeats.Place.BACK : PreferredSeats.Place.NEAREST;
+    return wishes.has(Wish.BACK)
+        ? PreferredSeatChooser.Place.BACK
+        : PreferredSeatChooser.Place.NEAREST;
   }
 
-  private static boolean isAtAisle(PreferredSeats preferred, PreferredSeats.Chosen found) {
+  private static boolean isAtAisle(
+      PreferredSeatChooser preferred, PreferredSeatChooser.Chosen found) {
     return found.seats().stream().anyMatch(preferred::isAtAisle);
   }
 
@@ -157,17 +160,17 @@ final class SeatSelector {
    */
   private Chosen chosen(
       Set<Seat> scope,
-      PreferredSeats.Chosen found,
-      PreferredSeats.Place place,
+      PreferredSeatChooser.Chosen found,
+      PreferredSeatChooser.Place place,
       boolean noAisle,
       String remark) {
     var remarks = new StringJoiner(" ").add(remark);
     var rows = found.seats().stream().mapToDouble(Seat::y).summaryStatistics();
-    if (place == PreferredSeats.Place.FRONT
+    if (place == PreferredSeatChooser.Place.FRONT
         && scope.stream().anyMatch(seat -> seat.y() < rows.getMin())) {
       remarks.add(formatter.text(ReplyId.NOT_FURTHER_FORWARD));
     }
-    if (place == PreferredSeats.Place.BACK
+    if (place == PreferredSeatChooser.Place.BACK
         && scope.stream().anyMatch(seat -> seat.y() > rows.getMax())) {
       remarks.add(formatter.text(ReplyId.NOT_FURTHER_BACK));
     }
@@ -183,7 +186,7 @@ final class SeatSelector {
     int count = slots.quantity();
     long limitMinor = limitMinor(event, slots.wishes(), count);
     var free = section.stream().filter(SeatMatcher::isFree).toList();
-    var preferred = new PreferredSeats(section);
+    var preferred = new PreferredSeatChooser(section);
     var best =
         free.stream()
             .filter(SeatSelector::isWheelchairPlace)
@@ -193,7 +196,8 @@ final class SeatSelector {
             .flatMap(
                 party ->
                     preferred
-                        .choose(count, party::contains, PreferredSeats.Place.NEAREST, false, true)
+                        .choose(
+                            count, party::contains, PreferredSeatChooser.Place.NEAREST, false, true)
                         .stream())
             .min(Comparator.comparing(party -> !party.adjacent()));
     if (best.isEmpty()) {

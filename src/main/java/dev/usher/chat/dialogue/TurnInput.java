@@ -2,8 +2,8 @@ package dev.usher.chat.dialogue;
 
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.RequestSplitter;
-import dev.usher.chat.understanding.Wording;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -77,7 +77,7 @@ public record TurnInput(
         nowMs);
   }
 
-  Wording wording() {
-    return new Wording(text, nluResult.entities());
+  PhraseMatcher wording() {
+    return new PhraseMatcher(text, nluResult.entities());
   }
 }

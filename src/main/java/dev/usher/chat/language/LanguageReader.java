@@ -2,7 +2,7 @@ package dev.usher.chat.language;
 
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.usher.chat.language.Language.Placeholders;
-import dev.usher.chat.language.LanguageFile.Text;
+import dev.usher.chat.language.LanguageYamlSchema.Text;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -90,7 +90,7 @@ public final class LanguageReader {
   }
 
   private <T> T parse(Text file, Class<T> type) {
-    return parse(file, type, LanguageFile.MAPPER.reader());
+    return parse(file, type, LanguageYamlSchema.MAPPER.reader());
   }
 
   private <T> T parse(Text file, Class<T> type, ObjectReader reader) {
@@ -100,16 +100,17 @@ public final class LanguageReader {
             .orElseThrow(
                 () ->
                     new LanguageException(List.of(file.error("file not found: " + file.value()))));
-    return LanguageFile.parse(file.value(), yaml, type, reader);
+    return LanguageYamlSchema.parse(file.value(), yaml, type, reader);
   }
 
   private Language language(String file) {
-    LanguageFile main = parse(new Text(file, file, 1), LanguageFile.class);
+    LanguageYamlSchema main = parse(new Text(file, file, 1), LanguageYamlSchema.class);
     var files = main.files();
-    var words = parse(files.words(), LanguageFile.Words.class);
+    var words = parse(files.words(), LanguageYamlSchema.Words.class);
     Lexicon lexicon = parse(files.lexicon(), Lexicon.class, Lexicon.reader());
-    var replies = parse(files.replies(), LanguageFile.Replies.class);
-    var intents = files.intents().stream().map(f -> parse(f, LanguageFile.Intents.class)).toList();
+    var replies = parse(files.replies(), LanguageYamlSchema.Replies.class);
+    var intents =
+        files.intents().stream().map(f -> parse(f, LanguageYamlSchema.Intents.class)).toList();
     var templates = new TemplateReader(errors);
     templates.phrases(words.phrases());
     intents.forEach(part -> templates.phrases(part.phrases()));
@@ -162,7 +163,7 @@ public final class LanguageReader {
     }
   }
 
-  private SynonymNormalizer normalizer(LanguageFile.Words words) {
+  private SynonymNormalizer normalizer(LanguageYamlSchema.Words words) {
     var replacements = new HashMap<List<String>, List<String>>();
     words
         .synonyms()
@@ -197,7 +198,7 @@ public final class LanguageReader {
     return suggestions;
   }
 
-  private Language.Formats formats(LanguageFile.Formats formats) {
+  private Language.Formats formats(LanguageYamlSchema.Formats formats) {
     return new Language.Formats(
         checked(formats.date(), Set.of("weekday", "day", "month", "year", "time")),
         checked(formats.time(), Set.of("hour", "minute")),
@@ -216,7 +217,7 @@ public final class LanguageReader {
     return text.value();
   }
 
-  private Language.DetectionHints detectionHints(LanguageFile.DetectionHints hints) {
+  private Language.DetectionHints detectionHints(LanguageYamlSchema.DetectionHints hints) {
     var words = hints.words().stream().flatMap(word -> Tokenizer.words(word).stream());
     return new Language.DetectionHints(
         words.collect(Collectors.toUnmodifiableSet()), sentences(hints.languageRequests()));

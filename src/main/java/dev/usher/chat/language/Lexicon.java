@@ -50,7 +50,7 @@ public record Lexicon(
     Set<String> eventKinds,
     @JacksonInject("words") Set<String> words) {
   private static final ObjectMapper MAPPER =
-      LanguageFile.MAPPER
+      LanguageYamlSchema.MAPPER
           .copy()
           .registerModule(
               new SimpleModule()
@@ -174,8 +174,8 @@ public record Lexicon(
       @JsonDeserialize(contentUsing = StringDeserializer.class) Set<String> daySuffixes) {
 
     public DateWords {
-      LanguageFile.requireSize(months, 12, "months");
-      LanguageFile.requireSize(weekdays, 7, "weekdays");
+      LanguageYamlSchema.requireSize(months, 12, "months");
+      LanguageYamlSchema.requireSize(weekdays, 7, "weekdays");
     }
   }
 
@@ -198,7 +198,7 @@ public record Lexicon(
       Set<String> leads) {
 
     public TimeWords {
-      LanguageFile.requireSize(halfDays, 3, "half_days");
+      LanguageYamlSchema.requireSize(halfDays, 3, "half_days");
     }
   }
 

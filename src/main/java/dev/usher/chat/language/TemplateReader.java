@@ -1,7 +1,7 @@
 package dev.usher.chat.language;
 
 import dev.usher.chat.language.Language.IntentDescription;
-import dev.usher.chat.language.LanguageFile.Text;
+import dev.usher.chat.language.LanguageYamlSchema.Text;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -45,7 +45,7 @@ final class TemplateReader {
     return weights;
   }
 
-  void intent(IntentId id, LanguageFile.Intent intent) {
+  void intent(IntentId id, LanguageYamlSchema.Intent intent) {
     var description = intent.description();
     if (weights.put(id, intent.when()) != null) {
       errors.add(description.error("duplicate intent '" + id.label() + "'"));

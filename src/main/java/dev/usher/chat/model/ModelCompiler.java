@@ -134,7 +134,7 @@ public final class ModelCompiler {
 
     /** Templates of which the model classifies less than half of the sentences correctly. */
     static List<String> findMisclassified(Language language, IntentModel model) {
-      var examples = new TrainingData(language);
+      var examples = new TrainingExampleGenerator(language);
       var errors = new ArrayList<String>();
       for (var template : language.templates()) {
         var systemAct = systemAct(template);
@@ -160,7 +160,8 @@ public final class ModelCompiler {
           : template.systemActs().iterator().next();
     }
 
-    private static IntentId intent(IntentModel model, TrainingData.TrainingExample example) {
+    private static IntentId intent(
+        IntentModel model, TrainingExampleGenerator.TrainingExample example) {
       int[] scores = model.scores(example.items(), example.lastAct(), example.requestedSlots());
       var best = IntentId.OUT_OF_SCOPE;
       for (var intent : IntentId.values()) {

@@ -21,13 +21,13 @@ final class Trainer {
   private static final int MAX_WEIGHT = 127;
 
   private final Language language;
-  private final List<TrainingData.TrainingExample> examples;
+  private final List<TrainingExampleGenerator.TrainingExample> examples;
   private final IntentModel.HashIndex features = new IntentModel.HashIndex();
   private final int[][] rows;
 
   private Trainer(Language language) {
     this.language = language;
-    this.examples = new TrainingData(language).generate();
+    this.examples = new TrainingExampleGenerator(language).generate();
     this.rows = rows();
   }
 

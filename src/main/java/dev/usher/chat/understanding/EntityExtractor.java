@@ -15,7 +15,7 @@ final class EntityExtractor {
   private final Lexicon lexicon;
   private final NameMatcher matcher;
   private final QuantityGrammar quantityGrammar;
-  private final PeopleGrammar peopleGrammar;
+  private final PartySizeGrammar peopleGrammar;
   private final SeatGrammar seatGrammar;
   private final DateGrammar dateGrammar;
   private final TimeGrammar timeGrammar;
@@ -29,7 +29,7 @@ final class EntityExtractor {
     this.lexicon = lexicon;
     this.matcher = new NameMatcher(domainWords, vocabulary, lexicon.eventKinds());
     this.quantityGrammar = new QuantityGrammar(lexicon);
-    this.peopleGrammar = new PeopleGrammar(lexicon);
+    this.peopleGrammar = new PartySizeGrammar(lexicon);
     this.seatGrammar = new SeatGrammar(lexicon);
     this.dateGrammar = new DateGrammar(lexicon);
     this.timeGrammar = new TimeGrammar(lexicon);
@@ -52,7 +52,8 @@ final class EntityExtractor {
     var found = resolveOverlaps(words, claims, requested);
     found.removeIf(
         entity ->
-            entity.slot() == SlotId.QUANTITY && entity.value().equals(PeopleGrammar.UNKNOWN_COUNT));
+            entity.slot() == SlotId.QUANTITY
+                && entity.value().equals(PartySizeGrammar.UNKNOWN_COUNT));
     return found;
   }
 

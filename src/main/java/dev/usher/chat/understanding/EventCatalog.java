@@ -1,6 +1,6 @@
 package dev.usher.chat.understanding;
 
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,23 +12,23 @@ import java.util.stream.Collectors;
  * @param events published and not yet started, by start time and id
  * @param sections of each event's seating plan, by event id
  */
-public record EventCatalog(List<SeatView.Event> events, Map<String, List<String>> sections) {
+public record EventCatalog(List<SeatGroupView.Event> events, Map<String, List<String>> sections) {
   public EventCatalog {
     events = List.copyOf(events);
     sections = Map.copyOf(sections);
   }
 
   /** All performances with the title of one of these events. */
-  public List<SeatView.Event> performances(List<String> eventIds) {
+  public List<SeatGroupView.Event> performances(List<String> eventIds) {
     var titles =
         eventIds.stream()
             .flatMap(id -> event(id).stream())
-            .map(SeatView.Event::displayName)
+            .map(SeatGroupView.Event::displayName)
             .collect(Collectors.toSet());
     return events.stream().filter(event -> titles.contains(event.displayName())).toList();
   }
 
-  public Optional<SeatView.Event> event(String eventId) {
+  public Optional<SeatGroupView.Event> event(String eventId) {
     return events.stream().filter(event -> event.eventId().equals(eventId)).findFirst();
   }
 }

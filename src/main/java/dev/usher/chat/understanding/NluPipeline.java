@@ -37,7 +37,7 @@ public final class NluPipeline {
   private final SynonymNormalizer normalizer;
   private final SpellingCorrector spelling;
   private final EntityExtractor extractor;
-  private final WishGrammar wishGrammar;
+  private final SeatPreferenceGrammar wishGrammar;
   private final IntentClassifier classifier;
   private volatile @Nullable CachedIndex cachedIndex;
 
@@ -52,7 +52,7 @@ public final class NluPipeline {
     this.extractor =
         new EntityExtractor(
             language.lexicon(), Set.copyOf(language.domainWords()), Set.copyOf(vocabulary));
-    this.wishGrammar = new WishGrammar(language.lexicon());
+    this.wishGrammar = new SeatPreferenceGrammar(language.lexicon());
     this.classifier = new IntentClassifier(model, language.thresholds().temperature());
   }
 
@@ -130,7 +130,7 @@ public final class NluPipeline {
         relevantEntities(found, template.intent()),
         List.of("template " + template.id()),
         model.hash(),
-        SeatWishes.NONE);
+        SeatPreferences.NONE);
   }
 
   private NluResult fromClassifier(
@@ -161,7 +161,7 @@ public final class NluPipeline {
         decision == Decision.ACCEPT ? relevantEntities(found, topIntent) : found,
         prediction.reasons(meant, meant == topIntent ? second : topIntent),
         model.hash(),
-        SeatWishes.NONE);
+        SeatPreferences.NONE);
   }
 
   private static List<Entity> relevantEntities(List<Entity> found, IntentId intent) {

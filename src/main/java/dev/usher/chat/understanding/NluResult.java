@@ -30,7 +30,7 @@ public record NluResult(
     List<Entity> entities,
     List<String> reasons,
     String model,
-    SeatWishes wishes) {
+    SeatPreferences wishes) {
 
   /** How to act on a message. */
   public enum Decision {
@@ -58,7 +58,7 @@ public record NluResult(
         List.of(),
         List.of(reason),
         model,
-        SeatWishes.NONE);
+        SeatPreferences.NONE);
   }
 
   /** The same message, interpreted as this intent. */
@@ -78,7 +78,7 @@ public record NluResult(
   }
 
   /** A request of an earlier message, which is done now. */
-  public NluResult asRequest(IntentId earlier, List<Entity> values, SeatWishes earlierWishes) {
+  public NluResult asRequest(IntentId earlier, List<Entity> values, SeatPreferences earlierWishes) {
     return withIntent(earlier).withEntities(values).withWishes(earlierWishes);
   }
 
@@ -97,7 +97,7 @@ public record NluResult(
         wishes);
   }
 
-  public NluResult withWishes(SeatWishes found) {
+  public NluResult withWishes(SeatPreferences found) {
     return new NluResult(
         intent,
         topIntent,

@@ -68,7 +68,7 @@ public final class RequestSplitter {
 
   private Part parse(String text) {
     var message = parser.apply(text);
-    var wording = new Wording(text, message.entities());
+    var wording = new PhraseMatcher(text, message.entities());
     if (justBooked && !message.hasValues() && wording.beginsWith(lexicon.undoPhrases())) {
       return new Part(
           text, message.asExactMatch(IntentId.CANCEL_BOOKING, "undo", "undoes the booking"));
@@ -94,7 +94,7 @@ public final class RequestSplitter {
     if (named.size() != 2
         || named.getFirst().values().equals(named.getLast().values())
         || kind(message) == Kind.OTHER
-        || !new Wording(
+        || !new PhraseMatcher(
                 whole.text().substring(named.getFirst().end(), named.getLast().begin()), List.of())
             .beginsWith(lexicon.joiners())) {
       return List.of(whole);

@@ -14,8 +14,8 @@ import javax.net.ssl.SSLException;
 /**
  * Which nodes are called with TLS, and the certificates for it.
  *
- * @param always forces TLS on or off for all nodes. If empty, TLS is used for all nodes when
- *     {@code authorities} or {@code certificate} is set, otherwise only for remote nodes
+ * @param always forces TLS on or off for all nodes. If empty, TLS is used for all nodes when {@code
+ *     authorities} or {@code certificate} is set, otherwise only for remote nodes
  * @param authorities PEM file; empty: the public authorities that Java knows
  * @param certificate PEM file with the caller's own certificate, with its {@code key}
  */

@@ -52,7 +52,8 @@ public record ErrorExplanation(
           Map.entry("TOTP_CODE_INVALID", "Wait for the next code, or use a recovery code"),
           Map.entry("PASSWORD_EXPIRED", "Choose a new password: usher user change-password"),
           Map.entry("USER_DISABLED", "Ask an operator: usher user enable USER"),
-          Map.entry("LAST_OPERATOR", "Appoint another operator first: usher user roles USER operator"),
+          Map.entry(
+              "LAST_OPERATOR", "Appoint another operator first: usher user roles USER operator"),
           Map.entry("SESSION_REQUIRED", "Log in: usher login"),
           Map.entry("SESSION_EXPIRED", "Log in again: usher login"),
           Map.entry("SESSION_REVOKED", "Log in again: usher login"),
@@ -68,7 +69,8 @@ public record ErrorExplanation(
           Map.entry("MEMBER_NOT_POSSIBLE", "Check the members: usher cluster status"),
           Map.entry("NO_LEADER", "Try again in a moment. To see the nodes: usher cluster status"),
           Map.entry("PROVIDER_UNAVAILABLE", "Try again in a moment"),
-          Map.entry("TLS_REQUIRED", "Specify the certificate of the cluster's authority: --ca FILE"),
+          Map.entry(
+              "TLS_REQUIRED", "Specify the certificate of the cluster's authority: --ca FILE"),
           Map.entry("TLS_NOT_SUPPORTED", "Call these nodes without TLS: --tls=off"),
           Map.entry(
               "CERTIFICATE_NOT_TRUSTED",

@@ -1,7 +1,7 @@
 package dev.usher.cli.operations;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.usher.auth.audit.AuditCheck;
+import dev.usher.auth.audit.AuditLogVerification;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
@@ -69,7 +69,7 @@ public final class AuditCommands {
 
     @Override
     public Integer call() {
-      Map<Path, AuditCheck> checks = new TreeMap<>();
+      Map<Path, AuditLogVerification> checks = new TreeMap<>();
       try {
         for (Path directory : directories.isEmpty() ? localDirectories() : directories) {
           for (String log : LOGS) {
@@ -78,7 +78,7 @@ public final class AuditCommands {
               throw CliException.usage(
                   "no audit log in " + directory + "; specify the data directory of a node");
             }
-            checks.put(files, AuditCheck.of(files));
+            checks.put(files, AuditLogVerification.of(files));
           }
         }
       } catch (IOException e) {
@@ -103,7 +103,7 @@ public final class AuditCommands {
       }
     }
 
-    private static String text(Map<Path, AuditCheck> checks) {
+    private static String text(Map<Path, AuditLogVerification> checks) {
       var table = Table.of("LOG", "RECORDS", "FROM", "TO", "LAST SHA-256");
       checks.forEach(
           (log, check) ->
@@ -120,7 +120,7 @@ public final class AuditCommands {
           .toString();
     }
 
-    private static String json(Map<Path, AuditCheck> checks) {
+    private static String json(Map<Path, AuditLogVerification> checks) {
       var logs = new ObjectMapper().createArrayNode();
       checks.forEach(
           (log, check) ->

@@ -374,7 +374,8 @@ public final class SnapshotCommands {
 
     @Option(
         names = "--keep-cluster-name",
-        description = "Allow the old cluster's name. Only safe if none of its nodes is still running.",
+        description =
+            "Allow the old cluster's name. Only safe if none of its nodes is still running.",
         order = 3)
     boolean keepName;
 

@@ -34,10 +34,10 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
@@ -64,8 +64,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
-  private final BookingCalls bookings;
-  private final TicketCodes ticketCodes;
+  private final BookingRpcHandler bookings;
+  private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
   private final SeatWatch.WatchSettings watchSettings;
   private final DrainControl drainControl;
@@ -74,8 +74,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   public BookingGrpcService(
       CallAuthorizer authorizer,
       SeatGroups seats,
-      BookingCalls bookings,
-      TicketCodes ticketCodes,
+      BookingRpcHandler bookings,
+      TicketCodeService ticketCodes,
       RequestIds requestIds,
       SeatWatch.WatchSettings watchSettings,
       DrainControl drainControl) {
@@ -112,9 +112,9 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       ListSeatsRequest in,
       String eventId,
       CallContext call,
-      BiFunction<SeatView, SeatView.Event, R> read) {
+      BiFunction<SeatGroupView, SeatGroupView.Event, R> read) {
     boolean withDrafts = call.canSeeDrafts();
-    Function<SeatView, Optional<R>> query =
+    Function<SeatGroupView, Optional<R>> query =
         view ->
             view.event(eventId)
                 .filter(event -> event.published() || withDrafts)
@@ -124,29 +124,30 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     return found.thenApply(result -> result.orElseThrow(() -> ApiErrors.notFound(in.getParent())));
   }
 
-  private static ListSeatsResponse mapResponse(SeatView view, SeatView.Event event) {
+  private static ListSeatsResponse mapResponse(SeatGroupView view, SeatGroupView.Event event) {
     var response = ListSeatsResponse.newBuilder().setRevision(view.revision());
-    view.seatMap(event.eventId()).map(BookingMessages::map).ifPresent(response::setMap);
+    view.seatMap(event.eventId()).map(BookingProtoMapper::map).ifPresent(response::setMap);
     return response.build();
   }
 
   /** All seats of an event at one revision. */
-  private record SeatSnapshot(SeatView.Event event, List<SeatView.Seat> seats, long revision) {
-    SeatSnapshot(SeatView view, SeatView.Event event) {
+  private record SeatSnapshot(
+      SeatGroupView.Event event, List<SeatGroupView.Seat> seats, long revision) {
+    SeatSnapshot(SeatGroupView view, SeatGroupView.Event event) {
       this(event, view.seats(event.eventId()), view.revision());
     }
   }
 
   private static ListSeatsResponse response(
       SeatSnapshot snapshot, Paginator pages, Paginator.Window window) {
-    var page = pages.pageOfFixedList(snapshot.seats(), window, SeatView.Seat::seatId);
+    var page = pages.pageOfFixedList(snapshot.seats(), window, SeatGroupView.Seat::seatId);
     var response =
         ListSeatsResponse.newBuilder()
             .setNextPageToken(page.nextToken())
             .setRevision(snapshot.revision());
     for (var seat : page.items()) {
       response.addSeats(
-          BookingMessages.seat(snapshot.event().eventId(), snapshot.event().currency(), seat));
+          BookingProtoMapper.seat(snapshot.event().eventId(), snapshot.event().currency(), seat));
     }
     return response.build();
   }
@@ -207,7 +208,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
     var command = SeatCommand.newBuilder().setCreateHold(hold).build();
     return propose(call, "CreateHold", requestId, eventId, command)
-        .thenApply(applied -> BookingMessages.hold(applied.done().getHold()));
+        .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
   }
 
   private static BestSeats parseBestSeats(CreateHoldRequest in, Violations violations) {
@@ -260,7 +261,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
         .thenApply(
             hold ->
                 hold.filter(h -> h.getUserId().equals(call.userId()))
-                    .map(BookingMessages::hold)
+                    .map(BookingProtoMapper::hold)
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())));
   }
 
@@ -285,7 +286,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                     .setTtlMillis(ttlMs))
             .build();
     return propose(call, "ExtendHold", requestId, name.eventId(), command)
-        .thenApply(applied -> BookingMessages.hold(applied.done().getHold()));
+        .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
   }
 
   @Override
@@ -383,7 +384,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                     .setRedemptionId(ResourceIds.redemptionId(call.userId(), requestId)))
             .build();
     return propose(call, "RedeemTicket", requestId, ticket.eventId(), command)
-        .thenApply(applied -> BookingMessages.ticket(name, applied.done().getRedemption()));
+        .thenApply(applied -> BookingProtoMapper.ticket(name, applied.done().getRedemption()));
   }
 
   @Override

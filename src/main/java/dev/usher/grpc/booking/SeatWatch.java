@@ -7,10 +7,10 @@ import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.SeatWatch.WatchStart.StartResult;
 import dev.usher.replica.Replica;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatChanges;
-import dev.usher.seats.SeatView.Subscription;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatChanges;
+import dev.usher.seats.SeatGroupView.Subscription;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -248,7 +248,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
               .setRevision(start.revision())
               .setSnapshot(true)
               .addAllSeats(messages(start.seats()));
-      start.map().map(BookingMessages::map).ifPresent(response::setMap);
+      start.map().map(BookingProtoMapper::map).ifPresent(response::setMap);
       return response.build();
     }
 
@@ -257,14 +257,14 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       if (!watchStart.mapOnly()) {
         response.addAllSeats(messages(changes.seats()));
       } else if (!changes.seats().isEmpty()) {
-        response.setMapChange(BookingMessages.mapChange(changes.seats()));
+        response.setMapChange(BookingProtoMapper.mapChange(changes.seats()));
       }
       return response.build();
     }
 
     private List<dev.usher.api.booking.v1.Seat> messages(List<Seat> seats) {
       return seats.stream()
-          .map(seat -> BookingMessages.seat(watchStart.eventId(), currency, seat))
+          .map(seat -> BookingProtoMapper.seat(watchStart.eventId(), currency, seat))
           .toList();
     }
 
@@ -355,7 +355,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
    * @param timeout for a leader, or for this node to catch up with {@code startRevision}
    */
   record WatchStart(
-      Replica<SeatView> group,
+      Replica<SeatGroupView> group,
       String eventId,
       long startRevision,
       boolean mapOnly,
@@ -369,7 +369,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
         String currency,
         long revision,
         List<Seat> seats,
-        Optional<SeatView.SeatMap> map,
+        Optional<SeatGroupView.SeatMap> map,
         Subscription subscription)
         implements StartResult {}
 
@@ -408,25 +408,25 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
           .exceptionally(stopped -> 0L);
     }
 
-    private StartResult startWithSnapshot(SeatView view, Consumer<SeatChanges> consumer) {
+    private StartResult startWithSnapshot(SeatGroupView view, Consumer<SeatChanges> consumer) {
       return subscribe(view, view.revision(), true, consumer);
     }
 
-    private StartResult resume(SeatView view, Consumer<SeatChanges> consumer) {
+    private StartResult resume(SeatGroupView view, Consumer<SeatChanges> consumer) {
       return view.revision() < startRevision
           ? new Behind(view.revision())
           : subscribe(view, startRevision, false, consumer);
     }
 
     private StartResult subscribe(
-        SeatView view, long after, boolean withSnapshot, Consumer<SeatChanges> consumer) {
+        SeatGroupView view, long after, boolean withSnapshot, Consumer<SeatChanges> consumer) {
       var event = view.event(eventId).filter(e -> e.published() || withDrafts);
       if (event.isEmpty()) {
         return new NoSuchEvent();
       }
       var seats = withSnapshot && !mapOnly ? view.seats(eventId) : List.<Seat>of();
       var map =
-          withSnapshot && mapOnly ? view.seatMap(eventId) : Optional.<SeatView.SeatMap>empty();
+          withSnapshot && mapOnly ? view.seatMap(eventId) : Optional.<SeatGroupView.SeatMap>empty();
       var subscription = view.watch(eventId, after, consumer);
       return subscription.isEmpty()
           ? new Compacted(view.revision())

@@ -56,18 +56,18 @@ import org.apache.pekko.stream.javadsl.Source;
 public final class ClusterGrpcService implements ClusterServicePowerApi {
   private final CallAuthorizer authorizer;
   private final ClusterControl cluster;
-  private final MemberCalls members;
+  private final MemberRpcHandler members;
   private final RequestIds requestIds;
-  private final SnapshotCalls snapshots;
+  private final SnapshotExportRpcHandler snapshots;
   private final ClusterWatch watch;
   private final Supplier<CompletionStage<String>> metrics;
 
   public ClusterGrpcService(
       CallAuthorizer authorizer,
       ClusterControl cluster,
-      MemberCalls members,
+      MemberRpcHandler members,
       RequestIds requestIds,
-      SnapshotCalls snapshots,
+      SnapshotExportRpcHandler snapshots,
       ClusterWatch watch,
       Supplier<CompletionStage<String>> metrics) {
     this.authorizer = authorizer;

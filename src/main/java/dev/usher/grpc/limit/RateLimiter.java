@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * One token bucket for each caller. A caller whose bucket is full again is forgotten. Above
- * {@link #MAX_CALLERS}, so are the least active callers. Thread-safe.
+ * One token bucket for each caller. A caller whose bucket is full again is forgotten. Above {@link
+ * #MAX_CALLERS}, so are the least active callers. Thread-safe.
  */
 final class RateLimiter {
   /** A bucket takes about half a kilobyte. */

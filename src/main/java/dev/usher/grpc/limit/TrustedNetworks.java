@@ -12,8 +12,8 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 import org.apache.pekko.http.javadsl.model.headers.XForwardedFor;
 
 /**
- * Networks of proxies. Only they may name the original client, in the header
- * {@code X-Forwarded-For}; their own requests are not limited.
+ * Networks of proxies. Only they may name the original client, in the header {@code
+ * X-Forwarded-For}; their own requests are not limited.
  */
 final class TrustedNetworks {
   private record Network(InetAddress address, int prefixBits) {
@@ -64,7 +64,8 @@ final class TrustedNetworks {
         // Reported below.
       }
     }
-    throw new IllegalArgumentException(text + " is not an IP address or network, such as 10.0.0.0/8");
+    throw new IllegalArgumentException(
+        text + " is not an IP address or network, such as 10.0.0.0/8");
   }
 
   /** Where a request comes from: the last address on its way that is not a proxy's. */

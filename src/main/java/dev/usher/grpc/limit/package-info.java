@@ -1,6 +1,6 @@
 /**
- * Per-caller limits of a node. Start with {@link dev.usher.grpc.limit.CallLimits}. Each node counts
- * separately, so a caller's total limit grows with the number of nodes it uses.
+ * Per-caller limits of a node. Start with {@link dev.usher.grpc.limit.CallLimiter}. Each node
+ * counts separately, so a caller's total limit grows with the number of nodes it uses.
  *
  * <p>Depends on no other package.
  */

@@ -22,9 +22,9 @@ import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.auth.Role;
-import dev.usher.booking.audit.BookingAudit;
+import dev.usher.booking.audit.BookingInvariantChecker;
 import dev.usher.booking.audit.PaymentReconciliation;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
@@ -51,18 +51,18 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
 
   private final CallAuthorizer authorizer;
   private final PaymentClient payments;
-  private final StandalonePaymentCalls calls;
-  private final PaymentMethodCalls methods;
+  private final NonBookingPaymentRpcHandler calls;
+  private final PaymentMethodRpcHandler methods;
   private final PaymentReconciliation reconciliation;
-  private final SettlementCalls settlements;
+  private final SettlementRpcHandler settlements;
 
   public PaymentGrpcService(
       CallAuthorizer authorizer,
       PaymentClient payments,
-      StandalonePaymentCalls calls,
-      PaymentMethodCalls methods,
+      NonBookingPaymentRpcHandler calls,
+      PaymentMethodRpcHandler methods,
       PaymentReconciliation reconciliation,
-      SettlementCalls settlements) {
+      SettlementRpcHandler settlements) {
     this.authorizer = authorizer;
     this.payments = payments;
     this.calls = calls;
@@ -217,7 +217,7 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
         : new CompletionException(failure);
   }
 
-  private static ReconcilePaymentsResponse response(BookingAudit.Report report) {
+  private static ReconcilePaymentsResponse response(BookingInvariantChecker.Report report) {
     var response =
         ReconcilePaymentsResponse.newBuilder()
             .setPaymentCount(report.payments())
@@ -265,7 +265,7 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
           .build();
     }
 
-    static PaymentMethod of(DirectoryView.PaymentMethod method) {
+    static PaymentMethod of(AccountDirectoryView.PaymentMethod method) {
       return PaymentMethod.newBuilder()
           .setName(ResourceNames.paymentMethod(method.paymentMethodId()))
           .setBrand(method.brand())

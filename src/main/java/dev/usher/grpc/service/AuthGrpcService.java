@@ -24,10 +24,10 @@ import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.TotpSecret;
 import dev.usher.api.auth.v1.UpdateUserRequest;
 import dev.usher.api.auth.v1.User;
-import dev.usher.auth.AuthProtocol;
-import dev.usher.auth.AuthProtocol.Secret;
+import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
@@ -36,7 +36,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.grpc.payment.PaymentMethodCalls;
+import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -64,15 +64,15 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   private final CallAuthorizer authorizer;
   private final ActorSystem<?> system;
-  private final ActorRef<AuthProtocol.Request> auth;
-  private final PaymentMethodCalls cards;
+  private final ActorRef<AuthActorMessages.Request> auth;
+  private final PaymentMethodRpcHandler cards;
   private final RequestIds requestIds;
 
   AuthGrpcService(
       CallAuthorizer authorizer,
       ActorSystem<?> system,
-      ActorRef<AuthProtocol.Request> auth,
-      PaymentMethodCalls cards,
+      ActorRef<AuthActorMessages.Request> auth,
+      PaymentMethodRpcHandler cards,
       RequestIds requestIds) {
     this.authorizer = authorizer;
     this.system = system;
@@ -105,16 +105,16 @@ final class AuthGrpcService implements AuthServicePowerApi {
           Map.of("roles", Role.OPERATOR.name()));
     }
     var timeout = call.timeout();
-    return this.<AuthProtocol.CreateUserReply>ask(
+    return this.<AuthActorMessages.CreateUserReply>ask(
             replyTo ->
-                new AuthProtocol.CreateUser(
+                new AuthActorMessages.CreateUser(
                     email, name, new Secret(in.getPassword()), roles, key, timeout, replyTo),
             timeout)
         .thenApply(
             reply ->
                 switch (reply) {
-                  case AuthProtocol.UserCreated created -> user(created.user());
-                  case AuthProtocol.Refused refused -> throw error(refused);
+                  case AuthActorMessages.UserCreated created -> user(created.user());
+                  case AuthActorMessages.Refused refused -> throw error(refused);
                 });
   }
 
@@ -126,13 +126,13 @@ final class AuthGrpcService implements AuthServicePowerApi {
   private CompletionStage<User> getUser(GetUserRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
     var timeout = call.timeout();
-    return this.<AuthProtocol.GetUserReply>ask(
-            replyTo -> new AuthProtocol.GetUser(userId, timeout, replyTo), timeout)
+    return this.<AuthActorMessages.GetUserReply>ask(
+            replyTo -> new AuthActorMessages.GetUser(userId, timeout, replyTo), timeout)
         .thenApply(
             reply ->
                 switch (reply) {
-                  case AuthProtocol.FoundUser found -> user(found.user());
-                  case AuthProtocol.Refused refused -> throw error(refused);
+                  case AuthActorMessages.FoundUser found -> user(found.user());
+                  case AuthActorMessages.Refused refused -> throw error(refused);
                 });
   }
 
@@ -164,9 +164,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
     violations.check();
     return request(
-        AuthProtocol.UserPage.class,
+        AuthActorMessages.UserPage.class,
         replyTo ->
-            new AuthProtocol.ListUsers(
+            new AuthActorMessages.ListUsers(
                 in.getEmail(), role, window.after(), window.size(), call.timeout(), replyTo),
         call,
         page ->
@@ -196,9 +196,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.check();
     var key = RequestIds.idempotencyKey(call.userId(), "UpdateUser", requestId);
     return request(
-        AuthProtocol.FoundUser.class,
+        AuthActorMessages.FoundUser.class,
         replyTo ->
-            new AuthProtocol.UpdateUser(
+            new AuthActorMessages.UpdateUser(
                 userId,
                 Optional.of(roles).filter(any -> paths.contains("roles")),
                 Optional.of(in.getUser().getDisabled()).filter(any -> paths.contains("disabled")),
@@ -225,8 +225,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
         .thenCompose(
             deleted ->
                 request(
-                    AuthProtocol.Done.class,
-                    replyTo -> new AuthProtocol.EraseUser(userId, key, call.timeout(), replyTo),
+                    AuthActorMessages.Done.class,
+                    replyTo ->
+                        new AuthActorMessages.EraseUser(userId, key, call.timeout(), replyTo),
                     call,
                     AuthGrpcService::empty));
   }
@@ -248,9 +249,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     violations.check();
     return request(
-        AuthProtocol.Done.class,
+        AuthActorMessages.Done.class,
         replyTo ->
-            new AuthProtocol.ChangePassword(
+            new AuthActorMessages.ChangePassword(
                 credentials(in.getEmail(), in.getPassword(), in.getTotpCode(), call),
                 new Secret(in.getNewPassword()),
                 call.caller(),
@@ -270,8 +271,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
       ResetPasswordRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
     return request(
-        AuthProtocol.TemporaryPassword.class,
-        replyTo -> new AuthProtocol.ResetPassword(userId, call.timeout(), replyTo),
+        AuthActorMessages.TemporaryPassword.class,
+        replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
         call,
         reset ->
             ResetPasswordResponse.newBuilder()
@@ -288,9 +289,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
         metadata,
         call ->
             request(
-                AuthProtocol.NewTotpSecret.class,
+                AuthActorMessages.NewTotpSecret.class,
                 replyTo ->
-                    new AuthProtocol.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
+                    new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
                 call,
                 created ->
                     TotpSecret.newBuilder()
@@ -311,9 +312,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.required("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     violations.check();
     return request(
-        AuthProtocol.RecoveryCodes.class,
+        AuthActorMessages.RecoveryCodes.class,
         replyTo ->
-            new AuthProtocol.EnableTotp(
+            new AuthActorMessages.EnableTotp(
                 call.userId(),
                 new Secret(in.getPassword()),
                 call.client().ip(),
@@ -342,9 +343,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
     }
     violations.check();
     return request(
-        AuthProtocol.Done.class,
+        AuthActorMessages.Done.class,
         replyTo ->
-            new AuthProtocol.DisableTotp(
+            new AuthActorMessages.DisableTotp(
                 userId,
                 isOwn ? Optional.of(new Secret(in.getPassword())) : Optional.empty(),
                 call.client().ip(),
@@ -371,17 +372,17 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.check();
     var timeout = call.timeout();
     var credentials = credentials(email, in.getPassword(), in.getTotpCode(), call);
-    return this.<AuthProtocol.LoginReply>ask(
-            replyTo -> new AuthProtocol.Login(credentials, timeout, replyTo), timeout)
+    return this.<AuthActorMessages.LoginReply>ask(
+            replyTo -> new AuthActorMessages.Login(credentials, timeout, replyTo), timeout)
         .thenApply(
             reply ->
                 switch (reply) {
-                  case AuthProtocol.LoggedIn created ->
+                  case AuthActorMessages.LoggedIn created ->
                       session(created.session())
                           .setToken(created.token().value())
                           .setUser(user(created.user()))
                           .build();
-                  case AuthProtocol.Refused refused -> throw error(refused);
+                  case AuthActorMessages.Refused refused -> throw error(refused);
                 });
   }
 
@@ -395,8 +396,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
       ListSessionsRequest in, CallContext call) {
     var userId = userId(in.getParent(), "parent", call);
     return request(
-        AuthProtocol.UserSessions.class,
-        replyTo -> new AuthProtocol.ListSessions(userId, call.timeout(), replyTo),
+        AuthActorMessages.UserSessions.class,
+        replyTo -> new AuthActorMessages.ListSessions(userId, call.timeout(), replyTo),
         call,
         found ->
             ListSessionsResponse.newBuilder()
@@ -424,48 +425,48 @@ final class AuthGrpcService implements AuthServicePowerApi {
       throw ApiErrors.notFound(in.getName());
     }
     var timeout = call.timeout();
-    return this.<AuthProtocol.LogoutReply>ask(
-            replyTo -> new AuthProtocol.Logout(userId, sessionId, timeout, replyTo), timeout)
+    return this.<AuthActorMessages.LogoutReply>ask(
+            replyTo -> new AuthActorMessages.Logout(userId, sessionId, timeout, replyTo), timeout)
         .thenApply(
             reply ->
                 switch (reply) {
-                  case AuthProtocol.LoggedOut out -> Empty.getDefaultInstance();
-                  case AuthProtocol.Refused refused -> throw error(refused);
+                  case AuthActorMessages.LoggedOut out -> Empty.getDefaultInstance();
+                  case AuthActorMessages.Refused refused -> throw error(refused);
                 });
   }
 
   private <R> CompletionStage<R> ask(
-      Function<ActorRef<R>, AuthProtocol.Request> message, Duration timeout) {
+      Function<ActorRef<R>, AuthActorMessages.Request> message, Duration timeout) {
     return AskPattern.ask(auth, message, timeout, system.scheduler());
   }
 
   /** Asks for a reply of one type, or throws the refusal. */
-  private <R extends AuthProtocol.AccountReply, T> CompletionStage<T> request(
+  private <R extends AuthActorMessages.AccountReply, T> CompletionStage<T> request(
       Class<R> type,
-      Function<ActorRef<AuthProtocol.AccountReply>, AuthProtocol.Request> message,
+      Function<ActorRef<AuthActorMessages.AccountReply>, AuthActorMessages.Request> message,
       CallContext call,
       java.util.function.Function<R, T> response) {
-    return this.<AuthProtocol.AccountReply>ask(message, call.timeout())
+    return this.<AuthActorMessages.AccountReply>ask(message, call.timeout())
         .thenApply(
             reply -> {
-              if (reply instanceof AuthProtocol.Refused refused) {
+              if (reply instanceof AuthActorMessages.Refused refused) {
                 throw error(refused);
               }
               return response.apply(type.cast(reply));
             });
   }
 
-  private static Empty empty(AuthProtocol.Done done) {
+  private static Empty empty(AuthActorMessages.Done done) {
     return Empty.getDefaultInstance();
   }
 
-  private static AuthProtocol.Credentials credentials(
+  private static AuthActorMessages.Credentials credentials(
       String email, String password, String totpCode, CallContext call) {
-    return new AuthProtocol.Credentials(
+    return new AuthActorMessages.Credentials(
         email, new Secret(password), new Secret(totpCode), call.client().ip());
   }
 
-  private static ApiErrors.CallException error(AuthProtocol.Refused refused) {
+  private static ApiErrors.CallException error(AuthActorMessages.Refused refused) {
     return ApiErrors.ofReasonName(refused.reason(), refused.message(), refused.retryAfter());
   }
 
@@ -497,7 +498,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
     return roles;
   }
 
-  private static Session.Builder session(DirectoryView.Session session) {
+  private static Session.Builder session(AccountDirectoryView.Session session) {
     var message =
         Session.newBuilder()
             .setName(ResourceNames.session(session.userId(), session.sessionId()))
@@ -510,7 +511,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
     return message;
   }
 
-  private static User user(DirectoryView.User user) {
+  private static User user(AccountDirectoryView.User user) {
     var message =
         User.newBuilder()
             .setName(ResourceNames.user(user.userId()))

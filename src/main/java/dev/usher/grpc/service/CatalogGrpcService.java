@@ -28,9 +28,9 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.pretix.PretixImport;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
@@ -109,7 +109,10 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
     var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), violations);
     violations.check();
     return seats
-        .readAll(SeatView::venues, Comparator.comparing(SeatView.Venue::venueId), call.timeout())
+        .readAll(
+            SeatGroupView::venues,
+            Comparator.comparing(SeatGroupView.Venue::venueId),
+            call.timeout())
         .thenApply(
             all -> {
               var page =
@@ -117,7 +120,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
                       all,
                       window,
                       venue -> venue.venueId().compareTo(window.after()) > 0,
-                      SeatView.Venue::venueId);
+                      SeatGroupView.Venue::venueId);
               var response = ListVenuesResponse.newBuilder().setNextPageToken(page.nextToken());
               page.items().forEach(venue -> response.addVenues(CatalogMessages.venue(venue)));
               return response.build();
@@ -149,7 +152,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   }
 
   private CompletionStage<Optional<Plan>> findPlan(
-      Function<Replica<SeatView>, CompletionStage<Optional<Plan>>> read) {
+      Function<Replica<SeatGroupView>, CompletionStage<Optional<Plan>>> read) {
     CompletionStage<Optional<Plan>> found = CompletableFuture.completedFuture(Optional.empty());
     for (var group : seats.all()) {
       found =
@@ -167,7 +170,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   private CompletionStage<Event> createEvent(CreateEventRequest in, CallContext call) {
     var violations = new Violations();
-    var event = EventDefinition.parse(in, violations);
+    var event = ParsedCreateEventRequest.parse(in, violations);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     return seats
@@ -187,8 +190,8 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
         .thenCompose(done -> ApiErrors.readBack(event(event.eventId(), true, call)));
   }
 
-  private record VenueWithPlan(SeatView.Venue venue, Plan plan) {
-    static Optional<VenueWithPlan> of(SeatView view, String venueId) {
+  private record VenueWithPlan(SeatGroupView.Venue venue, Plan plan) {
+    static Optional<VenueWithPlan> of(SeatGroupView view, String venueId) {
       return view.venue(venueId)
           .flatMap(venue -> view.plan(venueId).map(plan -> new VenueWithPlan(venue, plan)));
     }
@@ -232,19 +235,22 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
     violations.check();
     return seats
-        .readAll(SeatView::events, Comparator.comparing(SeatView.Event::eventId), call.timeout())
+        .readAll(
+            SeatGroupView::events,
+            Comparator.comparing(SeatGroupView.Event::eventId),
+            call.timeout())
         .thenApply(all -> all.stream().filter(e -> e.published() || withDrafts).toList())
         .thenApply(all -> response(all, pages, window));
   }
 
   private static ListEventsResponse response(
-      List<SeatView.Event> all, Paginator pages, Paginator.Window window) {
+      List<SeatGroupView.Event> all, Paginator pages, Paginator.Window window) {
     var page =
         pages.page(
             all,
             window,
             event -> event.eventId().compareTo(window.after()) > 0,
-            SeatView.Event::eventId);
+            SeatGroupView.Event::eventId);
     var response = ListEventsResponse.newBuilder().setNextPageToken(page.nextToken());
     page.items().forEach(event -> response.addEvents(CatalogMessages.event(event)));
     return response.build();
@@ -315,7 +321,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   private static final class CatalogMessages {
     private CatalogMessages() {}
 
-    static Venue venue(SeatView.Venue venue) {
+    static Venue venue(SeatGroupView.Venue venue) {
       return Venue.newBuilder()
           .setName(ResourceNames.venue(venue.venueId()))
           .setDisplayName(venue.displayName())
@@ -347,7 +353,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
       return message.build();
     }
 
-    static Event event(SeatView.Event event) {
+    static Event event(SeatGroupView.Event event) {
       var message =
           Event.newBuilder()
               .setName(ResourceNames.event(event.eventId()))

@@ -20,7 +20,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.grpc.limit.CallLimits;
+import dev.usher.grpc.limit.CallLimiter;
 import java.util.HexFormat;
 import java.util.IllformedLocaleException;
 import java.util.Locale;
@@ -44,14 +44,14 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
   private final ChatClient chats;
   private final UnaryOperator<String> conversationIdFactory;
   private final RequestIds requestIds;
-  private final CallLimits limits;
+  private final CallLimiter limits;
 
   ChatbotGrpcService(
       CallAuthorizer authorizer,
       ChatClient chats,
       UnaryOperator<String> conversationIdFactory,
       RequestIds requestIds,
-      CallLimits limits) {
+      CallLimiter limits) {
     this.authorizer = authorizer;
     this.chats = chats;
     this.conversationIdFactory = conversationIdFactory;

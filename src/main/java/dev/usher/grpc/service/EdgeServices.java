@@ -21,11 +21,11 @@ import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthPowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
-import dev.usher.auth.AuthProtocol;
-import dev.usher.booking.Bookings;
+import dev.usher.auth.AuthActorMessages;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.chat.ChatClient;
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.BusyCallerQueue;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.CallAuthorizer;
@@ -37,20 +37,20 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.UnaryFastPath;
-import dev.usher.grpc.booking.BookingCalls;
 import dev.usher.grpc.booking.BookingGrpcService;
+import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
-import dev.usher.grpc.booking.TicketCodes;
+import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.cluster.ClusterGrpcService;
 import dev.usher.grpc.cluster.ClusterWatch;
-import dev.usher.grpc.cluster.MemberCalls;
-import dev.usher.grpc.cluster.SnapshotCalls;
-import dev.usher.grpc.limit.CallLimits;
+import dev.usher.grpc.cluster.MemberRpcHandler;
+import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
-import dev.usher.grpc.payment.PaymentMethodCalls;
-import dev.usher.grpc.payment.SettlementCalls;
-import dev.usher.grpc.payment.StandalonePaymentCalls;
+import dev.usher.grpc.payment.PaymentMethodRpcHandler;
+import dev.usher.grpc.payment.SettlementRpcHandler;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.payment.DeclineLimiter;
@@ -87,8 +87,8 @@ public final class EdgeServices {
   /** Dependencies of the services. */
   public record EdgeDependencies(
       SeatGroups seats,
-      ActorRef<AuthProtocol.Request> auth,
-      Bookings bookings,
+      ActorRef<AuthActorMessages.Request> auth,
+      BookingCoordinator bookings,
       PaymentBackend payments,
       ChatBackend chat,
       ClusterBackend cluster,
@@ -102,7 +102,7 @@ public final class EdgeServices {
    */
   public record PaymentBackend(
       PaymentClient client,
-      Directory directory,
+      AccountDirectoryClient directory,
       DeclineLimiter declines,
       boolean acceptsCardNumbers,
       PaymentWebhookHandler webhook,
@@ -158,7 +158,7 @@ public final class EdgeServices {
   private final RequestMetrics metrics;
   private final ExceptionMapper exceptionMapper;
   private final DrainControl drainControl = new DrainControl();
-  private final CallLimits limits;
+  private final CallLimiter limits;
 
   private EdgeServices(ActorSystem<?> system, EdgeDependencies deps) {
     this.system = system;
@@ -166,7 +166,7 @@ public final class EdgeServices {
     this.requestIds = new RequestIds(deps.runtime().random());
     this.metrics = new RequestMetrics(deps.runtime().metrics());
     this.exceptionMapper = new ExceptionMapper(deps.runtime().random(), metrics);
-    this.limits = new CallLimits(deps.runtime().limits(), deps.runtime().nanoTime());
+    this.limits = new CallLimiter(deps.runtime().limits(), deps.runtime().nanoTime());
   }
 
   /**
@@ -214,7 +214,7 @@ public final class EdgeServices {
 
   private Map<String, RequestRouter.Handler> handlers(SeatWatch.WatchSettings watchSettings) {
     var cards =
-        new PaymentMethodCalls(
+        new PaymentMethodRpcHandler(
             deps.payments().client(),
             deps.payments().directory(),
             deps.payments().declines(),
@@ -260,12 +260,12 @@ public final class EdgeServices {
 
   private RequestRouter.Handler bookings(SeatWatch.WatchSettings watchSettings) {
     var ticketCodes =
-        new TicketCodes(deps.payments().directory(), deps.seats(), deps.runtime().random());
+        new TicketCodeService(deps.payments().directory(), deps.seats(), deps.runtime().random());
     var service =
         new BookingGrpcService(
             authorizer(BookingService.name),
             deps.seats(),
-            new BookingCalls(deps.bookings(), deps.seats(), ticketCodes, requestIds),
+            new BookingRpcHandler(deps.bookings(), deps.seats(), ticketCodes, requestIds),
             ticketCodes,
             requestIds,
             watchSettings,
@@ -286,15 +286,16 @@ public final class EdgeServices {
         .handler();
   }
 
-  private PaymentGrpcService payments(PaymentMethodCalls cards) {
+  private PaymentGrpcService payments(PaymentMethodRpcHandler cards) {
     var backend = deps.payments();
     return new PaymentGrpcService(
         authorizer(PaymentService.name),
         backend.client(),
-        new StandalonePaymentCalls(backend.client(), backend.directory(), InstantSource.system()),
+        new NonBookingPaymentRpcHandler(
+            backend.client(), backend.directory(), InstantSource.system()),
         cards,
         backend.reconciliation(),
-        new SettlementCalls(deps.seats()));
+        new SettlementRpcHandler(deps.seats()));
   }
 
   private ClusterGrpcService cluster() {
@@ -302,9 +303,9 @@ public final class EdgeServices {
     return new ClusterGrpcService(
         authorizer(ClusterService.name),
         control,
-        new MemberCalls(deps.cluster().members(), control, requestIds),
+        new MemberRpcHandler(deps.cluster().members(), control, requestIds),
         requestIds,
-        new SnapshotCalls(control, drainControl),
+        new SnapshotExportRpcHandler(control, drainControl),
         new ClusterWatch(
             control, ClusterWatch.Settings.DEFAULT, deps.runtime().nanoTime(), drainControl),
         deps.cluster().metrics());

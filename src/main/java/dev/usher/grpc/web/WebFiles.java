@@ -23,8 +23,8 @@ import org.apache.pekko.util.ByteString;
 /**
  * The files of the pages, from {@code src/main/resources/web}. Those in {@code assets} have
  * addresses with a hash over all of them, {@code /assets/HASH/…}, so browsers can cache them
- * forever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. The packaged
- * {@code main.js} includes the modules that it imports ({@link ModuleBundler}).
+ * forever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. The packaged {@code
+ * main.js} includes the modules that it imports ({@link ModuleBundler}).
  */
 public final class WebFiles {
   /**

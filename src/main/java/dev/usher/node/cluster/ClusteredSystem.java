@@ -49,7 +49,12 @@ public final class ClusteredSystem {
    * @param tls empty for connections without TLS
    */
   public record ClusterSettings(
-      NodeId node, String host, int port, String bindHost, int bindPort, Optional<ClusterTls> tls) {
+      NodeId node,
+      String host,
+      int port,
+      String bindHost,
+      int bindPort,
+      Optional<PekkoRemotingTls> tls) {
     static final String SYSTEM_NAME = "usher-cluster";
 
     public ClusterSettings {
@@ -120,7 +125,7 @@ public final class ClusteredSystem {
     SEEKING,
     /**
      * Leads the system group, found no peer in a cluster, and is about to form one. Visible to
-     * peers before leadership is confirmed; see {@link ClusterMembershipActor}.
+     * peers before leadership is confirmed; see {@link PekkoClusterJoinActor}.
      */
     FORMING,
     JOINING,
@@ -144,7 +149,7 @@ public final class ClusteredSystem {
   private final List<Registration<?>> registrations = new CopyOnWriteArrayList<>();
   private volatile ClusterMembership membership = ClusterMembership.STARTING;
   private volatile @Nullable ClusterSystemInstance instance;
-  private volatile @Nullable ActorRef<ClusterMembershipActor.Command> membershipActor;
+  private volatile @Nullable ActorRef<PekkoClusterJoinActor.Command> membershipActor;
   private volatile @Nullable ActorSystem<?> local;
 
   /**
@@ -178,7 +183,7 @@ public final class ClusteredSystem {
   /**
    * Starts the clustered system; it joins in the background.
    *
-   * @param localSystem runs the {@link ClusterMembershipActor}; must outlive the clustered system
+   * @param localSystem runs the {@link PekkoClusterJoinActor}; must outlive the clustered system
    * @throws IllegalStateException if the port cannot be bound
    */
   public void start(ActorSystem<?> localSystem) {
@@ -186,7 +191,7 @@ public final class ClusteredSystem {
     var first = startInstance();
     membershipActor =
         localSystem.systemActorOf(
-            ClusterMembershipActor.create(new Control(), first),
+            PekkoClusterJoinActor.create(new Control(), first),
             "cluster-membership-" + actorCount.incrementAndGet(),
             Props.empty());
   }
@@ -215,8 +220,8 @@ public final class ClusteredSystem {
     }
     return AskPattern.ask(
         actor,
-        ClusterMembershipActor.Stop::new,
-        ClusterMembershipActor.ClusterRestart.STOP_TIMEOUT.multipliedBy(2),
+        PekkoClusterJoinActor.Stop::new,
+        PekkoClusterJoinActor.ClusterRestart.STOP_TIMEOUT.multipliedBy(2),
         system.scheduler());
   }
 
@@ -232,7 +237,7 @@ public final class ClusteredSystem {
     return next;
   }
 
-  /** Access for the {@link ClusterMembershipActor}. */
+  /** Access for the {@link PekkoClusterJoinActor}. */
   final class Control {
     private Control() {}
 

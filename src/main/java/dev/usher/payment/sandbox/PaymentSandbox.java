@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * crash.
  *
  * <p>Limits: 64 KiB per request body, 4,096 connections, {@value SandboxLedger#MAX_QUEUED} queued
- * requests (then 429) and {@value CommandHandler#MAX_OBJECTS} objects in the ledger (then 507).
+ * requests (then 429) and {@value PostRequestHandler#MAX_OBJECTS} objects in the ledger (then 507).
  */
 public final class PaymentSandbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentSandbox.class);
@@ -102,10 +102,10 @@ public final class PaymentSandbox implements AutoCloseable {
     var api =
         new SandboxApi(
             ledger,
-            new CommandHandler(newId),
+            new PostRequestHandler(newId),
             new WebhookOutbox.WebhookEvents(newId),
             new FaultInjector(faults, delay, clock::millis),
-            new QueryHandler(ledger, json, faults, clock::millis),
+            new GetRequestHandler(ledger, json, faults, clock::millis),
             json,
             settings);
     var webhooks =

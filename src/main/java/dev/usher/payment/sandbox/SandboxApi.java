@@ -1,7 +1,7 @@
 package dev.usher.payment.sandbox;
 
-import dev.usher.payment.sandbox.CommandHandler.Decision;
 import dev.usher.payment.sandbox.FormParams.BadRequestException;
+import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -113,8 +113,8 @@ final class SandboxApi {
   }
 
   private final SandboxLedger ledger;
-  private final CommandHandler commands;
-  private final QueryHandler queries;
+  private final PostRequestHandler commands;
+  private final GetRequestHandler queries;
   private final WebhookOutbox.WebhookEvents events;
   private final FaultInjector faults;
   private final StripeJsonWriter json;
@@ -126,10 +126,10 @@ final class SandboxApi {
 
   SandboxApi(
       SandboxLedger ledger,
-      CommandHandler commands,
+      PostRequestHandler commands,
       WebhookOutbox.WebhookEvents events,
       FaultInjector faults,
-      QueryHandler queries,
+      GetRequestHandler queries,
       StripeJsonWriter json,
       SandboxSettings settings) {
     var secretKey = settings.secretKey();

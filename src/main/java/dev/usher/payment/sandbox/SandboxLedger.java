@@ -113,7 +113,7 @@ final class SandboxLedger implements AutoCloseable {
   record WriteRequest(
       @Nullable String key,
       String fingerprint,
-      BiFunction<LedgerState, Long, CommandHandler.Decision> decide) {}
+      BiFunction<LedgerState, Long, PostRequestHandler.Decision> decide) {}
 
   /** Completes when the entry is durable. Never fails; errors are in the entry. */
   CompletionStage<WriteResult> write(WriteRequest write) {

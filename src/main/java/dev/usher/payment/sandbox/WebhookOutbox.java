@@ -2,11 +2,11 @@ package dev.usher.payment.sandbox;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usher.payment.sandbox.CommandHandler.Decision;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.Refund;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
+import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import dev.usher.payment.sandbox.SandboxSettings.WebhookEndpoint;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -138,7 +138,7 @@ final class WebhookSender implements AutoCloseable {
       delivered = post(event, endpoint);
     }
     if (finishAttempt(event, endpoint, delivered)) {
-      var done = CommandHandler.Decision.accept(new EventDelivered(event.id(), endpoint));
+      var done = PostRequestHandler.Decision.accept(new EventDelivered(event.id(), endpoint));
       ledger
           .write(new SandboxLedger.WriteRequest(null, "", (state, time) -> done))
           .toCompletableFuture()

@@ -1,7 +1,7 @@
 package dev.usher.raft.core;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
@@ -21,7 +21,7 @@ final class ConfigurationTracker {
   private record IndexedConfiguration(long index, Configuration configuration) {}
 
   private final NodeId self;
-  private final DirectoryId directory;
+  private final DataDirectoryId directory;
   private final ArrayDeque<IndexedConfiguration> inLog = new ArrayDeque<>();
 
   /** The configuration at the beginning of the log. */
@@ -33,7 +33,7 @@ final class ConfigurationTracker {
   private boolean selfVoter;
 
   /** Reported by members whose directory id is not in the configuration yet. */
-  private final Map<NodeId, DirectoryId> reportedDirectories = new HashMap<>();
+  private final Map<NodeId, DataDirectoryId> reportedDirectories = new HashMap<>();
 
   ConfigurationTracker(RaftSettings settings, RecoveredState recovered) {
     self = settings.self();
@@ -74,21 +74,21 @@ final class ConfigurationTracker {
   }
 
   /** True if the node is a member and still has the disk that it had as a member. */
-  boolean recognizes(NodeId node, DirectoryId nodeDirectory) {
+  boolean recognizes(NodeId node, DataDirectoryId nodeDirectory) {
     return current.recognizes(node, nodeDirectory);
   }
 
   /** Remembers the directory id of a recognized member until a leader adds it to the log. */
-  void reportDirectory(NodeId node, DirectoryId nodeDirectory) {
+  void reportDirectory(NodeId node, DataDirectoryId nodeDirectory) {
     if (nodeDirectory.isKnown() && lacksDirectory(node)) {
       reportedDirectories.put(node, nodeDirectory);
     }
   }
 
-  DirectoryId reportedDirectory(NodeId node) {
+  DataDirectoryId reportedDirectory(NodeId node) {
     return node.equals(self)
         ? directory
-        : reportedDirectories.getOrDefault(node, DirectoryId.UNKNOWN);
+        : reportedDirectories.getOrDefault(node, DataDirectoryId.UNKNOWN);
   }
 
   void appended(LogEntry entry) {

@@ -103,7 +103,7 @@ final class Leader extends RoleState {
    * then. If the disks of all nodes are slow, a change of leader would only cost more time.
    */
   private boolean isDiskTooSlow() {
-    Durability.Write write = state.durability.oldestWithEntries();
+    DurabilityTracker.Write write = state.durability.oldestWithEntries();
     if (write == null || state.durability.hasFailed()) {
       return state.durability.hasFailed();
     }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The log of one group in memory (§5.3). {@link Durability} knows how much of it is on disk.
+ * The log of one group in memory (§5.3). {@link DurabilityTracker} knows how much of it is on disk.
  *
  * <pre>
  *   compacted | baseIndex | firstIndex … lastIndex

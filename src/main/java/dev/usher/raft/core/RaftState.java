@@ -35,7 +35,7 @@ final class RaftState {
 
   final RaftSettings settings;
   final RaftLog log;
-  final Durability durability;
+  final DurabilityTracker durability;
   final ConfigurationTracker configurations;
   final Snapshotter snapshotter;
   final LogRepair logRepair;
@@ -77,7 +77,7 @@ final class RaftState {
     SnapshotMeta snapshot = recovered.snapshot().orElse(null);
     log = createLog(snapshot, recovered.entries());
     logClock = new LogClock(this);
-    durability = new Durability(log);
+    durability = new DurabilityTracker(log);
     configurations = new ConfigurationTracker(settings, recovered);
     snapshotter = new Snapshotter(this, snapshot);
     logRepair = new LogRepair(this, recovered);

@@ -1,7 +1,7 @@
 package dev.usher.raft.core;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.MembershipChange;
@@ -123,7 +123,7 @@ final class Reconfiguration {
     Configuration current = state.configurations.current();
     Configuration next = current;
     for (Map.Entry<NodeId, Configuration.Identity> member : current.members().entrySet()) {
-      DirectoryId reported = state.configurations.reportedDirectory(member.getKey());
+      DataDirectoryId reported = state.configurations.reportedDirectory(member.getKey());
       if (!member.getValue().directory().isKnown() && reported.isKnown()) {
         next = next.withDirectory(member.getKey(), reported);
       }

@@ -2,7 +2,7 @@ package dev.usher.raft.log;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.Output;
 import dev.usher.raft.RecoveredState;
@@ -48,7 +48,7 @@ public final class WriteAheadLog implements Closeable {
    * @param segmentBytes size of a segment file, 4 KiB to 1 GiB. An entry must fit into one segment
    * @param allocator creates and deletes segments in the background
    * @param isJoiner a directory created now belongs to a node that waits to be added to the
-   *     cluster; see {@link DirectoryId}
+   *     cluster; see {@link DataDirectoryId}
    */
   public record LogSettings(int segmentBytes, Executor allocator, boolean isJoiner) {
     public static final int DEFAULT_SEGMENT_BYTES = 64 << 20;
@@ -82,7 +82,7 @@ public final class WriteAheadLog implements Closeable {
   private static final String DIRECTORY_ID_FILE = "directory-id";
 
   private final Closeable lock;
-  private final DirectoryId directoryId;
+  private final DataDirectoryId directoryId;
   private final SegmentChain chain;
   private final VoteFile votes;
   private final boolean hasHoles;
@@ -95,7 +95,7 @@ public final class WriteAheadLog implements Closeable {
 
   private WriteAheadLog(
       Closeable lock,
-      DirectoryId directoryId,
+      DataDirectoryId directoryId,
       SegmentChain chain,
       VoteFile votes,
       LogRecovery recovery) {
@@ -121,7 +121,7 @@ public final class WriteAheadLog implements Closeable {
     disk.createDirectories(directory);
     Closeable lock = disk.lock(directory.resolve(LOCK_FILE));
     try {
-      DirectoryId directoryId =
+      DataDirectoryId directoryId =
           directoryId(disk, directory.resolve(DIRECTORY_ID_FILE), settings.isJoiner());
       LogRecovery recovery = new LogRecovery(disk, directory, settings);
       Segment current = recovery.recover();
@@ -176,19 +176,20 @@ public final class WriteAheadLog implements Closeable {
     }
   }
 
-  private static DirectoryId directoryId(Disk disk, Path file, boolean isJoiner)
+  private static DataDirectoryId directoryId(Disk disk, Path file, boolean isJoiner)
       throws IOException {
     Optional<byte[]> existing = disk.read(file);
     if (existing.isPresent()) {
-      return new DirectoryId(new String(existing.get(), US_ASCII).strip());
+      return new DataDirectoryId(new String(existing.get(), US_ASCII).strip());
     }
     String unique = UUID.randomUUID().toString();
-    DirectoryId created = isJoiner ? DirectoryId.ofJoiner(unique) : DirectoryId.ofFounder(unique);
+    DataDirectoryId created =
+        isJoiner ? DataDirectoryId.ofJoiner(unique) : DataDirectoryId.ofFounder(unique);
     disk.writeAtomically(file, (created + "\n").getBytes(US_ASCII));
     return created;
   }
 
-  public DirectoryId directoryId() {
+  public DataDirectoryId directoryId() {
     return directoryId;
   }
 

@@ -1,6 +1,6 @@
 package dev.usher.replica.cluster;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.MemberAddress;
@@ -42,7 +42,7 @@ final class FrameRouter implements PeerTransport.Receiver {
   }
 
   @Override
-  public void received(NodeId from, DirectoryId directory, Frame frame) {
+  public void received(NodeId from, DataDirectoryId directory, Frame frame) {
     switch (frame) {
       case Frame.RaftMessage raft ->
           tell(
@@ -82,7 +82,7 @@ final class FrameRouter implements PeerTransport.Receiver {
 
   @Override
   public void connected(
-      NodeId peer, DirectoryId directory, Optional<MemberAddress> address, long commitIndex) {
+      NodeId peer, DataDirectoryId directory, Optional<MemberAddress> address, long commitIndex) {
     nodes.peerConnected(peer, directory, address, commitIndex);
   }
 

@@ -1,7 +1,7 @@
 package dev.usher.replica.cluster;
 
 import dev.usher.raft.Bytes;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.Input;
 import dev.usher.raft.MembershipChange;
@@ -53,7 +53,7 @@ final class ReplicaManager {
 
   private final ReplicaSettings settings;
   private final KnownNodes knownNodes;
-  private final DirectoryId directoryId;
+  private final DataDirectoryId directoryId;
   private final Supplier<NodeStatus.ProcessStatus> processStatus;
   private final Map<GroupId, HostedGroup<?>> groups = new TreeMap<>();
   private final PeerTransport transport;
@@ -223,7 +223,7 @@ final class ReplicaManager {
     return leadershipActor;
   }
 
-  DirectoryId directoryId() {
+  DataDirectoryId directoryId() {
     return directoryId;
   }
 

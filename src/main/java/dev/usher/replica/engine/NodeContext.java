@@ -3,7 +3,7 @@ package dev.usher.replica.engine;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.raft.log.Disk;
-import dev.usher.raft.log.HistoryFile;
+import dev.usher.raft.log.HistoryIdFile;
 import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.WriteAheadLog;
 import dev.usher.replica.ReplicaSettings;
@@ -29,7 +29,7 @@ public record NodeContext(
     Environment environment,
     GroupId historyGroup) {
   /** The files of all groups of a node. */
-  public record Storage(WriteAheadLog log, SnapshotStore snapshots, HistoryFile history) {
+  public record Storage(WriteAheadLog log, SnapshotStore snapshots, HistoryIdFile history) {
     /**
      * Opens the log and the snapshots. Blocks while the log is read.
      *
@@ -46,7 +46,7 @@ public record NodeContext(
         return new Storage(
             log,
             SnapshotStore.open(disk, settings.logDirectory()),
-            HistoryFile.open(disk, settings.logDirectory()));
+            HistoryIdFile.open(disk, settings.logDirectory()));
       } catch (IOException | RuntimeException e) {
         log.close();
         throw e;

@@ -1,7 +1,7 @@
 package dev.usher.replica.engine;
 
 import dev.usher.raft.Bytes;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.Input;
 import dev.usher.raft.MembershipChange;
@@ -72,7 +72,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
    * @param condition of the sender; only with its responses
    */
   public record PeerMessage(
-      NodeId from, DirectoryId directory, Message message, Optional<NodeCondition> condition)
+      NodeId from, DataDirectoryId directory, Message message, Optional<NodeCondition> condition)
       implements Command {}
 
   /** The reply is called once, on the callbacks executor. */

@@ -1,7 +1,7 @@
 package dev.usher.replica.peer;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
@@ -114,7 +114,10 @@ public final class KnownNodes implements PeerIdentity.Members {
    * @param peersCommitIndex in the group whose log has the identity of the history
    */
   public synchronized void peerConnected(
-      NodeId node, DirectoryId directory, Optional<MemberAddress> address, long peersCommitIndex) {
+      NodeId node,
+      DataDirectoryId directory,
+      Optional<MemberAddress> address,
+      long peersCommitIndex) {
     if (address.isEmpty()
         || hasOtherDisk(node, directory)
         || reportedAddresses.size() >= MAX_NAMES) {
@@ -211,7 +214,7 @@ public final class KnownNodes implements PeerIdentity.Members {
   }
 
   @Override
-  public boolean hasOtherDisk(NodeId node, DirectoryId directory) {
+  public boolean hasOtherDisk(NodeId node, DataDirectoryId directory) {
     return configurations.values().stream()
         .anyMatch(group -> group.isMember(node) && !group.recognizes(node, directory));
   }

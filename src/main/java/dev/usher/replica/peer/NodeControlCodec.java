@@ -3,7 +3,7 @@ package dev.usher.replica.peer;
 import com.google.protobuf.ByteString;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.MembershipChange;
 import dev.usher.raft.NodeId;
@@ -180,7 +180,7 @@ final class NodeControlCodec {
       if (!address.isEmpty()) {
         MemberAddress.parse(address);
       }
-      return new Configuration.Identity(new DirectoryId(wire.getDirectoryId()), address);
+      return new Configuration.Identity(new DataDirectoryId(wire.getDirectoryId()), address);
     } catch (IllegalArgumentException e) {
       throw new PeerCodec.MalformedFrameException("invalid directory id or address");
     }

@@ -1,6 +1,6 @@
 package dev.usher.replica.peer;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.MemberAddress;
@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record NodeHandshake(
     NodeId node,
-    DirectoryId directory,
+    DataDirectoryId directory,
     MemberAddress address,
     SortedSet<GroupId> groups,
     int clusterVersion) {
@@ -58,7 +58,7 @@ public record NodeHandshake(
     }
     return new NodeHandshake(
         node,
-        new DirectoryId(wire.getDirectoryId()),
+        new DataDirectoryId(wire.getDirectoryId()),
         PeerIdentity.parseAddress(wire.getAddress()).orElseGet(() -> new MemberAddress(at, "")),
         groups,
         NodeControlCodec.clusterVersion(wire.getClusterVersion()));

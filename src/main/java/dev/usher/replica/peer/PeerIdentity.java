@@ -1,6 +1,6 @@
 package dev.usher.replica.peer;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
@@ -21,7 +21,7 @@ import java.util.SortedSet;
 public record PeerIdentity(
     String cluster,
     NodeId self,
-    DirectoryId directoryId,
+    DataDirectoryId directoryId,
     MemberAddress address,
     SortedSet<GroupId> groups,
     int clusterVersion,
@@ -31,7 +31,7 @@ public record PeerIdentity(
     boolean isKnown(NodeId node);
 
     /** True if a member has this name, but another data directory. */
-    boolean hasOtherDisk(NodeId node, DirectoryId directory);
+    boolean hasOtherDisk(NodeId node, DataDirectoryId directory);
 
     /** The {@link dev.usher.replica.ClusterVersion} that members must support. */
     int clusterVersion();
@@ -99,7 +99,7 @@ public record PeerIdentity(
                 + " started with empty data directories. Stop the nodes whose data is wrong, and"
                 + " start them with the right directories");
       }
-      return new DirectoryId(hello.getDirectoryId()).isKnown()
+      return new DataDirectoryId(hello.getDirectoryId()).isKnown()
           ? Optional.empty()
           : Optional.of("missing directory id");
     } catch (IllegalArgumentException e) {

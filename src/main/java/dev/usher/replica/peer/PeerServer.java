@@ -1,6 +1,6 @@
 package dev.usher.replica.peer;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.TimeSource;
@@ -305,7 +305,7 @@ public final class PeerServer {
   private final class InboundStream implements StreamObserver<ExchangeRequest> {
     private final Hello hello;
     private final NodeId peer;
-    private final DirectoryId directory;
+    private final DataDirectoryId directory;
     private final StreamObserver<ExchangeResponse> responses;
     private long received;
     private long acknowledged;
@@ -315,7 +315,7 @@ public final class PeerServer {
     InboundStream(Hello hello, StreamObserver<ExchangeResponse> responses) {
       this.hello = hello;
       this.peer = new NodeId(hello.getFromNode());
-      this.directory = new DirectoryId(hello.getDirectoryId());
+      this.directory = new DataDirectoryId(hello.getDirectoryId());
       this.responses = responses;
       loggedRejections.clear();
       receiver.connected(

@@ -1,6 +1,6 @@
 package dev.usher.replica.peer;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.MemberAddress;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public interface PeerTransport {
      *
      * @param directory the sender's, from its {@code Hello}
      */
-    void received(NodeId from, DirectoryId directory, Frame frame);
+    void received(NodeId from, DataDirectoryId directory, Frame frame);
 
     /**
      * A peer has connected to this node.
@@ -49,7 +49,7 @@ public interface PeerTransport {
      * @param commitIndex the peer's, in the group whose log has the identity of the history
      */
     void connected(
-        NodeId peer, DirectoryId directory, Optional<MemberAddress> address, long commitIndex);
+        NodeId peer, DataDirectoryId directory, Optional<MemberAddress> address, long commitIndex);
 
     /**
      * The connection to a peer is lost, and perhaps frames in either direction.

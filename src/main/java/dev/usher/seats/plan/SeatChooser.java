@@ -1,6 +1,6 @@
 package dev.usher.seats.plan;
 
-import dev.usher.seats.plan.SeatRows.Row;
+import dev.usher.seats.plan.SeatPlanGeometry.Row;
 import dev.usher.seats.proto.BestSeats;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ public final class SeatChooser {
   public sealed interface Choice {}
 
   /**
-   * @param ranks of the chosen seats, see {@link SeatRows}
+   * @param ranks of the chosen seats, see {@link SeatPlanGeometry}
    */
   public record Chosen(BitSet ranks) implements Choice {}
 
@@ -44,12 +44,12 @@ public final class SeatChooser {
     void add(int from, int to);
   }
 
-  private final SeatRows rows;
+  private final SeatPlanGeometry rows;
   private final BitSet free;
   private final BestSeats request;
   private final BitSet matching;
 
-  private SeatChooser(SeatRows rows, BitSet free, BestSeats request) {
+  private SeatChooser(SeatPlanGeometry rows, BitSet free, BestSeats request) {
     this.rows = rows;
     this.free = free;
     this.request = request;
@@ -57,7 +57,7 @@ public final class SeatChooser {
   }
 
   /** Excludes seats for wheelchair users and companions, unless their category is named. */
-  private static BitSet matching(SeatRows rows, BitSet free, BestSeats request) {
+  private static BitSet matching(SeatPlanGeometry rows, BitSet free, BestSeats request) {
     var matching =
         request.getCategory().isEmpty()
             ? (BitSet) free.clone()
@@ -80,14 +80,14 @@ public final class SeatChooser {
    * @param free ranks of the free seats; not changed
    * @param request for at least one seat
    */
-  public static Choice choose(SeatRows rows, BitSet free, BestSeats request) {
+  public static Choice choose(SeatPlanGeometry rows, BitSet free, BestSeats request) {
     var chooser = new SeatChooser(rows, free, request);
     var block = chooser.best(request.getCount());
     return block.found() ? new Chosen(block.addTo(new BitSet())) : chooser.split();
   }
 
   /** Whether the plan has a matching seat, free or not. */
-  public static boolean hasMatch(SeatRows rows, BestSeats request) {
+  public static boolean hasMatch(SeatPlanGeometry rows, BestSeats request) {
     return new SeatChooser(rows, rows.all(), request).matchingRows().hasNext();
   }
 

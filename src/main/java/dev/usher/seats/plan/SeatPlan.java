@@ -21,7 +21,7 @@ public final class SeatPlan {
   private final Bytes digest;
   private final String id;
   private final Map<String, Integer> positions;
-  private final SeatRows rows;
+  private final SeatPlanGeometry rows;
 
   private SeatPlan(Plan definition) {
     this.definition = definition;
@@ -31,7 +31,7 @@ public final class SeatPlan {
     for (int i = 0; i < definition.getSeatsCount(); i++) {
       positions.put(definition.getSeats(i).getSeatId(), i);
     }
-    this.rows = new SeatRows(definition.getSeatsList());
+    this.rows = new SeatPlanGeometry(definition.getSeatsList());
   }
 
   public Plan definition() {
@@ -47,7 +47,7 @@ public final class SeatPlan {
     return digest;
   }
 
-  public SeatRows rows() {
+  public SeatPlanGeometry rows() {
     return rows;
   }
 

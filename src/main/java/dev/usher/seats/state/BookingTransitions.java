@@ -1,6 +1,6 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CancelBooking;
@@ -26,8 +26,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Transitions of a booking after {@link BookingCommit}: settlement, cancellation, redemption of its
- * tickets.
+ * Transitions of a booking after {@link CommitBookingHandler}: settlement, cancellation, redemption
+ * of its tickets.
  *
  * <pre>
  *   COMMITTED             capture → CONFIRMED, release → RELEASED
@@ -61,7 +61,7 @@ final class BookingTransitions {
     if (capturedMinor != booking.getTotalMinor()) {
       return SeatResults.refused(
           SeatResults.refusal(
-              SeatReason.CAPTURE_MISMATCH,
+              SeatRefusalReason.CAPTURE_MISMATCH,
               "Captured "
                   + capturedMinor
                   + " minor units for "
@@ -117,7 +117,7 @@ final class BookingTransitions {
           if (!booking.getPaymentId().equals(command.getPaymentId())) {
             return SeatResults.refused(
                 SeatResults.refusal(
-                    SeatReason.PAYMENT_MISMATCH,
+                    SeatRefusalReason.PAYMENT_MISMATCH,
                     "Payment "
                         + command.getPaymentId()
                         + " does not belong to "
@@ -150,7 +150,7 @@ final class BookingTransitions {
     if (refundedMinor > booking.getCapturedMinor()) {
       return SeatResults.refused(
           SeatResults.refusal(
-              SeatReason.REFUND_EXCEEDS_CAPTURE,
+              SeatRefusalReason.REFUND_EXCEEDS_CAPTURE,
               "Refunded "
                   + refundedMinor
                   + " minor units for "
@@ -168,7 +168,7 @@ final class BookingTransitions {
     }
     if (!booking.getRefundPending()) {
       return SeatResults.refused(
-          SeatReason.REFUND_NOT_OWED,
+          SeatRefusalReason.REFUND_NOT_OWED,
           nameOf(booking),
           "No refund is pending for " + nameOf(booking) + "; cancel it first.");
     }
@@ -206,7 +206,7 @@ final class BookingTransitions {
             return isRepeated(booking, command.getStaff())
                 ? SeatResults.done(booking)
                 : SeatResults.refused(
-                    SeatReason.SETTLEMENT_NOT_PENDING,
+                    SeatRefusalReason.SETTLEMENT_NOT_PENDING,
                     nameOf(booking),
                     nameOf(booking)
                         + " has no pending void or refund. A booking that is not cancelled has to"
@@ -273,7 +273,7 @@ final class BookingTransitions {
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
-                SeatReason.REFUND_WINDOW_CLOSED,
+                SeatRefusalReason.REFUND_WINDOW_CLOSED,
                 nameOf(booking)
                     + " can no longer be cancelled: its event is archived. Refund the payment at"
                     + " the payment provider.",
@@ -309,7 +309,7 @@ final class BookingTransitions {
                       booking.toBuilder().setState(State.STATE_RELEASED).setCapturePending(false));
               case STATE_CONFIRMED ->
                   SeatResults.refused(
-                      SeatReason.BOOKING_PAID,
+                      SeatRefusalReason.BOOKING_PAID,
                       nameOf(booking),
                       nameOf(booking) + " is paid; cancel it instead.");
               case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED ->
@@ -362,12 +362,12 @@ final class BookingTransitions {
       case STATE_CONFIRMED -> redeemConfirmed(index, timeMs, booking, command);
       case STATE_COMMITTED ->
           SeatResults.refused(
-              SeatReason.TICKET_UNPAID,
+              SeatRefusalReason.TICKET_UNPAID,
               ticket,
               ticket + " is not paid yet; try again when its booking is confirmed.");
       case STATE_CANCELLED ->
           SeatResults.refused(
-              SeatReason.TICKET_CANCELLED,
+              SeatRefusalReason.TICKET_CANCELLED,
               ticket,
               ticket + " is not valid: its booking was cancelled.");
       // These never had tickets.

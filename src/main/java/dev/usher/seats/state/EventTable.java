@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatReason;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.EventState;
@@ -63,7 +63,7 @@ final class EventTable {
       return existing.isDefinedBy(command)
           ? SeatResults.done()
           : SeatResults.refused(
-              SeatReason.EVENT_EXISTS,
+              SeatRefusalReason.EVENT_EXISTS,
               SeatResourceName.event(eventId),
               SeatResourceName.event(eventId) + " already exists; use another id.");
     }
@@ -357,11 +357,12 @@ final class EventTable {
     /** At log time {@code timeMs}. */
     Optional<Refusal> checkOnSale(long timeMs) {
       if (!published) {
-        return Optional.of(refusal(SeatReason.SALE_NOT_STARTED, "The sale of %s has not started."));
+        return Optional.of(
+            refusal(SeatRefusalReason.SALE_NOT_STARTED, "The sale of %s has not started."));
       }
       return timeMs < saleEndMs()
           ? Optional.empty()
-          : Optional.of(refusal(SeatReason.SALE_ENDED, "The sale of %s has ended."));
+          : Optional.of(refusal(SeatRefusalReason.SALE_ENDED, "The sale of %s has ended."));
     }
 
     /** At log time {@code timeMs}. */
@@ -370,10 +371,11 @@ final class EventTable {
           ? Optional.empty()
           : Optional.of(
               refusal(
-                  SeatReason.REFUND_WINDOW_CLOSED, "Bookings of %s can no longer be cancelled."));
+                  SeatRefusalReason.REFUND_WINDOW_CLOSED,
+                  "Bookings of %s can no longer be cancelled."));
     }
 
-    private Refusal refusal(SeatReason reason, String message) {
+    private Refusal refusal(SeatRefusalReason reason, String message) {
       var name = SeatResourceName.event(definition.getEventId());
       return SeatResults.refusal(reason, message.formatted(name), "name", name);
     }
@@ -393,8 +395,8 @@ final class EventTable {
           : Optional.of(SeatResults.seatsNotFound(definition.getEventId(), unknown));
     }
 
-    SeatView.Event view() {
-      return new SeatView.Event(
+    SeatGroupView.Event view() {
+      return new SeatGroupView.Event(
           definition.getEventId(),
           definition.getDisplayName(),
           definition.getVenueId(),
@@ -405,14 +407,14 @@ final class EventTable {
           refundEndMs(),
           definition.getCurrency(),
           definition.getPricesList().stream()
-              .map(price -> new SeatView.Price(price.getCategory(), price.getPriceMinor()))
+              .map(price -> new SeatGroupView.Price(price.getCategory(), price.getPriceMinor()))
               .toList(),
           published,
           seatLimit(),
           seats.count(),
           seats.freeCount(),
           revision,
-          SeatView.VisitorInfo.of(definition.getInfo()));
+          SeatGroupView.VisitorInfo.of(definition.getInfo()));
     }
 
     /** Copies mutable state now; the pieces are serialized lazily. */

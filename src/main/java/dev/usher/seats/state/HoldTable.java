@@ -2,9 +2,9 @@ package dev.usher.seats.state;
 
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatReason;
-import dev.usher.seats.SeatView.SeatState;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.plan.SeatChooser.Chosen;
 import dev.usher.seats.plan.SeatChooser.Insufficient;
 import dev.usher.seats.proto.BestSeats;
@@ -50,7 +50,7 @@ final class HoldTable {
   /** Seats in live holds by event and user. */
   private final Map<ResourceKey, Integer> heldSeats = new HashMap<>();
 
-  private final UnusedHoldTable unused = new UnusedHoldTable();
+  private final HoldQuotaTable unused = new HoldQuotaTable();
   private boolean limitsUsers;
   private boolean limitsAllSeats;
   private boolean givesReceipts;
@@ -65,7 +65,7 @@ final class HoldTable {
     limitsUsers = true;
   }
 
-  /** See {@link #checkAllSeats} and {@link UnusedHoldTable}. */
+  /** See {@link #checkAllSeats} and {@link HoldQuotaTable}. */
   void limitAllSeats() {
     limitsAllSeats = true;
   }
@@ -110,7 +110,7 @@ final class HoldTable {
     return same
         ? SeatResults.done(existing)
         : SeatResults.refused(
-            SeatReason.REQUEST_ID_REUSED,
+            SeatRefusalReason.REQUEST_ID_REUSED,
             name,
             name + " already exists for other seats; use another request id.");
   }
@@ -137,7 +137,7 @@ final class HoldTable {
 
   private static Refusal tooManyUnused(Duration wait) {
     return SeatResults.refusal(
-        SeatReason.SEAT_LIMIT_PER_USER,
+        SeatRefusalReason.SEAT_LIMIT_PER_USER,
         "You held seats of this event for hours without booking them. You can book free seats"
             + " now, or hold seats again in "
             + (wait.toHours() + 1)
@@ -164,7 +164,7 @@ final class HoldTable {
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
-                SeatReason.SEAT_LIMIT_PER_USER,
+                SeatRefusalReason.SEAT_LIMIT_PER_USER,
                 "You have "
                     + has
                     + " seats of this event; one person can have at most "
@@ -185,7 +185,7 @@ final class HoldTable {
     return limitsUsers && tooMany
         ? Optional.of(
             SeatResults.refusal(
-                SeatReason.SEAT_LIMIT_PER_USER,
+                SeatRefusalReason.SEAT_LIMIT_PER_USER,
                 "You hold "
                     + held
                     + " seats of this event; at most "
@@ -207,7 +207,7 @@ final class HoldTable {
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
-                SeatReason.HOLD_MAX_TTL,
+                SeatRefusalReason.HOLD_MAX_TTL,
                 "A hold lasts at most " + SeatLimits.MAX_HOLD_TTL.toMinutes() + " minutes.",
                 "limit",
                 Long.toString(limitMs)));
@@ -571,7 +571,7 @@ final class HoldTable {
       var name = SeatResourceName.event(event.definition().getEventId());
       if (found.free() == 0 && !event.seats().hasMatch(request)) {
         return SeatResults.refusal(
-            SeatReason.RESOURCE_NOT_FOUND,
+            SeatRefusalReason.RESOURCE_NOT_FOUND,
             name + " has no seat" + describeScope(request) + ".",
             "name",
             name);
@@ -586,13 +586,13 @@ final class HoldTable {
           };
       if (found.free() == 0) {
         return SeatResults.refusal(
-            SeatReason.SOLD_OUT,
+            SeatRefusalReason.SOLD_OUT,
             name + " has no free seat" + describeScope(request) + ".",
             details);
       }
       boolean apart = found.free() >= request.getCount();
       return SeatResults.refusal(
-          SeatReason.NOT_ENOUGH_ADJACENT_SEATS,
+          SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS,
           "Seats free%s%s: %d; ask for fewer%s."
               .formatted(
                   describeScope(request),

@@ -1,9 +1,9 @@
 package dev.usher.seats.state;
 
 import dev.usher.replica.statemachine.StateDigest;
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatMap;
-import dev.usher.seats.SeatView.SeatState;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatMap;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.plan.SeatChooser;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BestSeats;
@@ -47,7 +47,7 @@ final class SeatInventory {
   private long[] changedRevisions = {};
   private final BitSet booked = new BitSet();
 
-  // By rank, see SeatRows.
+  // By rank, see SeatPlanGeometry.
   private final BitSet free;
 
   /** Revision of the last change to any seat; 0 unless the inventory is compact. */

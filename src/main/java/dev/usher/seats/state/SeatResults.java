@@ -1,6 +1,6 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.HoldRecord;
@@ -43,14 +43,14 @@ final class SeatResults {
   }
 
   /** Refuses with the resource name as the only detail. */
-  static SeatResult refused(SeatReason reason, String name, String message) {
+  static SeatResult refused(SeatRefusalReason reason, String name, String message) {
     return refused(refusal(reason, message, "name", name));
   }
 
   /**
    * @param details alternating keys and values
    */
-  static Refusal refusal(SeatReason reason, String message, String... details) {
+  static Refusal refusal(SeatRefusalReason reason, String message, String... details) {
     var refusal = Refusal.newBuilder().setReason(reason.name()).setMessage(message);
     for (int i = 0; i < details.length; i += 2) {
       refusal.addDetails(detail(details[i], details[i + 1]));
@@ -63,11 +63,11 @@ final class SeatResults {
   }
 
   static Refusal malformed(String field, String problem) {
-    return refusal(SeatReason.MALFORMED_COMMAND, field + ": " + problem, "field", field);
+    return refusal(SeatRefusalReason.MALFORMED_COMMAND, field + ": " + problem, "field", field);
   }
 
   static Refusal notFound(String name) {
-    return refusal(SeatReason.RESOURCE_NOT_FOUND, "There is no " + name + ".", "name", name);
+    return refusal(SeatRefusalReason.RESOURCE_NOT_FOUND, "There is no " + name + ".", "name", name);
   }
 
   static Refusal seatsNotFound(String eventId, List<String> seatIds) {
@@ -80,7 +80,7 @@ final class SeatResults {
   static Refusal seatsUnavailable(List<String> seatIds, long revision) {
     var seats = String.join(",", seatIds);
     return refusal(
-        SeatReason.SEAT_UNAVAILABLE,
+        SeatRefusalReason.SEAT_UNAVAILABLE,
         "No longer free: " + seats + ".",
         "seats",
         seats,
@@ -104,7 +104,7 @@ final class SeatResults {
 
   static Refusal holdExpired(String holdId, List<String> seatIds, long revision) {
     return refusal(
-        SeatReason.HOLD_EXPIRED,
+        SeatRefusalReason.HOLD_EXPIRED,
         "Hold " + holdId + " has expired; hold or book the seats again.",
         "hold",
         holdId,
@@ -116,7 +116,7 @@ final class SeatResults {
 
   static Refusal seatLimit(int limit) {
     return refusal(
-        SeatReason.SEAT_LIMIT_PER_BOOKING,
+        SeatRefusalReason.SEAT_LIMIT_PER_BOOKING,
         "This event allows at most " + limit + " seats in one hold or booking.",
         "limit",
         Integer.toString(limit));
@@ -124,7 +124,7 @@ final class SeatResults {
 
   static Refusal priceChanged(long totalMinor, String currency) {
     return refusal(
-        SeatReason.PRICE_CHANGED,
+        SeatRefusalReason.PRICE_CHANGED,
         "The price has changed: the seats cost " + totalMinor + " minor units of " + currency + ".",
         "total",
         Long.toString(totalMinor),
@@ -135,7 +135,7 @@ final class SeatResults {
   static Refusal ticketRedeemed(String ticketName, TicketRedemption earlier) {
     var time = Instant.ofEpochMilli(earlier.getTimeMillis()).toString();
     return refusal(
-        SeatReason.TICKET_ALREADY_REDEEMED,
+        SeatRefusalReason.TICKET_ALREADY_REDEEMED,
         ticketName + " was already redeemed at " + time + ".",
         "name",
         ticketName,
@@ -152,7 +152,7 @@ final class SeatResults {
             .map(TicketRedemption::getSeatId)
             .collect(Collectors.joining(","));
     return refusal(
-        SeatReason.TICKET_ALREADY_REDEEMED,
+        SeatRefusalReason.TICKET_ALREADY_REDEEMED,
         name + " cannot be cancelled: some of its tickets were redeemed (" + tickets + ").",
         "name",
         name,
@@ -164,7 +164,7 @@ final class SeatResults {
 
   static Refusal groupFull(String things, int limit) {
     return refusal(
-        SeatReason.GROUP_FULL,
+        SeatRefusalReason.GROUP_FULL,
         "This seat group is full: it has " + limit + " " + things + ".",
         "limit",
         Integer.toString(limit));

@@ -6,10 +6,10 @@ import dev.usher.raft.LogEntry;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.engine.StateMachineActor;
-import dev.usher.seats.SeatView;
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatChanges;
-import dev.usher.seats.SeatView.Subscription;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatChanges;
+import dev.usher.seats.SeatGroupView.Subscription;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.Iterator;
 import java.util.List;
@@ -25,15 +25,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The actor that applies the log of one seat group on this node. Applies each committed entry to
- * the {@link SeatModel} and publishes its changes to the seat watches of this node, before reads
- * see the entry and its proposer is answered.
+ * the {@link SeatGroupState} and publishes its changes to the seat watches of this node, before
+ * reads see the entry and its proposer is answered.
  */
-public final class SeatStateMachine extends StateMachineActor<SeatView> {
-  private final SeatModel model;
+public final class SeatStateMachine extends StateMachineActor<SeatGroupView> {
+  private final SeatGroupState model;
 
-  private SeatStateMachine(Setup<SeatView> setup) {
+  private SeatStateMachine(Setup<SeatGroupView> setup) {
     super(setup);
-    this.model = (SeatModel) setup.host().stateMachine();
+    this.model = (SeatGroupState) setup.host().stateMachine();
   }
 
   /**
@@ -41,9 +41,9 @@ public final class SeatStateMachine extends StateMachineActor<SeatView> {
    *
    * @param files for its archived bookings
    */
-  public static GroupSpec<SeatView> group(int number, ScratchFile.Factory files) {
+  public static GroupSpec<SeatGroupView> group(int number, ScratchFile.Factory files) {
     return new GroupSpec<>(
-        new GroupId("seats-" + number), () -> new SeatModel(files), SeatStateMachine::new);
+        new GroupId("seats-" + number), () -> new SeatGroupState(files), SeatStateMachine::new);
   }
 
   @Override

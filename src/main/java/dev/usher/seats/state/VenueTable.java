@@ -1,9 +1,9 @@
 package dev.usher.seats.state;
 
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatReason;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
@@ -38,7 +38,7 @@ final class VenueTable {
       return existing.venue().equals(venue)
           ? SeatResults.done()
           : SeatResults.refused(
-              SeatReason.VENUE_EXISTS,
+              SeatRefusalReason.VENUE_EXISTS,
               name,
               name + " already exists with other content; import the plan under a new id.");
     }
@@ -71,11 +71,11 @@ final class VenueTable {
         .or(() -> SeatCommandChecks.plan(venue.getPlan()));
   }
 
-  Optional<SeatView.Venue> find(String venueId) {
+  Optional<SeatGroupView.Venue> find(String venueId) {
     return Optional.ofNullable(venues.get(venueId)).map(VenueTable::view);
   }
 
-  List<SeatView.Venue> all() {
+  List<SeatGroupView.Venue> all() {
     return venues.values().stream().map(VenueTable::view).toList();
   }
 
@@ -83,9 +83,9 @@ final class VenueTable {
     return Optional.ofNullable(venues.get(venueId)).map(row -> row.venue().getPlan());
   }
 
-  private static SeatView.Venue view(Row row) {
+  private static SeatGroupView.Venue view(Row row) {
     var venue = row.venue();
-    return new SeatView.Venue(
+    return new SeatGroupView.Venue(
         venue.getVenueId(),
         venue.getDisplayName(),
         venue.getCity(),
@@ -93,7 +93,7 @@ final class VenueTable {
         venue.getPlan().getSeatsCount(),
         List.copyOf(venue.getRepairsList()),
         row.revision(),
-        SeatView.VisitorInfo.of(venue.getInfo()));
+        SeatGroupView.VisitorInfo.of(venue.getInfo()));
   }
 
   Stream<SeatSnapshotPiece> snapshot() {

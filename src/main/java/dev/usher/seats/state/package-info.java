@@ -1,5 +1,5 @@
 /**
- * The replicated state of a seat group: {@link dev.usher.seats.state.SeatModel} applies the
+ * The replicated state of a seat group: {@link dev.usher.seats.state.SeatGroupState} applies the
  * commands of {@code seat_command.proto} to a table for each kind of record. Start there.
  *
  * <p>The state depends on the log alone: no clocks or random numbers here, and no files but the

@@ -17,7 +17,7 @@ import dev.usher.node.Node;
 import dev.usher.node.NodeSettings;
 import dev.usher.node.SandboxProcess;
 import dev.usher.tools.scenario.Buyer;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -89,7 +89,7 @@ public final class AotTrainingRun {
 
   private BenchReport runBench(UsherClient anonymous) throws IOException {
     var organizer =
-        new Organizer(
+        new OrganizerClient(
             Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword()));
     visitPage(anonymous, organizer);
     try (var bench =
@@ -102,7 +102,7 @@ public final class AotTrainingRun {
   }
 
   /** Makes the calls that a browser makes before it books, and one call that is refused. */
-  private void visitPage(UsherClient anonymous, Organizer organizer) throws IOException {
+  private void visitPage(UsherClient anonymous, OrganizerClient organizer) throws IOException {
     try (var seats = SeatSupply.open(organizer, Amounts.parse("10", "EUR"), 1);
         var http = HttpClients.createMinimal()) {
       var target = seats.next();

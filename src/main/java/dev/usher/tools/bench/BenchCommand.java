@@ -12,7 +12,7 @@ import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LocalClusterOptions;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +108,7 @@ public final class BenchCommand implements Callable<Integer> {
       description =
           "Clients that watch the seat map of the event on sale, spread over the nodes. The map is"
               + " also loaded "
-              + SeatMapLoad.LOADS_PER_SECOND
+              + SeatMapLoadGenerator.LOADS_PER_SECOND
               + " times per second (default: ${DEFAULT-VALUE}, without loads).")
   int watchers;
 
@@ -204,7 +204,11 @@ public final class BenchCommand implements Callable<Integer> {
     progress.begin("Creating " + settings.accounts() + " accounts and events");
     try (var bench =
         BookingBench.open(
-            settings, client(channels), channels.nodes(), new Organizer(organizer), nodesCpu)) {
+            settings,
+            client(channels),
+            channels.nodes(),
+            new OrganizerClient(organizer),
+            nodesCpu)) {
       progress.done("Created " + settings.accounts() + " accounts and events");
       return bench.run(startedNanos + timeLimit().toNanos(), progress);
     }

@@ -7,7 +7,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.Buyer;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.SeatSupply;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +30,8 @@ final class BookingBench implements AutoCloseable {
    *     slower cluster would also be measured with colder code.
    * @param accounts number of buyers, shared by the clients
    * @param soldShare share of requests for a seat that is already booked, 0 to 1
-   * @param watchers open streams of seat changes, see {@link SeatMapLoad}; 0: maps are not loaded
-   *     either
+   * @param watchers open streams of seat changes, see {@link SeatMapLoadGenerator}; 0: maps are not
+   *     loaded either
    */
   record BenchSettings(
       int clients,
@@ -100,7 +100,7 @@ final class BookingBench implements AutoCloseable {
   private final SeatSupply seats;
   private final Optional<Supplier<BenchReport.CpuTime>> nodesCpu;
   private final LoadGenerator.LatencyRecorder latencies;
-  private final Optional<SeatMapLoad> seatMaps;
+  private final Optional<SeatMapLoadGenerator> seatMaps;
 
   private BookingBench(
       BenchSettings settings,
@@ -108,7 +108,7 @@ final class BookingBench implements AutoCloseable {
       SeatSupply seats,
       Optional<Supplier<BenchReport.CpuTime>> nodesCpu,
       LoadGenerator.LatencyRecorder latencies,
-      Optional<SeatMapLoad> seatMaps) {
+      Optional<SeatMapLoadGenerator> seatMaps) {
     this.settings = settings;
     this.buyers = buyers;
     this.seats = seats;
@@ -128,7 +128,7 @@ final class BookingBench implements AutoCloseable {
       BenchSettings settings,
       UsherClient anonymous,
       List<NodeAddress> nodes,
-      Organizer organizer,
+      OrganizerClient organizer,
       Optional<Supplier<BenchReport.CpuTime>> nodesCpu) {
     int freeSeats = Math.max(MIN_FREE_SEATS, settings.ratePerSecond().orElse(0) * 4);
     var buyers =
@@ -136,11 +136,12 @@ final class BookingBench implements AutoCloseable {
             anonymous, "bench", settings.accounts(), CONCURRENT_SIGN_UPS, TestCard.OK.card());
     var seats = SeatSupply.open(organizer, PRICE, freeSeats);
     var latencies = new LoadGenerator.LatencyRecorder();
-    Optional<SeatMapLoad> seatMaps =
+    Optional<SeatMapLoadGenerator> seatMaps =
         settings.watchers() == 0
             ? Optional.empty()
             : Optional.of(
-                SeatMapLoad.start(settings.watchers(), nodes, anonymous, seats, latencies::failed));
+                SeatMapLoadGenerator.start(
+                    settings.watchers(), nodes, anonymous, seats, latencies::failed));
     return new BookingBench(settings, buyers, seats, nodesCpu, latencies, seatMaps);
   }
 
@@ -249,7 +250,7 @@ final class BookingBench implements AutoCloseable {
 
   @Override
   public void close() {
-    seatMaps.ifPresent(SeatMapLoad::close);
+    seatMaps.ifPresent(SeatMapLoadGenerator::close);
     seats.close();
   }
 }

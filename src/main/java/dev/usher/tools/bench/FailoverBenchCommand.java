@@ -21,7 +21,7 @@ import dev.usher.tools.scenario.BookingOutcome;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.LocalClusterOptions;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.SeatSupply;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,7 +184,8 @@ public final class FailoverBenchCommand implements Callable<Integer> {
       var anonymous = UsherClient.of(channels, CALL_TIMEOUT).withAttemptTimeout(ATTEMPT_TIMEOUT);
       operator =
           Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword());
-      seats = SeatSupply.open(new Organizer(operator), Amounts.parse("10", "EUR"), FREE_SEATS);
+      seats =
+          SeatSupply.open(new OrganizerClient(operator), Amounts.parse("10", "EUR"), FREE_SEATS);
       nodeChannels =
           layout.clientAddresses().stream().map(node -> new NodeChannels(List.of(node))).toList();
       probes = nodeChannels.stream().map(Run::probe).toList();

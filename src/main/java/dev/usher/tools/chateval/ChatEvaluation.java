@@ -87,8 +87,8 @@ public final class ChatEvaluation {
       List<ClassifiedUtterance> inScope,
       List<ClassifiedUtterance> outOfScope,
       DialogueEvaluator.DialogueScores dialogue,
-      ArgumentScores.DateTimeScores phrases,
-      ArgumentScores arguments) {}
+      SlotExtractionScores.DateTimeScores phrases,
+      SlotExtractionScores arguments) {}
 
   /**
    * Evaluates the labeled files in {@code data} and writes {@code report.md} and CSV files to
@@ -116,8 +116,8 @@ public final class ChatEvaluation {
         classify(inScope),
         classify(withContextsOf(inScope, outOfScope)),
         DialogueEvaluator.DialogueScores.of(data.resolve("sgd_tickets_" + part + ".tsv"), nlu),
-        ArgumentScores.DateTimeScores.of(data.resolve("sgd_datetime_" + part + ".tsv"), nlu),
-        ArgumentScores.of(data.resolve("tm3_api_dev.tsv"), nlu));
+        SlotExtractionScores.DateTimeScores.of(data.resolve("sgd_datetime_" + part + ".tsv"), nlu),
+        SlotExtractionScores.of(data.resolve("tm3_api_dev.tsv"), nlu));
   }
 
   /**

@@ -8,7 +8,7 @@ import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -178,7 +178,7 @@ final class DialogueEvaluator {
 
   private String canonical(SlotId slot, String value) {
     return slot == SlotId.DATE
-        ? ArgumentScores.SlotValueParser.parse(nlu, value, SlotId.DATE, TODAY)
+        ? SlotExtractionScores.SlotValueParser.parse(nlu, value, SlotId.DATE, TODAY)
         : CatalogBuilder.normalizeName(value);
   }
 
@@ -304,7 +304,7 @@ final class DialogueEvaluator {
       var places = List.copyOf(venues);
       var towns = List.copyOf(cities);
       int count = Math.max(names.size(), Math.max(places.size(), towns.size()));
-      var all = new ArrayList<SeatView.Event>();
+      var all = new ArrayList<SeatGroupView.Event>();
       for (int i = 0; i < count; i++) {
         all.add(event(at(names, i), at(places, i), at(towns, i)));
       }
@@ -315,8 +315,8 @@ final class DialogueEvaluator {
       return index < names.size() ? names.get(index) : "";
     }
 
-    private static SeatView.Event event(String name, String venue, String city) {
-      return new SeatView.Event(
+    private static SeatGroupView.Event event(String name, String venue, String city) {
+      return new SeatGroupView.Event(
           name,
           name,
           venue,
@@ -332,7 +332,7 @@ final class DialogueEvaluator {
           100,
           100,
           1,
-          SeatView.VisitorInfo.NONE);
+          SeatGroupView.VisitorInfo.NONE);
     }
   }
 }

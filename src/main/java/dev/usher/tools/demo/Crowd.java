@@ -9,7 +9,7 @@ import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.tools.demo.SaleRecord.Answer;
+import dev.usher.tools.demo.BuyerRequestTracker.Answer;
 import dev.usher.tools.scenario.Buyer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -74,7 +74,7 @@ final class Crowd implements AutoCloseable {
 
   private final LiveSeats hall;
   private final UsherClient anonymous;
-  private final SaleRecord record;
+  private final BuyerRequestTracker record;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final Semaphore signUps = new Semaphore(CONCURRENT_SIGN_UPS);
   private final Semaphore paymentChecks = new Semaphore(CONCURRENT_PAYMENT_CHECKS);
@@ -129,7 +129,7 @@ final class Crowd implements AutoCloseable {
   record RaceResult(
       String name, boolean won, long waitMillis, String message, Map<String, String> details) {}
 
-  Crowd(LiveSeats hall, UsherClient anonymous, SaleRecord record) {
+  Crowd(LiveSeats hall, UsherClient anonymous, BuyerRequestTracker record) {
     this.hall = hall;
     this.anonymous = anonymous;
     this.record = record;

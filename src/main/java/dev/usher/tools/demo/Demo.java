@@ -12,7 +12,7 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.CheckList;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Demo {
 
   List<CheckList.Check> run(byte[] seatingPlan, Money price, Card card) {
     progress.begin("Putting an event on sale");
-    try (var sale = SaleScenario.open(cluster, seatingPlan, price)) {
+    try (var sale = SaleClusterFixture.open(cluster, seatingPlan, price)) {
       progress.done(
           "On sale: %s at %s, %d seats at %s"
               .formatted(
@@ -67,7 +67,8 @@ final class Demo {
     return checks.all();
   }
 
-  private void raceForSeat(SaleScenario sale, List<Buyer> buyers, String seat, Set<String> sold) {
+  private void raceForSeat(
+      SaleClusterFixture sale, List<Buyer> buyers, String seat, Set<String> sold) {
     progress.begin(buyers.size() + " buyers try to book seat " + ShortNames.id(seat));
     var result = SeatRace.run(buyers, buyer -> buyer.book(sale.event().getName(), seat));
     sold.add(seat);
@@ -93,7 +94,7 @@ final class Demo {
   }
 
   /** One capture per booking, and no open authorization. */
-  private void checkPayments(SaleScenario sale, int bookings, String id) {
+  private void checkPayments(SaleClusterFixture sale, int bookings, String id) {
     progress.begin("Checking the payment provider's ledger");
     long expected = Math.multiplyExact(bookings, Amounts.minor(sale.price()));
     Poll.untilTrue(SETTLE_TIMEOUT, () -> isSettled(sale.ledgerTotals(), bookings, expected));
@@ -112,7 +113,7 @@ final class Demo {
   }
 
   /** The booked seats are exactly those that buyers got, each paid once. */
-  private void checkBookedSeats(SaleScenario sale, Set<String> sold) {
+  private void checkBookedSeats(SaleClusterFixture sale, Set<String> sold) {
     progress.begin("Comparing bookings, seats and payments");
     Set<String> booked =
         sale.seats().stream()

@@ -13,7 +13,7 @@ import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Terminal.Style;
 import dev.usher.tools.scenario.CheckList;
 import dev.usher.tools.scenario.LocalClusterOptions;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -114,10 +114,11 @@ public final class DemoCommand implements Callable<Integer> {
       byte[] seatingPlan,
       Money seatPrice,
       ProgressDisplay progress) {
-    var network = NodeNetwork.between(temporary.cluster());
+    var network = PartitionProxy.between(temporary.cluster());
     temporary.start();
     progress.begin("Putting an event on sale");
-    try (var sale = SaleScenario.open(temporary.cluster(), "theatre", seatingPlan, seatPrice);
+    try (var sale =
+            SaleClusterFixture.open(temporary.cluster(), "theatre", seatingPlan, seatPrice);
         var demo = WebDemo.start(sale, network, port)) {
       progress.done("Buyers are coming in. Watch them, and kill nodes:");
       cli.terminal().out().println("\n  " + demo.address() + "\n\nCtrl-C ends the demo.");
@@ -125,7 +126,7 @@ public final class DemoCommand implements Callable<Integer> {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    network.ifPresent(NodeNetwork::close);
+    network.ifPresent(PartitionProxy::close);
     return ExitCode.OK;
   }
 

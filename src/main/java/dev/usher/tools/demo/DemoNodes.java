@@ -22,7 +22,7 @@ final class DemoNodes {
 
   private final LocalCluster cluster;
   private final UsherClient operator;
-  private final Optional<NodeNetwork> network;
+  private final Optional<PartitionProxy> network;
   private volatile ClusterStatus status = ClusterStatus.getDefaultInstance();
 
   enum Action {
@@ -63,7 +63,7 @@ final class DemoNodes {
    * @param operator calls with the operator's session
    * @param network empty if nodes cannot be cut off
    */
-  DemoNodes(LocalCluster cluster, UsherClient operator, Optional<NodeNetwork> network) {
+  DemoNodes(LocalCluster cluster, UsherClient operator, Optional<PartitionProxy> network) {
     this.cluster = cluster;
     this.operator = operator;
     this.network = network;
@@ -126,7 +126,7 @@ final class DemoNodes {
         group.map(GroupStatus::getLastIndex).orElse(0L));
   }
 
-  private NodeNetwork network() {
+  private PartitionProxy network() {
     return network.orElseThrow(
         () -> new LocalCluster.LocalClusterException("nodes can be cut off on Linux only"));
   }

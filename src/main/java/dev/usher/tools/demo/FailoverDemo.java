@@ -13,7 +13,7 @@ import dev.usher.tools.scenario.CheckList;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.LeaderLookup.GroupLeader;
 import dev.usher.tools.scenario.Poll;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,11 +36,11 @@ final class FailoverDemo {
   private static final int BOOKINGS_AFTER = 10;
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  private final SaleScenario sale;
+  private final SaleClusterFixture sale;
   private final CheckList checks;
   private final ProgressDisplay progress;
 
-  FailoverDemo(SaleScenario sale, CheckList checks, ProgressDisplay progress) {
+  FailoverDemo(SaleClusterFixture sale, CheckList checks, ProgressDisplay progress) {
     this.sale = sale;
     this.checks = checks;
     this.progress = progress;

@@ -11,7 +11,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.LocalCluster.LocalClusterException;
 import dev.usher.cli.local.SandboxClient.LedgerTotals;
 import dev.usher.cli.term.ProtoJson;
-import dev.usher.tools.scenario.SaleScenario;
+import dev.usher.tools.scenario.SaleClusterFixture;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Base64;
@@ -46,13 +46,13 @@ public final class WebDemo implements AutoCloseable {
   private static final Duration RECONCILE_TIMEOUT = Duration.ofMinutes(1);
   private static final int MAX_NEWS = 30;
 
-  private final SaleScenario sale;
+  private final SaleClusterFixture sale;
   private final LedgerTotals ledgerBefore;
   private final LiveSeats hall;
   private final DemoNodes nodes;
-  private final SaleRecord record = new SaleRecord();
+  private final BuyerRequestTracker record = new BuyerRequestTracker();
   private final Crowd crowd;
-  private final Visitor visitor;
+  private final VisitorBookingSession visitor;
   private final ExecutorService observers = Executors.newVirtualThreadPerTaskExecutor();
 
   /** Guarded by itself; the newest entry is the last. */
@@ -91,11 +91,11 @@ public final class WebDemo implements AutoCloseable {
       List<Crowd.Dot> buyers,
       Crowd.@Nullable RaceView race,
       Totals totals,
-      SaleRecord.Service service,
-      Visitor.View you,
+      BuyerRequestTracker.Service service,
+      VisitorBookingSession.View you,
       List<News> news) {}
 
-  private WebDemo(SaleScenario sale, Optional<NodeNetwork> network) {
+  private WebDemo(SaleClusterFixture sale, Optional<PartitionProxy> network) {
     this.sale = sale;
     this.ledgerBefore = sale.ledgerTotals();
     var buyers = sale.anonymous().withDeadline(PATIENCE).withAttemptTimeout(ATTEMPT_TIMEOUT);
@@ -104,7 +104,7 @@ public final class WebDemo implements AutoCloseable {
     this.hall = LiveSeats.open(reader, sale.event().getName());
     this.nodes = new DemoNodes(sale.cluster(), operator, network);
     this.crowd = new Crowd(hall, buyers, record);
-    this.visitor = new Visitor(hall, buyers, record);
+    this.visitor = new VisitorBookingSession(hall, buyers, record);
   }
 
   /**
@@ -113,14 +113,14 @@ public final class WebDemo implements AutoCloseable {
    * @param sale an event of which no seat is sold yet; stays open
    * @param port on the loopback interface; 0 for any free one
    */
-  public static WebDemo start(SaleScenario sale, int port) {
+  public static WebDemo start(SaleClusterFixture sale, int port) {
     return start(sale, Optional.empty(), port);
   }
 
   /**
    * @param network between the nodes of the sale; empty if they cannot be cut off
    */
-  static WebDemo start(SaleScenario sale, Optional<NodeNetwork> network, int port) {
+  static WebDemo start(SaleClusterFixture sale, Optional<PartitionProxy> network, int port) {
     var demo = new WebDemo(sale, network);
     demo.server = DemoServer.start(demo, port);
     demo.observe(SEATS_INTERVAL, demo.new TotalsObserver()::read);
@@ -180,7 +180,7 @@ public final class WebDemo implements AutoCloseable {
     }
   }
 
-  Visitor visitor() {
+  VisitorBookingSession visitor() {
     return visitor;
   }
 

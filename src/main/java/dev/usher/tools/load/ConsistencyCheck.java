@@ -9,12 +9,12 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.local.SandboxClient.LedgerTotals;
 import dev.usher.cli.term.Amounts;
-import dev.usher.tools.load.LoadOrder.OrderResult;
+import dev.usher.tools.load.LoadBookingRequest.OrderResult;
 import dev.usher.tools.scenario.BookingOutcome;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.CheckList;
@@ -130,7 +130,7 @@ final class ConsistencyCheck {
         results.stream()
             .map(result -> result.order().request().getParent())
             .distinct()
-            .flatMap(event -> Pagination.seats(operator, event, false).stream())
+            .flatMap(event -> PageFetcher.seats(operator, event, false).stream())
             .filter(seat -> seat.getState() == Seat.State.STATE_BOOKED)
             .map(Seat::getName)
             .collect(Collectors.toCollection(TreeSet::new));
@@ -190,7 +190,7 @@ final class ConsistencyCheck {
   }
 
   private static List<Booking> bookings(Buyer buyer) {
-    return Pagination.all(
+    return PageFetcher.all(
         page ->
             buyer
                 .client()

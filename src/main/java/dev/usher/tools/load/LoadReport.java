@@ -53,12 +53,13 @@ public record LoadReport(
   }
 
   static LoadReport of(
-      List<LoadOrder.OrderResult> results,
+      List<LoadBookingRequest.OrderResult> results,
       double seconds,
       List<NodeOutage> outages,
       int providerTimeouts,
       List<Check> checks) {
-    long[] nanos = results.stream().mapToLong(LoadOrder.OrderResult::nanos).sorted().toArray();
+    long[] nanos =
+        results.stream().mapToLong(LoadBookingRequest.OrderResult::nanos).sorted().toArray();
     return new LoadReport(
         results.stream()
             .collect(

@@ -7,10 +7,10 @@ import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.local.SandboxClient.LedgerTotals;
 import dev.usher.cli.term.ProgressDisplay;
-import dev.usher.tools.load.LoadOrder.OrderResult;
+import dev.usher.tools.load.LoadBookingRequest.OrderResult;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.CheckList;
-import dev.usher.tools.scenario.Organizer;
+import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.Parallel;
 import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
@@ -108,7 +108,7 @@ public final class LoadRun {
         Parallel.map(count, CONCURRENT_SIGN_UPS, i -> paying.get(i).withCard(declined));
     progress.done("Created " + count + " buyers, each with a valid and a declined card");
     progress.begin("Creating events with 5,000 seats");
-    try (var seats = SeatSupply.open(new Organizer(operator), price, settings.bookings());
+    try (var seats = SeatSupply.open(new OrganizerClient(operator), price, settings.bookings());
         var sandbox = SandboxClient.of(cluster)) {
       var orders = orders(paying, failing, seats);
       progress.done("Created events with 5,000 seats");
@@ -116,10 +116,11 @@ public final class LoadRun {
     }
   }
 
-  private List<LoadOrder> orders(List<Buyer> paying, List<Buyer> failing, SeatSupply seats) {
+  private List<LoadBookingRequest> orders(
+      List<Buyer> paying, List<Buyer> failing, SeatSupply seats) {
     var rivals = new EvenShare(settings.rivals(), RIVALS_OFFSET);
     var declined = new EvenShare(settings.declined(), DECLINED_OFFSET);
-    var orders = new ArrayList<LoadOrder>();
+    var orders = new ArrayList<LoadBookingRequest>();
     var target = seats.next();
     for (int i = 0; i < settings.bookings(); i++) {
       // A rival requests the seat of the previous order at about the same time.
@@ -127,13 +128,13 @@ public final class LoadRun {
         target = seats.next();
       }
       var buyer = (declined.includes(i) ? failing : paying).get(i % paying.size());
-      orders.add(LoadOrder.of(buyer.startingAt(i), target.event(), target.seat()));
+      orders.add(LoadBookingRequest.of(buyer.startingAt(i), target.event(), target.seat()));
     }
     return List.copyOf(orders);
   }
 
   private LoadReport sell(
-      List<LoadOrder> orders, SandboxClient sandbox, LedgerTotals before, Money price) {
+      List<LoadBookingRequest> orders, SandboxClient sandbox, LedgerTotals before, Money price) {
     progress.begin("Sending " + orders.size() + " bookings");
     var timeouts = new ProviderTimeouts(sandbox);
     var killer = LeaderKiller.start(cluster, operator, settings.killEvery(), progress::update);
@@ -159,7 +160,7 @@ public final class LoadRun {
     return LoadReport.of(results, seconds, outages, timeouts.count(), checks.all());
   }
 
-  private List<OrderResult> executeAll(List<LoadOrder> orders, ProviderTimeouts timeouts) {
+  private List<OrderResult> executeAll(List<LoadBookingRequest> orders, ProviderTimeouts timeouts) {
     var affected = new EvenShare(settings.providerTimeouts(), TIMEOUTS_OFFSET);
     var finished = new AtomicInteger();
     return Parallel.map(

@@ -127,9 +127,9 @@ final class RaftBench {
    *
    * @throws RaftBenchException if the group loses its leader
    */
-  GrowthReport grow(long maxCommands, int inFlight) {
+  LogGrowthReport grow(long maxCommands, int inFlight) {
     try (var leader = leader()) {
-      var rows = new ArrayList<GrowthReport.Row>();
+      var rows = new ArrayList<LogGrowthReport.Row>();
       long done = 0;
       for (long target = GROWTH_FROM; target <= maxCommands; target *= 10) {
         progress.begin("Up to " + target + " commands");
@@ -137,20 +137,20 @@ final class RaftBench {
         done = target;
         progress.done(target + " commands");
       }
-      return new GrowthReport(command.length, inFlight, rows);
+      return new LogGrowthReport(command.length, inFlight, rows);
     } catch (IOException lost) {
       throw new RaftBenchException("benchmark failed: " + lost.getMessage(), lost);
     }
   }
 
-  private GrowthReport.Row grow(CommandClient client, int inFlight, long done, long target)
+  private LogGrowthReport.Row grow(CommandClient client, int inFlight, long done, long target)
       throws IOException {
     Duration cpu = cluster.nodesCpu();
     long begin = System.nanoTime();
     var left = new AtomicLong(target - done - inFlight);
     client.run(inFlight, command, () -> left.decrementAndGet() >= 0, nanos -> {});
     double seconds = (System.nanoTime() - begin) / 1e9;
-    return new GrowthReport.Row(
+    return new LogGrowthReport.Row(
         target,
         (target - done) / seconds,
         cluster.nodesCpu().minus(cpu).toNanos() / 1e3 / (target - done),

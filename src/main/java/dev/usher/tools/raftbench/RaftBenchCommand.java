@@ -107,7 +107,7 @@ public final class RaftBenchCommand implements Callable<Integer> {
   }
 
   private String growth(RaftBench bench) {
-    GrowthReport report = bench.grow(grow, inFlight.getLast());
+    LogGrowthReport report = bench.grow(grow, inFlight.getLast());
     return common.json() ? report.json() : report.text().stripTrailing();
   }
 

@@ -6,7 +6,7 @@ import com.google.type.Money;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.CallFailedException;
-import dev.usher.cli.client.Pagination;
+import dev.usher.cli.client.PageFetcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -31,7 +31,7 @@ public final class SeatSupply implements AutoCloseable {
   private static final Duration UNTIL_EVENT = Duration.ofDays(90);
   private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(30);
 
-  private final Organizer organizer;
+  private final OrganizerClient organizer;
   private final Money price;
   private final Venue venue;
   private final String run = UUID.randomUUID().toString().substring(0, 8);
@@ -48,7 +48,7 @@ public final class SeatSupply implements AutoCloseable {
   /** Full names of a seat and its event. */
   public record Target(String event, String seat) {}
 
-  private SeatSupply(Organizer organizer, Money price, Venue venue, int reserve) {
+  private SeatSupply(OrganizerClient organizer, Money price, Venue venue, int reserve) {
     this.organizer = organizer;
     this.price = price;
     this.venue = venue;
@@ -60,7 +60,7 @@ public final class SeatSupply implements AutoCloseable {
    *
    * @param reserve number of free seats to keep available
    */
-  public static SeatSupply open(Organizer organizer, Money price, int reserve) {
+  public static SeatSupply open(OrganizerClient organizer, Money price, int reserve) {
     String id = "arena-" + UUID.randomUUID().toString().substring(0, 8);
     Venue venue = organizer.importVenue(id, ArenaPlan.of(ROWS, SEATS_PER_ROW));
     var supply = new SeatSupply(organizer, price, venue, reserve);
@@ -73,7 +73,7 @@ public final class SeatSupply implements AutoCloseable {
   private void publish() {
     String id = "bench-" + run + "-" + events.incrementAndGet();
     var event = organizer.publish(id, "Bench " + id, venue, price, Instant.now().plus(UNTIL_EVENT));
-    for (Seat seat : Pagination.seats(organizer.client(), event.getName(), false)) {
+    for (Seat seat : PageFetcher.seats(organizer.client(), event.getName(), false)) {
       free.add(new Target(event.getName(), seat.getName()));
     }
   }

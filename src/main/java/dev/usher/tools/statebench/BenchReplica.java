@@ -8,8 +8,8 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.statemachine.StateMachineHost;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -19,7 +19,7 @@ import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.RecordCapture;
 import dev.usher.seats.proto.RedeemTicket;
 import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -31,7 +31,7 @@ final class BenchReplica {
   private static final int BUYERS = 500_000;
   private static final long PRICE_MINOR = 4_500;
 
-  private final StateMachineHost<SeatView> host = new StateMachineHost<>(new SeatModel());
+  private final StateMachineHost<SeatGroupView> host = new StateMachineHost<>(new SeatGroupState());
   private long index;
   private long timeMs = START_MS;
   private long slowestEntryNanos;
@@ -41,7 +41,7 @@ final class BenchReplica {
     apply(EnvelopeCodec.encodeVersion(ClusterVersion.NEWEST));
   }
 
-  StateMachineHost<SeatView> host() {
+  StateMachineHost<SeatGroupView> host() {
     return host;
   }
 

@@ -9,7 +9,7 @@ import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Table;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateMachineHost;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -146,7 +146,7 @@ public final class StateBenchCommand implements Callable<Integer> {
         }
       }
       long writtenNanos = cpuNanos();
-      var restored = new StateMachineHost<>(new SeatModel());
+      var restored = new StateMachineHost<>(new SeatGroupState());
       try (var in = new BufferedInputStream(Files.newInputStream(file))) {
         restored.restore(SnapshotContent.readPieces(in));
       }

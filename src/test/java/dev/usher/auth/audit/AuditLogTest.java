@@ -27,8 +27,8 @@ class AuditLogTest {
         .join();
   }
 
-  private AuditCheck check() throws IOException {
-    return AuditCheck.of(directory);
+  private AuditLogVerification check() throws IOException {
+    return AuditLogVerification.of(directory);
   }
 
   private Path file(int number) {

@@ -9,8 +9,8 @@ import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingTestData;
 import dev.usher.booking.BookingTestNode;
 import dev.usher.booking.FakePaymentProvider;
-import dev.usher.booking.audit.BookingAudit.Difference;
-import dev.usher.booking.audit.BookingAudit.Promise;
+import dev.usher.booking.audit.BookingInvariantChecker.Difference;
+import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import java.nio.file.Path;
@@ -178,7 +178,7 @@ class PaymentReconciliationTest {
         .isInstanceOf(CancellationException.class);
   }
 
-  private BookingAudit.Report run(boolean repair) {
+  private BookingInvariantChecker.Report run(boolean repair) {
     return BookingFixture.await(reconciliation.run(repair, 0, () -> false));
   }
 }

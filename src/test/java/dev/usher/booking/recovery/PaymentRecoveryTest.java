@@ -7,12 +7,12 @@ import static dev.usher.booking.BookingFixture.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestPrincipal;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingFixture;
 import dev.usher.booking.BookingFixtureExtension;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingTestData;
 import dev.usher.booking.BookingTestNode;
-import dev.usher.booking.Bookings;
 import dev.usher.booking.FakePaymentProvider;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
 import dev.usher.booking.PendingSettlementExecutor;
@@ -223,7 +223,7 @@ public class PaymentRecoveryTest {
   void aCancellationBeforeTheBookingDoesNotPreventALaterOne() {
     var id = ResourceIds.bookingId("ann", "r1");
     var early =
-        new Bookings.CancellationRequest(
+        new BookingCoordinator.CancellationRequest(
             TestPrincipal.customer("ann"), "e", BookingFixture.EVENT, id);
     assertThat(reasonOf(BookingFixture.await(node.cancel(early, BookingFixture.TIMEOUT))))
         .isEqualTo("RESOURCE_NOT_FOUND");
@@ -236,7 +236,7 @@ public class PaymentRecoveryTest {
   @Test
   void aCancellationWithLongNamesIsRefusedLikeAnyOther() {
     var unknown =
-        new Bookings.CancellationRequest(
+        new BookingCoordinator.CancellationRequest(
             TestPrincipal.customer("ann"), "r".repeat(128), BookingFixture.EVENT, "b".repeat(200));
 
     assertThat(reasonOf(BookingFixture.await(node.cancel(unknown, BookingFixture.TIMEOUT))))
@@ -278,7 +278,7 @@ public class PaymentRecoveryTest {
     node.book(order("ann", "r1", "a-1"));
     var id = ResourceIds.bookingId("ann", "r1");
     var bobs =
-        new Bookings.CancellationRequest(
+        new BookingCoordinator.CancellationRequest(
             TestPrincipal.customer("bob"), "c", BookingFixture.EVENT, id);
 
     assertThat(reasonOf(BookingFixture.await(node.cancel(bobs, BookingFixture.TIMEOUT))))

@@ -6,7 +6,7 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.chat.understanding.SeatWishes;
+import dev.usher.chat.understanding.SeatPreferences;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ class DisambiguationTest {
         entities,
         List.of(),
         "model",
-        SeatWishes.NONE);
+        SeatPreferences.NONE);
   }
 
   private static NluResult answer(String choice) {

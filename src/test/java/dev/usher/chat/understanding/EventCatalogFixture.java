@@ -1,6 +1,6 @@
 package dev.usher.chat.understanding;
 
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +22,9 @@ public final class EventCatalogFixture {
 
   private EventCatalogFixture() {}
 
-  private static SeatView.Event event(
+  private static SeatGroupView.Event event(
       String id, String name, String venue, String city, String start) {
-    return new SeatView.Event(
+    return new SeatGroupView.Event(
         id,
         name,
         venue.replace(" ", "-"),
@@ -34,12 +34,13 @@ public final class EventCatalogFixture {
         Instant.parse(start).toEpochMilli(),
         Instant.parse(start).toEpochMilli(),
         "GBP",
-        List.of(new SeatView.Price("Premium", 4500), new SeatView.Price("Standard", 2500)),
+        List.of(
+            new SeatGroupView.Price("Premium", 4500), new SeatGroupView.Price("Standard", 2500)),
         true,
         6,
         12,
         12,
         1,
-        SeatView.VisitorInfo.NONE);
+        SeatGroupView.VisitorInfo.NONE);
   }
 }

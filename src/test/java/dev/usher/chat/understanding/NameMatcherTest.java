@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.model.IntentModel;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -26,8 +26,8 @@ class NameMatcherTest {
               event("Colin Whitaker", "Porter Hall", "Tulsa")),
           Map.of());
 
-  private static SeatView.Event event(String name, String venue, String city) {
-    return new SeatView.Event(
+  private static SeatGroupView.Event event(String name, String venue, String city) {
+    return new SeatGroupView.Event(
         name,
         name,
         venue,
@@ -43,7 +43,7 @@ class NameMatcherTest {
         100,
         100,
         1,
-        SeatView.VisitorInfo.NONE);
+        SeatGroupView.VisitorInfo.NONE);
   }
 
   private static List<String> found(SlotId slot, String message, SlotId... requested) {

@@ -9,13 +9,13 @@ import dev.usher.api.cluster.v1.ExportSnapshotRequest;
 import dev.usher.api.cluster.v1.ExportSnapshotResponse;
 import dev.usher.api.cluster.v1.GroupStatus;
 import dev.usher.api.cluster.v1.Node;
-import dev.usher.backup.SnapshotMessages;
+import dev.usher.backup.SnapshotExportIterator;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.client.FakeNode;
 import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.client.FakeNode.Streaming;
 import dev.usher.cli.command.ExitCode;
-import dev.usher.directory.DirectoryModel;
+import dev.usher.directory.AccountDirectoryState;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
@@ -24,7 +24,7 @@ import dev.usher.raft.RaftStatus;
 import dev.usher.replica.proto.SnapshotHeader;
 import dev.usher.replica.statemachine.StateExport;
 import dev.usher.replica.statemachine.StateMachine;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -216,7 +216,9 @@ class SnapshotCommandsTest {
   /** An export of an empty state machine. */
   private static List<ExportSnapshotResponse> parts(ExportSnapshotRequest request) {
     StateMachine<?> model =
-        request.getGroup().equals("groups/system") ? new DirectoryModel() : new SeatModel();
+        request.getGroup().equals("groups/system")
+            ? new AccountDirectoryState()
+            : new SeatGroupState();
     var pieces = new ArrayList<Bytes>();
     pieces.add(
         Bytes.wrap(
@@ -234,7 +236,7 @@ class SnapshotCommandsTest {
             1_767_225_600_000L,
             pieces.iterator());
     var parts = new ArrayList<ExportSnapshotResponse>();
-    new SnapshotMessages("old", state).forEachRemaining(parts::add);
+    new SnapshotExportIterator("old", state).forEachRemaining(parts::add);
     return parts;
   }
 }

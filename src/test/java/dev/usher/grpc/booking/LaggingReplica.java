@@ -5,7 +5,7 @@ import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
@@ -24,7 +24,8 @@ import java.util.function.Function;
  *
  * @param knownFrom first revision at which watches can start
  */
-record LaggingReplica(Replica<SeatView> origin, long knownFrom) implements Replica<SeatView> {
+record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
+    implements Replica<SeatGroupView> {
   @Override
   public GroupId group() {
     return origin.group();
@@ -36,12 +37,12 @@ record LaggingReplica(Replica<SeatView> origin, long knownFrom) implements Repli
   }
 
   @Override
-  public <R> CompletionStage<R> read(Function<SeatView, R> query, Duration timeout) {
+  public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
     return origin.read(view -> query.apply(new View(view, knownFrom, false)), timeout);
   }
 
   @Override
-  public <R> CompletionStage<R> readStale(Function<SeatView, R> query) {
+  public <R> CompletionStage<R> readStale(Function<SeatGroupView, R> query) {
     return origin.readStale(view -> query.apply(new View(view, knownFrom, true)));
   }
 
@@ -60,7 +61,7 @@ record LaggingReplica(Replica<SeatView> origin, long knownFrom) implements Repli
     return origin.leader();
   }
 
-  private record View(SeatView now, long knownFrom, boolean empty) implements SeatView {
+  private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {
     @Override
     public long revision() {
       return empty ? 0 : now.revision();

@@ -2,9 +2,9 @@ package dev.usher.grpc.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatChanges;
-import dev.usher.seats.SeatView.SeatState;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatChanges;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
 import java.util.Arrays;

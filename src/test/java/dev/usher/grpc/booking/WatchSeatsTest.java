@@ -11,8 +11,8 @@ import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAuthActor;
+import dev.usher.seats.SeatGroupView.SeatMap;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatView.SeatMap;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.SeatCommand;
@@ -106,7 +106,8 @@ class WatchSeatsTest {
       (i % 2 == 0 ? held : booked).set(i);
     }
 
-    var map = BookingMessages.map(new SeatMap("p0123456789abcdef0123456789abcdef", held, booked));
+    var map =
+        BookingProtoMapper.map(new SeatMap("p0123456789abcdef0123456789abcdef", held, booked));
 
     assertThat(map.getSerializedSize()).isLessThan(5_100);
   }

@@ -77,7 +77,7 @@ class ClusterOperationsTest {
   @Test
   void anOvertakenLimitOfExportsIsTold() {
     var open = new ArrayList<Iterator<ExportSnapshotResponse>>();
-    for (int i = 0; i < SnapshotCalls.MAX_EXPORTS; i++) {
+    for (int i = 0; i < SnapshotExportRpcHandler.MAX_EXPORTS; i++) {
       var slow = export("groups/system");
       // The content is larger than the 8 MiB that grpc-java buffers, so the export stays open.
       assertThat(slow.next().hasHeader()).isTrue();

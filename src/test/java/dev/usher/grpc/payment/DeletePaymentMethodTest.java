@@ -14,7 +14,7 @@ import dev.usher.api.payment.v1.ListPaymentMethodsResponse;
 import dev.usher.api.payment.v1.Payment;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.api.payment.v1.PaymentService;
-import dev.usher.directory.DirectoryLimits;
+import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.booking.SeatWatch;
@@ -162,7 +162,7 @@ class DeletePaymentMethodTest {
 
   @Test
   void aCardBeyondTheLimitIsNotKeptAtTheProviderEither() {
-    while (cards(TestAuthActor.BOB).size() < DirectoryLimits.MAX_PAYMENT_METHODS_PER_USER) {
+    while (cards(TestAuthActor.BOB).size() < AccountDirectoryLimits.MAX_PAYMENT_METHODS_PER_USER) {
       card(TestAuthActor.BOB);
     }
     var tooMany =

@@ -14,7 +14,7 @@ import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.User;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.PasswordHasher;
-import dev.usher.directory.Directory;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAuthActor;
@@ -44,7 +44,7 @@ class AuthServiceTest {
     var auth =
         edge.kit.spawn(
             AuthActor.create(
-                new Directory(edge.system),
+                new AccountDirectoryClient(edge.system),
                 hasher,
                 random,
                 () -> Instant.ofEpochMilli(edge.system.time()),

@@ -1,6 +1,6 @@
 package dev.usher.grpc.testing;
 
-import dev.usher.booking.Bookings;
+import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * Books without a saga and captures at once. With the payment method {@code pm_slow} a booking
  * never completes, with {@code pm_unknown} its payment has an unknown outcome.
  */
-public final class DirectBookings implements Bookings {
+public final class DirectBookings implements BookingCoordinator {
   private final SeatGroups seats;
 
   /** Timeouts of the calls of {@link #book}. */

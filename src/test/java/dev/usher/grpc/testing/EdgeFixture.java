@@ -1,19 +1,19 @@
 package dev.usher.grpc.testing;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.auth.AuthProtocol;
+import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.audit.AuditLogs;
-import dev.usher.booking.BookingBackend;
-import dev.usher.booking.PendingSagas;
+import dev.usher.booking.BookingDependencies;
+import dev.usher.booking.PendingSagaReader;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.chat.ChatClient;
 import dev.usher.chat.dialogue.DialogueReply;
-import dev.usher.directory.Directory;
-import dev.usher.directory.DirectoryModel;
-import dev.usher.directory.DirectoryOutcome;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.CallAudit;
@@ -35,9 +35,9 @@ import dev.usher.replica.PeerAddress;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.retry.Backoff;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.SeatView;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
@@ -45,7 +45,7 @@ import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.state.SeatModel;
+import dev.usher.seats.state.SeatGroupState;
 import dev.usher.trace.CallTracer;
 import io.grpc.Status;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -93,10 +93,10 @@ public final class EdgeFixture implements AutoCloseable {
   public final ActorTestKit kit =
       ActorTestKit.create(
           ConfigFactory.parseResources("usher-edge.conf").withFallback(ConfigFactory.load()));
-  public final LocalReplica<SeatView> first = seatReplica("seats-0");
-  public final LocalReplica<SeatView> second = seatReplica("seats-1");
-  public final LocalReplica<DirectoryView> system =
-      new LocalReplica<>(new GroupId("system"), new DirectoryModel());
+  public final LocalReplica<SeatGroupView> first = seatReplica("seats-0");
+  public final LocalReplica<SeatGroupView> second = seatReplica("seats-1");
+  public final LocalReplica<AccountDirectoryView> system =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
   public final SeatGroups seats = new SeatGroups(List.of(first, second));
   public final TestClusterControl cluster = new TestClusterControl();
   public final DirectBookings bookings = new DirectBookings(seats);
@@ -144,8 +144,8 @@ public final class EdgeFixture implements AutoCloseable {
     return edge;
   }
 
-  private static LocalReplica<SeatView> seatReplica(String group) {
-    var model = new SeatModel();
+  private static LocalReplica<SeatGroupView> seatReplica(String group) {
+    var model = new SeatGroupState();
     return new LocalReplica<>(new GroupId(group), model, model::publishChanges);
   }
 
@@ -162,7 +162,7 @@ public final class EdgeFixture implements AutoCloseable {
   }
 
   /** A second client port with other accounts. */
-  public EdgeServer bind(ActorRef<AuthProtocol.Request> auth) {
+  public EdgeServer bind(ActorRef<AuthActorMessages.Request> auth) {
     return bind(UnreachableProvider.get(), seats, SeatWatch.WatchSettings.DEFAULT, auth);
   }
 
@@ -180,7 +180,7 @@ public final class EdgeFixture implements AutoCloseable {
       PaymentProvider provider,
       SeatGroups theSeats,
       SeatWatch.WatchSettings watchSettings,
-      ActorRef<AuthProtocol.Request> auth) {
+      ActorRef<AuthActorMessages.Request> auth) {
     return bind(provider, theSeats, watchSettings, auth, limits());
   }
 
@@ -188,9 +188,9 @@ public final class EdgeFixture implements AutoCloseable {
       PaymentProvider provider,
       SeatGroups theSeats,
       SeatWatch.WatchSettings watchSettings,
-      ActorRef<AuthProtocol.Request> auth,
+      ActorRef<AuthActorMessages.Request> auth,
       LimitSettings limits) {
-    var directory = new Directory(system);
+    var directory = new AccountDirectoryClient(system);
     var payments =
         new PaymentClient(kit.spawn(PaymentActor.create(provider)), kit.scheduler(), TIMEOUT);
     var deps =
@@ -204,7 +204,7 @@ public final class EdgeFixture implements AutoCloseable {
                 new DeclineLimiter(() -> 0),
                 acceptsCardNumbers,
                 webhook,
-                reconciliation(new BookingBackend(theSeats, directory, payments, TIMEOUT))),
+                reconciliation(new BookingDependencies(theSeats, directory, payments, TIMEOUT))),
             new EdgeServices.ChatBackend(new TestChatClient(), seed -> "node-1~" + seed),
             new EdgeServices.ClusterBackend(
                 cluster,
@@ -233,8 +233,8 @@ public final class EdgeFixture implements AutoCloseable {
     return LimitSettings.from(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
   }
 
-  private static PaymentReconciliation reconciliation(BookingBackend backend) {
-    var sagas = new PendingSagas(backend.directory(), TIMEOUT);
+  private static PaymentReconciliation reconciliation(BookingDependencies backend) {
+    var sagas = new PendingSagaReader(backend.directory(), TIMEOUT);
     var timing =
         new RecoveryTask.Timing(Duration.ZERO, Duration.ZERO, new Backoff(TIMEOUT, TIMEOUT), 1);
     return new PaymentReconciliation(
@@ -300,8 +300,10 @@ public final class EdgeFixture implements AutoCloseable {
             .build();
     var outcome =
         await(
-            new Directory(system).propose("", Bytes.EMPTY, command, TIMEOUT).toCompletableFuture());
-    if (!(outcome instanceof DirectoryOutcome.Applied)) {
+            new AccountDirectoryClient(system)
+                .propose("", Bytes.EMPTY, command, TIMEOUT)
+                .toCompletableFuture());
+    if (!(outcome instanceof AccountDirectoryOutcome.Applied)) {
       throw new AssertionError(outcome.toString());
     }
   }

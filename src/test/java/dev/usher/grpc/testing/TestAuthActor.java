@@ -1,8 +1,8 @@
 package dev.usher.grpc.testing;
 
-import dev.usher.auth.AuthProtocol;
+import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
-import dev.usher.directory.DirectoryView;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.AccountState;
 import java.time.Duration;
 import java.util.HashMap;
@@ -39,11 +39,11 @@ public final class TestAuthActor {
               OPERATOR, Set.of(Role.OPERATOR),
               GATE, Set.of(Role.GATE),
               BOX_OFFICE, Set.of(Role.BOX_OFFICE)));
-  private final Map<String, DirectoryView.User> users = new HashMap<>();
+  private final Map<String, AccountDirectoryView.User> users = new HashMap<>();
 
   private TestAuthActor() {}
 
-  static Behavior<AuthProtocol.Request> create() {
+  static Behavior<AuthActorMessages.Request> create() {
     return Behaviors.setup(
         context -> {
           var auth = new TestAuthActor();
@@ -55,29 +55,29 @@ public final class TestAuthActor {
         });
   }
 
-  private void handle(AuthProtocol.Request request) {
+  private void handle(AuthActorMessages.Request request) {
     switch (request) {
-      case AuthProtocol.Authenticate authenticate -> authenticate(authenticate);
-      case AuthProtocol.CreateUser create -> create(create);
-      case AuthProtocol.Login login -> login(login);
-      case AuthProtocol.Logout logout -> {
+      case AuthActorMessages.Authenticate authenticate -> authenticate(authenticate);
+      case AuthActorMessages.CreateUser create -> create(create);
+      case AuthActorMessages.Login login -> login(login);
+      case AuthActorMessages.Logout logout -> {
         sessions.remove(logout.sessionId());
-        logout.replyTo().tell(new AuthProtocol.LoggedOut());
+        logout.replyTo().tell(new AuthActorMessages.LoggedOut());
       }
-      case AuthProtocol.AccountRequest other ->
+      case AuthActorMessages.AccountRequest other ->
           other.replyTo().tell(refused("OVERLOADED", "Not for these accounts."));
-      case AuthProtocol.GetUser get -> {
+      case AuthActorMessages.GetUser get -> {
         var user = users.get(get.userId());
         get.replyTo()
             .tell(
                 user == null
                     ? refused("RESOURCE_NOT_FOUND", "There is no such user.")
-                    : new AuthProtocol.FoundUser(user));
+                    : new AuthActorMessages.FoundUser(user));
       }
     }
   }
 
-  private void authenticate(AuthProtocol.Authenticate request) {
+  private void authenticate(AuthActorMessages.Authenticate request) {
     var token = request.token().value();
     if (token.equals(UNANSWERED_TOKEN)) {
       return;
@@ -88,10 +88,11 @@ public final class TestAuthActor {
         .tell(
             roles == null
                 ? refused("SESSION_EXPIRED", "The session has ended; log in again.")
-                : new AuthProtocol.Authenticated(new AuthProtocol.Principal(token, token, roles)));
+                : new AuthActorMessages.Authenticated(
+                    new AuthActorMessages.Principal(token, token, roles)));
   }
 
-  private void create(AuthProtocol.CreateUser create) {
+  private void create(AuthActorMessages.CreateUser create) {
     if (create.password().value().length() < 8) {
       create.replyTo().tell(refused("PASSWORD_WEAK", "must have 8 characters"));
       return;
@@ -99,7 +100,7 @@ public final class TestAuthActor {
     var roles = new TreeSet<String>();
     create.roles().forEach(role -> roles.add(role.name()));
     var user =
-        new DirectoryView.User(
+        new AccountDirectoryView.User(
             create.email(),
             create.email(),
             create.displayName(),
@@ -110,16 +111,16 @@ public final class TestAuthActor {
             0,
             AccountState.getDefaultInstance());
     users.put(user.userId(), user);
-    create.replyTo().tell(new AuthProtocol.UserCreated(user));
+    create.replyTo().tell(new AuthActorMessages.UserCreated(user));
   }
 
-  private void login(AuthProtocol.Login login) {
+  private void login(AuthActorMessages.Login login) {
     var user = users.get(login.credentials().email());
     if (user == null) {
       login
           .replyTo()
           .tell(
-              new AuthProtocol.Refused(
+              new AuthActorMessages.Refused(
                   "LOGIN_THROTTLED", "Too many attempts.", Duration.ofSeconds(7)));
       return;
     }
@@ -127,13 +128,14 @@ public final class TestAuthActor {
     login
         .replyTo()
         .tell(
-            new AuthProtocol.LoggedIn(
+            new AuthActorMessages.LoggedIn(
                 user,
-                new DirectoryView.Session(user.userId(), user.userId(), 1_000, 2_000, 0, 1_000),
-                new AuthProtocol.Secret(user.userId())));
+                new AccountDirectoryView.Session(
+                    user.userId(), user.userId(), 1_000, 2_000, 0, 1_000),
+                new AuthActorMessages.Secret(user.userId())));
   }
 
-  private static AuthProtocol.Refused refused(String reason, String message) {
-    return new AuthProtocol.Refused(reason, message, Duration.ZERO);
+  private static AuthActorMessages.Refused refused(String reason, String message) {
+    return new AuthActorMessages.Refused(reason, message, Duration.ZERO);
   }
 }

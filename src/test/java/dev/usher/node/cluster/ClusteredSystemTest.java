@@ -63,7 +63,7 @@ class ClusteredSystemTest {
   private volatile int leader;
 
   /** For the nodes that are created next. */
-  private Function<NodeId, ClusterTls> tls = ClusteredSystemTest::tls;
+  private Function<NodeId, PekkoRemotingTls> tls = ClusteredSystemTest::tls;
 
   @BeforeAll
   static void createAuthority() {
@@ -210,7 +210,7 @@ class ClusteredSystemTest {
       node.clustered.register(
           system -> system.systemActorOf(stuck(release), "stuck", Props.empty()));
       node.clustered.start(kitWithTime.system());
-      awaitWhileTimePasses(time, ClusterMembershipActor.TICK_INTERVAL, node.clustered::isUp);
+      awaitWhileTimePasses(time, PekkoClusterJoinActor.TICK_INTERVAL, node.clustered::isUp);
 
       node.member = false;
 
@@ -278,13 +278,13 @@ class ClusteredSystemTest {
     }
   }
 
-  private static ClusterTls tls(NodeId node) {
-    return new ClusterTls(
+  private static PekkoRemotingTls tls(NodeId node) {
+    return new PekkoRemotingTls(
         certificates.node(node.value()), other -> other.value().startsWith("node-"));
   }
 
   /** Pekko's stage for TLS fails at its start, and the streams around it never end. */
-  private static final class HangingTls extends ClusterTls {
+  private static final class HangingTls extends PekkoRemotingTls {
     HangingTls(NodeId node) {
       super(certificates.node(node.value()), other -> true);
     }

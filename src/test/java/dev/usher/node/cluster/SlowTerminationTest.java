@@ -90,7 +90,7 @@ class SlowTerminationTest {
             Poll.untilTrue(
                 TIMEOUT,
                 () -> {
-                  time.timePasses(ClusterMembershipActor.TICK_INTERVAL);
+                  time.timePasses(PekkoClusterJoinActor.TICK_INTERVAL);
                   return condition.getAsBoolean();
                 }))
         .isTrue();

@@ -3,8 +3,8 @@ package dev.usher.payment.sandbox;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.payment.sandbox.CommandHandler.Decision;
 import dev.usher.payment.sandbox.LedgerObject.StoredPaymentMethod;
+import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

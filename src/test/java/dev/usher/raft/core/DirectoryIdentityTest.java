@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /** A member is identified by its node id and its data directory. */
 class DirectoryIdentityTest {
-  private static final DirectoryId OLD = new DirectoryId("old-disk");
-  private static final DirectoryId NEW = new DirectoryId("new-disk");
+  private static final DataDirectoryId OLD = new DataDirectoryId("old-disk");
+  private static final DataDirectoryId NEW = new DataDirectoryId("new-disk");
 
   private static Configuration withOldDirectory() {
     return Configuration.of(TestNode.ids(3)).withDirectory(n(2), OLD);
@@ -59,7 +59,7 @@ class DirectoryIdentityTest {
    */
   @Test
   void aJoinersDiskIsNobodyWhereDisksAreNotNamed() {
-    DirectoryId joiner = DirectoryId.ofJoiner("new-disk");
+    DataDirectoryId joiner = DataDirectoryId.ofJoiner("new-disk");
     TestNode candidate =
         new TestNode(TestNode.config(1, 3).withDirectory(OLD), RecoveredState.EMPTY);
     candidate.advance(300);
@@ -123,7 +123,7 @@ class DirectoryIdentityTest {
     leader.step(new Input.RecordHistory(history));
     assertThat(leader.core.configuration().history()).isEqualTo(HistoryId.UNKNOWN);
 
-    DirectoryId third = new DirectoryId("third-disk");
+    DataDirectoryId third = new DataDirectoryId("third-disk");
     leader.step(new Input.Received(n(3), third, new Message.AppendSucceeded(1, 2, 0)));
     leader.advance(50);
     leader.step(new Input.Received(n(3), third, new Message.AppendSucceeded(1, 3, 0)));

@@ -11,7 +11,7 @@ import static dev.usher.raft.log.LogFixture.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RecoveredState;
 import java.io.IOException;
@@ -135,7 +135,7 @@ class WriteAheadLogTest {
 
   @Test
   void theDirectoryKeepsItsIdentity() throws IOException {
-    DirectoryId created = open(disk).directoryId();
+    DataDirectoryId created = open(disk).directoryId();
 
     assertThat(crashed().directoryId()).isEqualTo(created);
     assertThat(open(new SimulatedDisk()).directoryId()).isNotEqualTo(created);
@@ -144,9 +144,9 @@ class WriteAheadLogTest {
   @Test
   void theDirectoryRemembersWhetherItWasAJoiners() throws IOException {
     var options = new WriteAheadLog.LogSettings(LogFixture.SEGMENT_BYTES, Runnable::run, true);
-    DirectoryId created = WriteAheadLog.open(disk, LogFixture.DIRECTORY, options).directoryId();
+    DataDirectoryId created = WriteAheadLog.open(disk, LogFixture.DIRECTORY, options).directoryId();
 
-    assertThat(DirectoryId.UNKNOWN.isCompatibleWith(created)).isFalse();
+    assertThat(DataDirectoryId.UNKNOWN.isCompatibleWith(created)).isFalse();
     assertThat(crashed().directoryId()).isEqualTo(created);
   }
 

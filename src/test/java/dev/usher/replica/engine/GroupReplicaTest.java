@@ -3,7 +3,7 @@ package dev.usher.replica.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Bytes;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.core.RaftCore;
@@ -202,12 +202,12 @@ class GroupReplicaTest {
           @Override
           public void connected(
               NodeId peer,
-              DirectoryId directory,
+              DataDirectoryId directory,
               Optional<MemberAddress> address,
               long commitIndex) {}
 
           @Override
-          public void received(NodeId from, DirectoryId directory, Frame frame) {
+          public void received(NodeId from, DataDirectoryId directory, Frame frame) {
             assertThat(frame).isInstanceOf(Frame.ForwardedProposal.class);
             outcome.complete(DONE);
           }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.MemberAddress;
@@ -24,7 +24,7 @@ class KnownNodesTest {
   private static final NodeId ONE = new NodeId("node-1");
   private static final NodeId TWO = new NodeId("node-2");
   private static final NodeId FOUR = new NodeId("node-4");
-  private static final DirectoryId DISK = new DirectoryId("disk-4");
+  private static final DataDirectoryId DISK = new DataDirectoryId("disk-4");
 
   private final Map<NodeId, MemberAddress> file =
       Map.of(ONE, address("file-1"), TWO, address("file-2"));
@@ -65,7 +65,7 @@ class KnownNodesTest {
     nodes.configurationChanged(
         SYSTEM, members("v\tnode-1\t\t\n", "v\tnode-4\tdisk-4\tlog-4:7201\n"));
 
-    nodes.peerConnected(FOUR, new DirectoryId("another"), Optional.of(address("thief")), 0);
+    nodes.peerConnected(FOUR, new DataDirectoryId("another"), Optional.of(address("thief")), 0);
     assertThat(addresses.get()).containsEntry(FOUR, new PeerAddress("log-4", 7201));
 
     nodes.peerConnected(FOUR, DISK, Optional.of(address("moved-4")), 0);
@@ -80,7 +80,7 @@ class KnownNodesTest {
     assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.WAITING);
     assertThat(nodes.isKnown(ONE)).isTrue();
 
-    nodes.peerConnected(ONE, DirectoryId.UNKNOWN, Optional.of(address("called-1")), 0);
+    nodes.peerConnected(ONE, DataDirectoryId.UNKNOWN, Optional.of(address("called-1")), 0);
 
     assertThat(nodes.addresses()).containsEntry(ONE, new PeerAddress("called-1", 7201));
   }
@@ -147,7 +147,7 @@ class KnownNodesTest {
     nodes.configurationChanged(SYSTEM, members("v\tnode-1\t\t\n", "v\tnode-4\tdisk-4\t\n"));
 
     assertThat(nodes.hasOtherDisk(FOUR, DISK)).isFalse();
-    assertThat(nodes.hasOtherDisk(FOUR, new DirectoryId("another"))).isTrue();
+    assertThat(nodes.hasOtherDisk(FOUR, new DataDirectoryId("another"))).isTrue();
     assertThat(nodes.hasOtherDisk(TWO, DISK)).isFalse();
   }
 

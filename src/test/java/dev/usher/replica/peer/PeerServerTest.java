@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.MembershipChange;
@@ -213,7 +213,7 @@ class PeerServerTest {
     assertThat(get(client.handshake(ONE, ADDRESS, TIMEOUT)))
         .isEqualTo(
             new NodeHandshake(
-                ONE, new DirectoryId("id-1"), address(ONE), new TreeSet<>(GROUPS), 2));
+                ONE, new DataDirectoryId("id-1"), address(ONE), new TreeSet<>(GROUPS), 2));
     assertThatThrownBy(() -> get(client.handshake(TWO, ADDRESS, TIMEOUT)))
         .hasMessageContaining("the call is for 'node-2', this node is 'node-1'");
   }
@@ -223,7 +223,7 @@ class PeerServerTest {
     NodeControl remote = control(hello());
     MembershipChange add =
         new MembershipChange.AddLearner(
-            TWO, new Configuration.Identity(new DirectoryId("id-2"), "host:1"));
+            TWO, new Configuration.Identity(new DataDirectoryId("id-2"), "host:1"));
 
     assertThat(get(remote.getStatus())).isEqualTo(STATUS);
     assertThat(get(remote.transferLeadership(SYSTEM, Optional.of(TWO))))
@@ -326,7 +326,13 @@ class PeerServerTest {
 
   private static PeerIdentity identity(NodeId self, String directory, HistoryId history) {
     return new PeerIdentity(
-        "test", self, new DirectoryId(directory), address(self), GROUPS, 2, new Members(history));
+        "test",
+        self,
+        new DataDirectoryId(directory),
+        address(self),
+        GROUPS,
+        2,
+        new Members(history));
   }
 
   private static MemberAddress address(NodeId node) {
@@ -398,7 +404,7 @@ class PeerServerTest {
     }
 
     @Override
-    public boolean hasOtherDisk(NodeId node, DirectoryId directory) {
+    public boolean hasOtherDisk(NodeId node, DataDirectoryId directory) {
       return directory.value().equals("id-lost");
     }
 
@@ -410,13 +416,13 @@ class PeerServerTest {
 
   static final class Receiver implements PeerTransport.Receiver {
     @Override
-    public void received(NodeId from, DirectoryId directory, Frame frame) {
+    public void received(NodeId from, DataDirectoryId directory, Frame frame) {
       RECEIVED.add(frame);
     }
 
     @Override
     public void connected(
-        NodeId peer, DirectoryId directory, Optional<MemberAddress> address, long commitIndex) {
+        NodeId peer, DataDirectoryId directory, Optional<MemberAddress> address, long commitIndex) {
       address.ifPresent(ADDRESSES::add);
     }
 

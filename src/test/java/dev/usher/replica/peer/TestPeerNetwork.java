@@ -2,7 +2,7 @@ package dev.usher.replica.peer;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usher.raft.DirectoryId;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
 import io.grpc.Status;
@@ -29,7 +29,7 @@ public final class TestPeerNetwork {
 
   private final Map<NodeId, PeerTransport.Receiver> nodes = new ConcurrentHashMap<>();
   private final Map<NodeId, NodeControl> controls = new ConcurrentHashMap<>();
-  private final Map<NodeId, DirectoryId> directories = new ConcurrentHashMap<>();
+  private final Map<NodeId, DataDirectoryId> directories = new ConcurrentHashMap<>();
   private final Map<NodeId, IntSupplier> clusterVersions = new ConcurrentHashMap<>();
   private final Set<Direction> cut = ConcurrentHashMap.newKeySet();
   private final Set<Direction> held = ConcurrentHashMap.newKeySet();
@@ -86,12 +86,15 @@ public final class TestPeerNetwork {
   }
 
   public void attach(NodeId node, PeerTransport.Receiver receiver) {
-    directories.put(node, DirectoryId.UNKNOWN);
+    directories.put(node, DataDirectoryId.UNKNOWN);
     nodes.put(node, receiver);
   }
 
   public void attach(
-      NodeId node, DirectoryId directory, PeerTransport.Receiver receiver, NodeControl control) {
+      NodeId node,
+      DataDirectoryId directory,
+      PeerTransport.Receiver receiver,
+      NodeControl control) {
     directories.put(node, directory);
     controls.put(node, control);
     nodes.put(node, receiver);
@@ -157,7 +160,7 @@ public final class TestPeerNetwork {
     try {
       receiver.received(
           direction.from(),
-          directories.getOrDefault(direction.from(), DirectoryId.UNKNOWN),
+          directories.getOrDefault(direction.from(), DataDirectoryId.UNKNOWN),
           PeerCodec.decode(PeerCodec.encode(frame)));
     } catch (PeerCodec.MalformedFrameException e) {
       throw new AssertionError("the codec rejects its own frame " + frame, e);

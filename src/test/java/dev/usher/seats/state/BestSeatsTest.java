@@ -1,10 +1,10 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
 import static dev.usher.seats.state.SeatPlanFixture.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import org.junit.jupiter.api.Test;
 
 /** Holds for the best free seats (docs/booking.md §6). */
@@ -63,7 +63,7 @@ class BestSeatsTest {
   void seatsForWheelchairUsersAreLeftToThem() {
     assertThat(SeatPlanFixture.of("wcwc", "ssss").best(2)).containsExactly("B-1", "B-2");
     var last = SeatPlanFixture.of("wcwc", "SSSS");
-    last.group.refused(SeatReason.SOLD_OUT, last.holdBest(request(1)));
+    last.group.refused(SeatRefusalReason.SOLD_OUT, last.holdBest(request(1)));
     assertThat(last.best(request(1).setCategory("Stalls"))).isNotEmpty();
   }
 
@@ -71,20 +71,21 @@ class BestSeatsTest {
   void withoutAFreeSeatForAWheelchairCompanionsGetNone() {
     var taken = SeatPlanFixture.of("Wcss", "cc w");
     taken.group.refused(
-        SeatReason.NOT_ENOUGH_ADJACENT_SEATS,
+        SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS,
         taken.holdBest(request(2).setAccessible(true).setAllowSplit(true)));
     assertThat(taken.best(request(1).setAccessible(true))).containsExactly("B-3");
-    taken.group.refused(SeatReason.SOLD_OUT, taken.holdBest(request(1).setAccessible(true)));
+    taken.group.refused(SeatRefusalReason.SOLD_OUT, taken.holdBest(request(1).setAccessible(true)));
     var none = SeatPlanFixture.of("ssss");
     none.group.refused(
-        SeatReason.RESOURCE_NOT_FOUND, none.holdBest(request(1).setAccessible(true)));
+        SeatRefusalReason.RESOURCE_NOT_FOUND, none.holdBest(request(1).setAccessible(true)));
   }
 
   @Test
   void anAisleParts() {
     assertThat(SeatPlanFixture.of("ss ss").best(request(3).setAllowSplit(true))).hasSize(3);
     var refusal = SeatPlanFixture.of("ss ss");
-    refusal.group.refused(SeatReason.NOT_ENOUGH_ADJACENT_SEATS, refusal.holdBest(request(3)));
+    refusal.group.refused(
+        SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS, refusal.holdBest(request(3)));
   }
 
   @Test
@@ -109,13 +110,25 @@ class BestSeatsTest {
 
   @Test
   void seatsByNameSayWhetherTheyAreAdjacent() {
-    var group = SeatModelFixture.withEvent();
+    var group = SeatGroupStateFixture.withEvent();
 
-    assertThat(group.done(SeatModelFixture.hold("h1", "ann", "a-2", "a-1")).getHold().getAdjacent())
+    assertThat(
+            group
+                .done(SeatGroupStateFixture.hold("h1", "ann", "a-2", "a-1"))
+                .getHold()
+                .getAdjacent())
         .isTrue();
-    assertThat(group.done(SeatModelFixture.hold("h2", "ann", "a-3", "a-5")).getHold().getAdjacent())
+    assertThat(
+            group
+                .done(SeatGroupStateFixture.hold("h2", "ann", "a-3", "a-5"))
+                .getHold()
+                .getAdjacent())
         .isFalse();
-    assertThat(group.done(SeatModelFixture.hold("h3", "ann", "a-4", "b-1")).getHold().getAdjacent())
+    assertThat(
+            group
+                .done(SeatGroupStateFixture.hold("h3", "ann", "a-4", "b-1"))
+                .getHold()
+                .getAdjacent())
         .isFalse();
   }
 
@@ -140,7 +153,7 @@ class BestSeatsTest {
 
     var refusal =
         plan.group.refused(
-            SeatReason.RESOURCE_NOT_FOUND,
+            SeatRefusalReason.RESOURCE_NOT_FOUND,
             plan.holdBest(request(1).setSection("Lodge").setRow("A")));
 
     assertThat(refusal.getMessage()).contains("section 'Lodge', row 'A'");
@@ -152,7 +165,8 @@ class BestSeatsTest {
     var plan = SeatPlanFixture.of("SSSS", "bbbb");
 
     var refusal =
-        plan.group.refused(SeatReason.SOLD_OUT, plan.holdBest(request(2).setSection("Stalls")));
+        plan.group.refused(
+            SeatRefusalReason.SOLD_OUT, plan.holdBest(request(2).setSection("Stalls")));
 
     assertThat(details(refusal))
         .containsEntry("free", "0")
@@ -165,56 +179,59 @@ class BestSeatsTest {
     var plan = SeatPlanFixture.of("ssSss", "bSSSS");
 
     var apart = plan.holdBest(request(3));
-    assertThat(details(plan.group.refused(SeatReason.NOT_ENOUGH_ADJACENT_SEATS, apart)))
+    assertThat(details(plan.group.refused(SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS, apart)))
         .containsEntry("free", "5")
         .containsEntry("adjacent", "2");
     var few = plan.holdBest(request(5).setSection("Stalls").setAllowSplit(true));
-    assertThat(details(plan.group.refused(SeatReason.NOT_ENOUGH_ADJACENT_SEATS, few)))
+    assertThat(details(plan.group.refused(SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS, few)))
         .containsEntry("free", "4")
         .containsEntry("event_free", "5");
   }
 
   @Test
   void theSameWishAgainIsTheSameHold() {
-    var group = SeatModelFixture.withEvent();
-    var first = group.done(SeatModelFixture.best("h1", "ann", request(2))).getHold();
+    var group = SeatGroupStateFixture.withEvent();
+    var first = group.done(SeatGroupStateFixture.best("h1", "ann", request(2))).getHold();
 
-    assertThat(group.done(SeatModelFixture.best("h1", "ann", request(2))).getHold())
+    assertThat(group.done(SeatGroupStateFixture.best("h1", "ann", request(2))).getHold())
         .isEqualTo(first);
     assertThat(group.free()).isEqualTo(8);
-    group.refused(SeatReason.REQUEST_ID_REUSED, SeatModelFixture.best("h1", "ann", request(3)));
-    group.refused(SeatReason.REQUEST_ID_REUSED, SeatModelFixture.hold("h1", "ann", "a-1", "a-2"));
+    group.refused(
+        SeatRefusalReason.REQUEST_ID_REUSED, SeatGroupStateFixture.best("h1", "ann", request(3)));
+    group.refused(
+        SeatRefusalReason.REQUEST_ID_REUSED, SeatGroupStateFixture.hold("h1", "ann", "a-1", "a-2"));
   }
 
   @Test
   void aWishIsForOneSeatToTheEventsLimit() {
-    var group = SeatModelFixture.withEvent();
+    var group = SeatGroupStateFixture.withEvent();
 
-    group.refused(SeatReason.MALFORMED_COMMAND, SeatModelFixture.best("h1", "ann", request(0)));
+    group.refused(
+        SeatRefusalReason.MALFORMED_COMMAND, SeatGroupStateFixture.best("h1", "ann", request(0)));
     assertThat(
             details(
                 group.refused(
-                    SeatReason.SEAT_LIMIT_PER_BOOKING,
-                    SeatModelFixture.best("h1", "ann", request(11)))))
+                    SeatRefusalReason.SEAT_LIMIT_PER_BOOKING,
+                    SeatGroupStateFixture.best("h1", "ann", request(11)))))
         .containsEntry("limit", "10");
   }
 
   @Test
   void seatsAreNamedOrWishedForNotBoth() {
-    var both = SeatModelFixture.hold("h1", "ann", "a-1");
+    var both = SeatGroupStateFixture.hold("h1", "ann", "a-1");
     both.getCreateHoldBuilder().setBest(request(1));
 
-    SeatModelFixture.withEvent().refused(SeatReason.MALFORMED_COMMAND, both);
+    SeatGroupStateFixture.withEvent().refused(SeatRefusalReason.MALFORMED_COMMAND, both);
   }
 
   @Test
   void plansWithoutPositionsHaveNoNearAndNoAisles() {
-    var event = SeatModelFixture.event(SeatModelFixture.EVENT);
+    var event = SeatGroupStateFixture.event(SeatGroupStateFixture.EVENT);
     event.getCreateEventBuilder().getPlanBuilder().getSeatsBuilderList().forEach(s -> s.setX(0));
 
     var hold =
-        SeatModelFixture.withEvent(event)
-            .done(SeatModelFixture.best("h1", "ann", request(5)))
+        SeatGroupStateFixture.withEvent(event)
+            .done(SeatGroupStateFixture.best("h1", "ann", request(5)))
             .getHold();
 
     assertThat(hold.getSeatIdsList()).containsExactly("a-1", "a-2", "a-3", "a-4", "a-5");

@@ -1,22 +1,22 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.cancel;
-import static dev.usher.seats.state.SeatModelFixture.captured;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.event;
-import static dev.usher.seats.state.SeatModelFixture.eventOf;
-import static dev.usher.seats.state.SeatModelFixture.publish;
-import static dev.usher.seats.state.SeatModelFixture.redeem;
-import static dev.usher.seats.state.SeatModelFixture.refunded;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.cancel;
+import static dev.usher.seats.state.SeatGroupStateFixture.captured;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.event;
+import static dev.usher.seats.state.SeatGroupStateFixture.eventOf;
+import static dev.usher.seats.state.SeatGroupStateFixture.publish;
+import static dev.usher.seats.state.SeatGroupStateFixture.redeem;
+import static dev.usher.seats.state.SeatGroupStateFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatReason;
-import dev.usher.seats.SeatView.SeatState;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
@@ -39,7 +39,7 @@ class BookingArchiveTest {
   private static final String BOOKING_ID = "b0123456789abcdef0123456789abcdef";
   private static final String USER_ID = "ufedcba9876543210fedcba9876543210";
 
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Provide
   Arbitrary<List<RandomLogEntry>> logs() {
@@ -49,12 +49,12 @@ class BookingArchiveTest {
   /** Compares with a group of an older cluster version, which archives nothing. */
   @Property(tries = 100, edgeCases = EdgeCasesMode.NONE)
   void archivedBookingsReadAndBehaveAsBefore(@ForAll("logs") List<RandomLogEntry> log) {
-    var keeping = new SeatModelFixture(ClusterVersion.V1).with(event(EVENT));
-    var archiving = new SeatModelFixture(ClusterVersion.V2).with(event(EVENT));
+    var keeping = new SeatGroupStateFixture(ClusterVersion.V1).with(event(EVENT));
+    var archiving = new SeatGroupStateFixture(ClusterVersion.V2).with(event(EVENT));
     var both = List.of(keeping, archiving);
     int half = log.size() / 2;
     log.subList(0, half).forEach(entry -> both.forEach(each -> play(each, entry)));
-    both.forEach(SeatModelFixture::archive);
+    both.forEach(SeatGroupStateFixture::archive);
 
     assertThat(read(archiving)).isEqualTo(read(keeping));
     for (var entry : log.subList(half, log.size())) {
@@ -69,7 +69,7 @@ class BookingArchiveTest {
     assertThat(read(restored)).isEqualTo(read(keeping));
   }
 
-  private static SeatResult play(SeatModelFixture group, RandomLogEntry entry) {
+  private static SeatResult play(SeatGroupStateFixture group, RandomLogEntry entry) {
     var result = group.after(entry.delay()).propose(entry.command().toBuilder()).toBuilder();
     if (result.hasDone() && result.getDone().hasBooking()) {
       result.getDoneBuilder().setBooking(comparable(result.getDone().getBooking()));
@@ -84,7 +84,7 @@ class BookingArchiveTest {
     return comparable.build();
   }
 
-  private static List<Object> read(SeatModelFixture group) {
+  private static List<Object> read(SeatGroupStateFixture group) {
     var view = group.view();
     return List.of(
         Stream.of("user-0", "user-1", "user-2")
@@ -116,7 +116,7 @@ class BookingArchiveTest {
 
   @Test
   void olderNodesInTheClusterKeepBookingsFromBeingArchived() {
-    var old = new SeatModelFixture(ClusterVersion.V1).with(event(EVENT));
+    var old = new SeatGroupStateFixture(ClusterVersion.V1).with(event(EVENT));
     old.confirmed("b1", "ann", "a-1");
     old.archive();
     assertThat(archivedBookings(old)).isZero();
@@ -130,11 +130,11 @@ class BookingArchiveTest {
   /** The expected value is from commit 32717b0c, the last one with cluster version 3. */
   @Test
   void duringAnUpgradeSnapshotsAndDigestsEqualThoseOfOlderNodes() {
-    var plan = SeatModelFixture.plan().toBuilder();
+    var plan = SeatGroupStateFixture.plan().toBuilder();
     IntStream.range(0, 200)
         .forEach(i -> plan.addSeats(plan.getSeats(0).toBuilder().setSeatId("a" + i)));
     var hall =
-        new SeatModelFixture(ClusterVersion.V3)
+        new SeatGroupStateFixture(ClusterVersion.V3)
             .with(event(EVENT).setCreateEvent(eventOf(EVENT).setPlan(plan)));
     IntStream.range(0, 200).forEach(i -> hall.confirmed("b" + i, "user-" + i % 7, "a" + i));
     hall.done(redeem("b0", "a0", "r1"));
@@ -202,18 +202,18 @@ class BookingArchiveTest {
     var cancel = cancel("b1", "");
     cancel.getCancelBookingBuilder().getStaffBuilder().setUserId("tom").setReason("late claim");
 
-    group.refused(SeatReason.REFUND_WINDOW_CLOSED, cancel);
+    group.refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel);
 
     assertThat(group.booking("b1").getState()).isEqualTo(State.STATE_CONFIRMED);
   }
 
   @Test
   void anEntryArchivesAtMostOneBlock() {
-    var plan = SeatModelFixture.plan().toBuilder();
+    var plan = SeatGroupStateFixture.plan().toBuilder();
     IntStream.range(0, 100)
         .forEach(i -> plan.addSeats(plan.getSeats(0).toBuilder().setSeatId("a" + i)));
     var hall =
-        SeatModelFixture.withEvent(
+        SeatGroupStateFixture.withEvent(
             SeatCommand.newBuilder().setCreateEvent(eventOf(EVENT).setPlan(plan)));
     IntStream.range(0, 100).forEach(i -> hall.confirmed("b" + i, "ann", "a" + i));
     var ids = hall.view().bookingsOf("ann");
@@ -256,7 +256,7 @@ class BookingArchiveTest {
 
     assertThat(repeated).isEqualTo(booking);
     assertThat(group.view().findSoldBooking(BOOKING_ID)).contains(booking);
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, commit(BOOKING_ID, "mallory", 2500, "a-1"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commit(BOOKING_ID, "mallory", 2500, "a-1"));
   }
 
   @Test
@@ -265,7 +265,7 @@ class BookingArchiveTest {
     group.done(redeem("b1", "a-2", "r1"));
     group.archive();
 
-    group.refused(SeatReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-2", "r2"));
+    group.refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-2", "r2"));
   }
 
   @Test
@@ -273,7 +273,7 @@ class BookingArchiveTest {
     group.confirmed("b1", "ann", "a-1");
     group.archive();
 
-    group.refused(SeatReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
+    group.refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
   }
 
   @Test
@@ -297,7 +297,7 @@ class BookingArchiveTest {
 
   @Test
   void theLastStateOfABookingDecidesAboutItsSeatsInAnOldSnapshot() throws Exception {
-    var group = new SeatModelFixture(ClusterVersion.V3).with(event(EVENT));
+    var group = new SeatGroupStateFixture(ClusterVersion.V3).with(event(EVENT));
     group.confirmed("b1", "ann", "a-1", "a-2");
     group.archive();
     group.done(redeem("b1", "a-1", "r1"));
@@ -324,14 +324,14 @@ class BookingArchiveTest {
   }
 
   /** The piece after the clock, the plan and the event. */
-  private static Bytes archivedBlock(SeatModelFixture group) {
+  private static Bytes archivedBlock(SeatGroupStateFixture group) {
     var pieces = new ArrayList<Bytes>();
     group.model.snapshot().forEachRemaining(pieces::add);
     assertThat(pieces).hasSize(4);
     return pieces.getLast();
   }
 
-  private static int archivedBookings(SeatModelFixture group) {
+  private static int archivedBookings(SeatGroupStateFixture group) {
     return group.view().tableSizes().getOrDefault("archived_bookings", 0);
   }
 

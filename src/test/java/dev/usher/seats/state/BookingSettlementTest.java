@@ -1,21 +1,21 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.SeatView.SeatState.BOOKED;
-import static dev.usher.seats.SeatView.SeatState.FREE;
+import static dev.usher.seats.SeatGroupView.SeatState.BOOKED;
+import static dev.usher.seats.SeatGroupView.SeatState.FREE;
 import static dev.usher.seats.proto.BookingRecord.State.STATE_CANCELLED;
 import static dev.usher.seats.proto.BookingRecord.State.STATE_CONFIRMED;
 import static dev.usher.seats.proto.BookingRecord.State.STATE_RELEASED;
-import static dev.usher.seats.state.SeatModelFixture.cancel;
-import static dev.usher.seats.state.SeatModelFixture.captured;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.fence;
-import static dev.usher.seats.state.SeatModelFixture.refunded;
-import static dev.usher.seats.state.SeatModelFixture.release;
-import static dev.usher.seats.state.SeatModelFixture.voided;
+import static dev.usher.seats.state.SeatGroupStateFixture.cancel;
+import static dev.usher.seats.state.SeatGroupStateFixture.captured;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.fence;
+import static dev.usher.seats.state.SeatGroupStateFixture.refunded;
+import static dev.usher.seats.state.SeatGroupStateFixture.release;
+import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BookingSettlementTest {
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void aCaptureConfirmsTheBookingAndIsNoLongerPending() {
@@ -39,9 +39,9 @@ class BookingSettlementTest {
   @Test
   void onlyAPendingVoidOrRefundIsWrittenOff() {
     group.committed("b1", "ann", "a-1");
-    group.refused(SeatReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
+    group.refused(SeatRefusalReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
     group.done(captured("b1", 2500));
-    group.refused(SeatReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
+    group.refused(SeatRefusalReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
     group.done(cancel("b1", "ann"));
 
     var booking = group.done(writeOff("b1", "disputed")).getBooking();
@@ -57,7 +57,7 @@ class BookingSettlementTest {
     var command = SeatCommand.newBuilder();
     command
         .getWriteOffSettlementBuilder()
-        .setEventId(SeatModelFixture.EVENT)
+        .setEventId(SeatGroupStateFixture.EVENT)
         .setBookingId(bookingId)
         .getStaffBuilder()
         .setReason(reason);
@@ -107,20 +107,20 @@ class BookingSettlementTest {
   void aCaptureOfAnotherAmountIsRefusedNamingBoth() {
     group.committed("b1", "ann", "a-1");
 
-    var refusal = group.refused(SeatReason.CAPTURE_MISMATCH, captured("b1", 2499));
+    var refusal = group.refused(SeatRefusalReason.CAPTURE_MISMATCH, captured("b1", 2499));
 
     assertThat(details(refusal)).containsEntry("captured", "2499").containsEntry("total", "2500");
-    group.refused(SeatReason.MALFORMED_COMMAND, captured("b1", -1));
+    group.refused(SeatRefusalReason.MALFORMED_COMMAND, captured("b1", -1));
     assertThat(group.booking("b1").getCapturePending()).isTrue();
   }
 
   @Test
   void settlementsOfAnUnknownBookingAreRefused() {
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, captured("b1", 1));
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, voided("b1"));
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, refunded("b1", 1));
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, release("b1"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, captured("b1", 1));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, voided("b1"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, refunded("b1", 1));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, release("b1"));
   }
 
   @Test
@@ -141,7 +141,7 @@ class BookingSettlementTest {
     group.committed("b0", "bob", "a-1");
     group.propose(commit("b1", "ann", 2500, "a-1"));
 
-    var refusal = group.refused(SeatReason.PAYMENT_MISMATCH, voided("b1", "pay-other"));
+    var refusal = group.refused(SeatRefusalReason.PAYMENT_MISMATCH, voided("b1", "pay-other"));
 
     assertThat(details(refusal)).containsEntry("payment", "pay-other");
     assertThat(group.booking("b1").getVoidPending()).isTrue();
@@ -175,7 +175,7 @@ class BookingSettlementTest {
   void somebodyElsesBookingCannotBeCancelled() {
     group.confirmed("b1", "ann", "a-1");
 
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, cancel("b1", "bob"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b1", "bob"));
     assertThat(group.booking("b1").getState()).isEqualTo(STATE_CONFIRMED);
   }
 
@@ -185,8 +185,8 @@ class BookingSettlementTest {
     group.propose(commit("b1", "ann", 2500, "a-1"));
     group.done(fence("b2"));
 
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, cancel("b2", ""));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b2", ""));
   }
 
   @Test
@@ -244,19 +244,19 @@ class BookingSettlementTest {
     group.confirmed("b1", "ann", "a-1");
     group.done(cancel("b1", "ann"));
 
-    var refusal = group.refused(SeatReason.REFUND_EXCEEDS_CAPTURE, refunded("b1", 2501));
+    var refusal = group.refused(SeatRefusalReason.REFUND_EXCEEDS_CAPTURE, refunded("b1", 2501));
 
     assertThat(details(refusal))
         .containsEntry("refunded", "2501")
         .containsEntry("captured", "2500");
-    group.refused(SeatReason.MALFORMED_COMMAND, refunded("b1", -1));
+    group.refused(SeatRefusalReason.MALFORMED_COMMAND, refunded("b1", -1));
   }
 
   @Test
   void aBookingThatIsKeptIsNotRefunded() {
     group.confirmed("b1", "ann", "a-1");
 
-    group.refused(SeatReason.REFUND_NOT_OWED, refunded("b1", 2500));
+    group.refused(SeatRefusalReason.REFUND_NOT_OWED, refunded("b1", 2500));
     assertThat(group.booking("b1").getRefundedMinor()).isZero();
   }
 
@@ -277,7 +277,7 @@ class BookingSettlementTest {
   void aPaidBookingIsNotReleased() {
     group.confirmed("b1", "ann", "a-1");
 
-    group.refused(SeatReason.BOOKING_PAID, release("b1"));
+    group.refused(SeatRefusalReason.BOOKING_PAID, release("b1"));
     assertThat(group.state("a-1")).isEqualTo(BOOKED);
   }
 

@@ -1,19 +1,19 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.event;
-import static dev.usher.seats.state.SeatModelFixture.eventOf;
-import static dev.usher.seats.state.SeatModelFixture.publish;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.event;
+import static dev.usher.seats.state.SeatGroupStateFixture.eventOf;
+import static dev.usher.seats.state.SeatGroupStateFixture.publish;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatReason;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.CreateVenue;
@@ -35,7 +35,7 @@ class CatalogTest {
           .addField(1000, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
           .build();
 
-  private final SeatModelFixture group = new SeatModelFixture();
+  private final SeatGroupStateFixture group = new SeatGroupStateFixture();
 
   @Test
   void eventsWithTheSamePlanShareItsMemory() {
@@ -56,7 +56,7 @@ class CatalogTest {
     assertThat(venue.categories()).containsExactly("Stalls", "Balcony");
     assertThat(venue.repairs()).containsExactly("Two rows were called A.");
     assertThat(venue.revision()).isEqualTo(1);
-    assertThat(group.view().plan("plan")).contains(SeatModelFixture.plan());
+    assertThat(group.view().plan("plan")).contains(SeatGroupStateFixture.plan());
   }
 
   @Test
@@ -64,7 +64,7 @@ class CatalogTest {
     group.done(venue(v -> {}));
 
     group.done(venue(v -> {}));
-    var refusal = group.refused(SeatReason.VENUE_EXISTS, venue(v -> v.setCity("Gouda")));
+    var refusal = group.refused(SeatRefusalReason.VENUE_EXISTS, venue(v -> v.setCity("Gouda")));
     assertThat(details(refusal)).containsEntry("name", "venues/plan");
   }
 
@@ -75,8 +75,12 @@ class CatalogTest {
     group.done(event("y"));
     group.done(event("b"));
 
-    assertThat(group.view().venues()).extracting(SeatView.Venue::venueId).containsExactly("a", "z");
-    assertThat(group.view().events()).extracting(SeatView.Event::eventId).containsExactly("b", "y");
+    assertThat(group.view().venues())
+        .extracting(SeatGroupView.Venue::venueId)
+        .containsExactly("a", "z");
+    assertThat(group.view().events())
+        .extracting(SeatGroupView.Event::eventId)
+        .containsExactly("b", "y");
   }
 
   @Test
@@ -89,7 +93,8 @@ class CatalogTest {
     assertThat(draft.freeSeatCount()).isEqualTo(10);
     assertThat(draft.seatLimitPerBooking()).isEqualTo(10);
     assertThat(draft.prices())
-        .containsExactly(new SeatView.Price("Stalls", 2500), new SeatView.Price("Balcony", 1000));
+        .containsExactly(
+            new SeatGroupView.Price("Stalls", 2500), new SeatGroupView.Price("Balcony", 1000));
     group.done(publish(EVENT));
     assertThat(group.view().event(EVENT).orElseThrow().published()).isTrue();
   }
@@ -107,7 +112,7 @@ class CatalogTest {
 
   @Test
   void anUnknownEventCannotBePublished() {
-    var refusal = group.refused(SeatReason.RESOURCE_NOT_FOUND, publish("nowhere"));
+    var refusal = group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, publish("nowhere"));
 
     assertThat(details(refusal)).containsEntry("name", "events/nowhere");
   }
@@ -119,7 +124,7 @@ class CatalogTest {
 
     group.done(event(EVENT));
     group.refused(
-        SeatReason.EVENT_EXISTS,
+        SeatRefusalReason.EVENT_EXISTS,
         SeatCommand.newBuilder().setCreateEvent(eventOf(EVENT).setDisplayName("Another")));
     assertThat(group.view().event(EVENT).orElseThrow().published()).isTrue();
   }
@@ -131,10 +136,10 @@ class CatalogTest {
     assertThat(group.view().seats(EVENT)).hasSize(10);
     assertThat(group.view().seats(EVENT).getFirst())
         .isEqualTo(
-            new SeatView.Seat(
+            new SeatGroupView.Seat(
                 0,
                 "a-1",
-                SeatView.SeatState.FREE,
+                SeatGroupView.SeatState.FREE,
                 "Hall",
                 "a",
                 "1",
@@ -206,7 +211,7 @@ class CatalogTest {
 
   @Test
   void aCommandOfANewerVersionStopsTheNodeInsteadOfBeingRefused() {
-    var known = SeatModelFixture.best("h1", "ann", BestSeats.newBuilder().setCount(2));
+    var known = SeatGroupStateFixture.best("h1", "ann", BestSeats.newBuilder().setCount(2));
     var unknownKind = SeatCommand.newBuilder().setUnknownFields(NEWER);
     var unknownField = known.clone();
     unknownField.getCreateHoldBuilder().getBestBuilder().setUnknownFields(NEWER);
@@ -225,7 +230,7 @@ class CatalogTest {
     piece.getBookingBuilder().getBookingBuilder().setBookingId("b1").setUnknownFields(NEWER);
     var pieces = List.of(Bytes.wrap(piece.build().toByteArray())).iterator();
 
-    assertThatThrownBy(() -> new SeatModel().restore(pieces))
+    assertThatThrownBy(() -> new SeatGroupState().restore(pieces))
         .isInstanceOf(UnknownFieldCheck.NewerVersionException.class)
         .hasMessageContaining("a snapshot of seats");
   }
@@ -234,7 +239,8 @@ class CatalogTest {
     var event = eventOf(EVENT);
     fault.accept(event);
     var refusal =
-        group.refused(SeatReason.MALFORMED_COMMAND, SeatCommand.newBuilder().setCreateEvent(event));
+        group.refused(
+            SeatRefusalReason.MALFORMED_COMMAND, SeatCommand.newBuilder().setCreateEvent(event));
     assertThat(details(refusal)).containsEntry("field", field);
     assertThat(group.view().event(EVENT)).isEmpty();
   }
@@ -249,7 +255,7 @@ class CatalogTest {
             .setVenueId("plan")
             .setDisplayName("The Hall")
             .setCity("Delft")
-            .setPlan(SeatModelFixture.plan());
+            .setPlan(SeatGroupStateFixture.plan());
     rest.accept(venue);
     return SeatCommand.newBuilder().setCreateVenue(venue);
   }

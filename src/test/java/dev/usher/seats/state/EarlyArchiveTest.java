@@ -1,15 +1,15 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.STALLS_PRICE;
-import static dev.usher.seats.state.SeatModelFixture.event;
-import static dev.usher.seats.state.SeatModelFixture.eventOf;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
+import static dev.usher.seats.state.SeatGroupStateFixture.event;
+import static dev.usher.seats.state.SeatGroupStateFixture.eventOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatView;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.RecordFailedRefund;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.FaultyFiles;
@@ -32,8 +32,8 @@ class EarlyArchiveTest {
 
   private final FaultyFiles files = new FaultyFiles();
 
-  private SeatModelFixture keepingAtMost(int settledBookings) {
-    return new SeatModelFixture(ClusterVersion.V4, files, settledBookings).with(event(EVENT));
+  private SeatGroupStateFixture keepingAtMost(int settledBookings) {
+    return new SeatGroupStateFixture(ClusterVersion.V4, files, settledBookings).with(event(EVENT));
   }
 
   @ParameterizedTest
@@ -64,8 +64,8 @@ class EarlyArchiveTest {
     assertThat(restarting.model.digest()).isEqualTo(archiving.model.digest());
   }
 
-  private static SeatModelFixture withTwoEvents(SeatModelFixture group) {
-    var plan = SeatModelFixture.plan().toBuilder();
+  private static SeatGroupStateFixture withTwoEvents(SeatGroupStateFixture group) {
+    var plan = SeatGroupStateFixture.plan().toBuilder();
     IntStream.range(0, 60)
         .forEach(i -> plan.addSeats(plan.getSeats(0).toBuilder().setSeatId("s" + i)));
     for (var id : EVENTS) {
@@ -84,7 +84,7 @@ class EarlyArchiveTest {
     var command =
         switch (random.nextInt(12)) {
           case 0, 1 ->
-              SeatModelFixture.commitOf(
+              SeatGroupStateFixture.commitOf(
                   id,
                   user,
                   total,
@@ -92,13 +92,16 @@ class EarlyArchiveTest {
                       commit
                           .addAllSeatIds(List.of(seats))
                           .setOrderDigest(ByteString.copyFromUtf8("order " + random.nextInt(2))));
-          case 2, 3, 4 -> SeatModelFixture.captured(id, total);
-          case 5, 6 -> SeatModelFixture.cancel(id, user);
-          case 7 -> SeatModelFixture.refunded(id, total);
-          case 8 -> SeatModelFixture.redeem(id, seats[random.nextInt(2)], "r" + random.nextInt(2));
-          case 9 -> SeatModelFixture.hold("h" + step, user, Duration.ofMinutes(1), seats);
+          case 2, 3, 4 -> SeatGroupStateFixture.captured(id, total);
+          case 5, 6 -> SeatGroupStateFixture.cancel(id, user);
+          case 7 -> SeatGroupStateFixture.refunded(id, total);
+          case 8 ->
+              SeatGroupStateFixture.redeem(id, seats[random.nextInt(2)], "r" + random.nextInt(2));
+          case 9 -> SeatGroupStateFixture.hold("h" + step, user, Duration.ofMinutes(1), seats);
           case 10 ->
-              random.nextBoolean() ? SeatModelFixture.voided(id) : SeatModelFixture.release(id);
+              random.nextBoolean()
+                  ? SeatGroupStateFixture.voided(id)
+                  : SeatGroupStateFixture.release(id);
           default ->
               SeatCommand.newBuilder()
                   .setRecordFailedRefund(RecordFailedRefund.newBuilder().setBookingId(id));
@@ -109,7 +112,7 @@ class EarlyArchiveTest {
     return command;
   }
 
-  private static List<Object> read(SeatView view) {
+  private static List<Object> read(SeatGroupView view) {
     return List.of(
         USERS.stream().map(view::bookingsOf).toList(),
         EVENTS.stream().map(view::seats).toList(),
@@ -137,12 +140,13 @@ class EarlyArchiveTest {
   @Test
   void olderNodesInTheClusterKeepBookingsInTheHeap() {
     var group =
-        withArchivedBooking(new SeatModelFixture(ClusterVersion.V3, files, 0).with(event(EVENT)));
+        withArchivedBooking(
+            new SeatGroupStateFixture(ClusterVersion.V3, files, 0).with(event(EVENT)));
 
     assertThat(group.view().tableSizes()).containsEntry("archived_bookings", 0);
   }
 
-  private static SeatModelFixture withArchivedBooking(SeatModelFixture group) {
+  private static SeatGroupStateFixture withArchivedBooking(SeatGroupStateFixture group) {
     group.confirmed("b1", "ann", "a-1");
     group.advanceTime(Duration.ZERO);
     return group;
@@ -155,8 +159,8 @@ class EarlyArchiveTest {
     withArchivedBooking(group);
     assertThat(group.view().tableBytes()).containsEntry("seats", 10L / 4);
 
-    var behind = new ArrayList<SeatView.Seat>();
-    var upToDate = new ArrayList<SeatView.Seat>();
+    var behind = new ArrayList<SeatGroupView.Seat>();
+    var upToDate = new ArrayList<SeatGroupView.Seat>();
     var view = group.view();
     assertThat(view.watch(EVENT, before, changes -> behind.addAll(changes.seats()))).isPresent();
     assertThat(view.watch(EVENT, group.index(), changes -> upToDate.addAll(changes.seats())))
@@ -164,7 +168,7 @@ class EarlyArchiveTest {
     group.committed("b2", "bob", "a-2");
 
     assertThat(behind).contains(group.view().seat(EVENT, "a-1").orElseThrow());
-    assertThat(upToDate).extracting(SeatView.Seat::seatId).containsExactly("a-2");
+    assertThat(upToDate).extracting(SeatGroupView.Seat::seatId).containsExactly("a-2");
   }
 
   @Test
@@ -174,7 +178,7 @@ class EarlyArchiveTest {
 
     group.restart();
 
-    group.done(SeatModelFixture.redeem("b1", "a-1", "r1"));
+    group.done(SeatGroupStateFixture.redeem("b1", "a-1", "r1"));
   }
 
   /** Otherwise no snapshot could be taken any more, and the log would grow without end. */

@@ -1,17 +1,17 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.SeatView.SeatState.FREE;
-import static dev.usher.seats.SeatView.SeatState.HELD;
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.commitHold;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.extendHold;
-import static dev.usher.seats.state.SeatModelFixture.hold;
-import static dev.usher.seats.state.SeatModelFixture.shortenHold;
+import static dev.usher.seats.SeatGroupView.SeatState.FREE;
+import static dev.usher.seats.SeatGroupView.SeatState.HELD;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.commitHold;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.extendHold;
+import static dev.usher.seats.state.SeatGroupStateFixture.hold;
+import static dev.usher.seats.state.SeatGroupStateFixture.shortenHold;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +19,7 @@ class ExtendHoldTest {
   private static final Duration FIVE = Duration.ofMinutes(5);
   private static final Duration TEN = Duration.ofMinutes(10);
 
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void aHoldThatIsExtendedLivesSoLongFromNow() {
@@ -65,7 +65,8 @@ class ExtendHoldTest {
   void aHoldThatExpiredIsNotRevivedAndItsSeatsAreAnybodys() {
     group.done(hold("h1", "ann", FIVE, "a-1"));
 
-    var refusal = group.after(FIVE).refused(SeatReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
+    var refusal =
+        group.after(FIVE).refused(SeatRefusalReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
 
     assertThat(details(refusal)).containsEntry("hold", "h1");
     assertThat(group.state("a-1")).isEqualTo(FREE);
@@ -75,12 +76,12 @@ class ExtendHoldTest {
   @Test
   void aHoldThatWasGivenBackOrBookedIsNotRevived() {
     group.done(hold("h1", "ann", "a-1"));
-    group.done(SeatModelFixture.deleteHold("h1", "ann"));
+    group.done(SeatGroupStateFixture.deleteHold("h1", "ann"));
     group.done(hold("h2", "ann", "a-2"));
     group.done(commitHold("b2", "ann", 2500, "h2"));
 
-    group.refused(SeatReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
-    group.refused(SeatReason.HOLD_EXPIRED, extendHold("h2", "ann", TEN));
+    group.refused(SeatRefusalReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
+    group.refused(SeatRefusalReason.HOLD_EXPIRED, extendHold("h2", "ann", TEN));
 
     assertThat(group.state("a-1")).isEqualTo(FREE);
     assertThat(group.model.nextDeadlineMs()).isEmpty();
@@ -90,7 +91,7 @@ class ExtendHoldTest {
   void somebodyElsesHoldIsNotFoundAndStaysAsItIs() {
     var before = group.done(hold("h1", "ann", FIVE, "a-1")).getHold();
 
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, extendHold("h1", "bob", TEN));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, extendHold("h1", "bob", TEN));
 
     assertThat(group.view().hold(EVENT, "h1")).contains(before);
   }
@@ -99,7 +100,8 @@ class ExtendHoldTest {
   void aNegativeTimeIsMalformed() {
     group.done(hold("h1", "ann", FIVE, "a-1"));
 
-    group.refused(SeatReason.MALFORMED_COMMAND, extendHold("h1", "ann", Duration.ofMillis(-1)));
+    group.refused(
+        SeatRefusalReason.MALFORMED_COMMAND, extendHold("h1", "ann", Duration.ofMillis(-1)));
   }
 
   @Test
@@ -135,8 +137,8 @@ class ExtendHoldTest {
     var before = group.done(hold("h1", "ann", Duration.ofMinutes(1), "a-1")).getHold();
 
     assertThat(group.done(shortenHold("h1", "ann", Long.MAX_VALUE)).getHold()).isEqualTo(before);
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, shortenHold("h1", "bob", 0));
-    group.after(FIVE).refused(SeatReason.HOLD_EXPIRED, shortenHold("h1", "ann", 0));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, shortenHold("h1", "bob", 0));
+    group.after(FIVE).refused(SeatRefusalReason.HOLD_EXPIRED, shortenHold("h1", "ann", 0));
   }
 
   @Test
@@ -144,7 +146,7 @@ class ExtendHoldTest {
     group.done(hold("h1", "ann", FIVE, "a-1"));
     group.done(extendHold("h1", "ann", TEN));
     group.advanceTime(Duration.ofMinutes(9));
-    group.refused(SeatReason.SEAT_UNAVAILABLE, commit("b0", "bob", 2500, "a-1"));
+    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b0", "bob", 2500, "a-1"));
 
     assertThat(group.done(commitHold("b1", "ann", 2500, "h1")).getBooking().getSeatIdsList())
         .containsExactly("a-1");

@@ -1,23 +1,23 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.SeatView.SeatState.FREE;
-import static dev.usher.seats.SeatView.SeatState.HELD;
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.deleteHold;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.hold;
+import static dev.usher.seats.SeatGroupView.SeatState.FREE;
+import static dev.usher.seats.SeatGroupView.SeatState.HELD;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.deleteHold;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HoldTableTest {
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void aHoldTakesItsSeatsAndSaysWhatTheyCost() {
@@ -46,19 +46,21 @@ class HoldTableTest {
 
     var refusal =
         group.refused(
-            SeatReason.HOLD_MAX_TTL, hold("h2", "ann", Duration.ofHours(2).plusMillis(1), "a-2"));
+            SeatRefusalReason.HOLD_MAX_TTL,
+            hold("h2", "ann", Duration.ofHours(2).plusMillis(1), "a-2"));
     assertThat(details(refusal)).containsEntry("limit", "7200000");
   }
 
   @Test
   void aUserHoldsAtMostTwiceTheSeatsOfABookingAtOnce() {
-    var event = SeatModelFixture.eventOf(EVENT).setSeatLimitPerBooking(2);
-    var limited = SeatModelFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
+    var event = SeatGroupStateFixture.eventOf(EVENT).setSeatLimitPerBooking(2);
+    var limited = SeatGroupStateFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
     limited.model.clusterVersion(ClusterVersion.V2);
     limited.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1", "a-2"));
     limited.done(hold("h2", "ann", "a-3"));
 
-    var refusal = limited.refused(SeatReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-4", "a-5"));
+    var refusal =
+        limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-4", "a-5"));
 
     assertThat(details(refusal)).containsEntry("limit", "4").containsEntry("held", "3");
     limited.done(hold("h3", "ann", "a-4"));
@@ -68,54 +70,57 @@ class HoldTableTest {
 
   @Test
   void aUserHasNoMoreSeatsThanTheOrganizerAllows() {
-    var event = SeatModelFixture.eventOf(EVENT).setSeatLimitPerUser(3);
-    var limited = SeatModelFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
+    var event = SeatGroupStateFixture.eventOf(EVENT).setSeatLimitPerUser(3);
+    var limited = SeatGroupStateFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
     limited.done(commit("b1", "ann", 5000, "a-1", "a-2"));
 
-    var refusal = limited.refused(SeatReason.SEAT_LIMIT_PER_USER, hold("h1", "ann", "a-3", "a-4"));
+    var refusal =
+        limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h1", "ann", "a-3", "a-4"));
     assertThat(details(refusal)).containsEntry("limit", "3").containsEntry("held", "2");
     limited.done(hold("h1", "ann", "a-3"));
-    limited.refused(SeatReason.SEAT_LIMIT_PER_USER, commit("b2", "ann", 2500, "a-4"));
+    limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, commit("b2", "ann", 2500, "a-4"));
     limited.done(hold("h2", "bob", "a-4"));
   }
 
   @Test
   void seatsAreNotHeldAgainAndAgainWithoutABooking() {
-    var event = SeatModelFixture.eventOf(EVENT).setSeatLimitPerBooking(1);
-    var limited = SeatModelFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
+    var event = SeatGroupStateFixture.eventOf(EVENT).setSeatLimitPerBooking(1);
+    var limited = SeatGroupStateFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
     limited.done(hold("h1", "ann", Duration.ofHours(1), "a-1"));
     limited.after(Duration.ofHours(1)).done(hold("h2", "ann", Duration.ofHours(2), "a-1"));
     // Released shortly before its end, which makes no difference.
     limited.after(Duration.ofMinutes(61)).done(deleteHold("h2", "ann"));
 
-    var refusal = limited.refused(SeatReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-1"));
+    var refusal = limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-1"));
     assertThat(details(refusal)).containsKey("retryAfterSeconds");
     limited.done(hold("h4", "bob", "a-1"));
     limited.done(commit("b1", "ann", 2500, "a-2"));
 
     var replica = limited.restored(limited.model.snapshot());
     assertThat(replica.model.digest()).isEqualTo(limited.model.digest());
-    replica.refused(SeatReason.SEAT_LIMIT_PER_USER, hold("h5", "ann", "a-3"));
+    replica.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h5", "ann", "a-3"));
     replica.after(Duration.ofDays(1)).done(hold("h6", "ann", "a-3"));
   }
 
   @Test
   void aHoldOfNegativeLengthIsMalformed() {
-    group.refused(SeatReason.MALFORMED_COMMAND, hold("h1", "ann", Duration.ofMillis(-1), "a-1"));
+    group.refused(
+        SeatRefusalReason.MALFORMED_COMMAND, hold("h1", "ann", Duration.ofMillis(-1), "a-1"));
   }
 
   @Test
   void seatsOfADraftAreNotOnSale() {
-    var draft = new SeatModelFixture();
-    draft.done(SeatModelFixture.event(EVENT));
+    var draft = new SeatGroupStateFixture();
+    draft.done(SeatGroupStateFixture.event(EVENT));
 
-    draft.refused(SeatReason.SALE_NOT_STARTED, hold("h1", "ann", "a-1"));
+    draft.refused(SeatRefusalReason.SALE_NOT_STARTED, hold("h1", "ann", "a-1"));
   }
 
   @Test
   void anUnknownEventIsNotFound() {
     var refusal =
-        new SeatModelFixture().refused(SeatReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1"));
+        new SeatGroupStateFixture()
+            .refused(SeatRefusalReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show");
   }
@@ -123,7 +128,7 @@ class HoldTableTest {
   @Test
   void unknownSeatsAreNamed() {
     var refusal =
-        group.refused(SeatReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1", "z-9", "z-8"));
+        group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1", "z-9", "z-8"));
 
     assertThat(details(refusal))
         .containsEntry("name", "events/show/seats/z-9,events/show/seats/z-8");
@@ -135,7 +140,7 @@ class HoldTableTest {
     group.done(hold("h1", "ann", "a-1", "a-3"));
 
     var refusal =
-        group.refused(SeatReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3"));
+        group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3"));
 
     assertThat(details(refusal))
         .containsEntry("seats", "a-1,a-3")
@@ -146,25 +151,26 @@ class HoldTableTest {
 
   @Test
   void aSeatNamedTwiceIsMalformed() {
-    group.refused(SeatReason.MALFORMED_COMMAND, hold("h1", "ann", "a-1", "a-1"));
+    group.refused(SeatRefusalReason.MALFORMED_COMMAND, hold("h1", "ann", "a-1", "a-1"));
   }
 
   @Test
   void aHoldOfNothingIsMalformed() {
-    group.refused(SeatReason.MALFORMED_COMMAND, hold("h1", "ann"));
+    group.refused(SeatRefusalReason.MALFORMED_COMMAND, hold("h1", "ann"));
   }
 
   @Test
   void moreSeatsThanTheEventAllowsAreRefused() {
-    var strict = new SeatModelFixture();
-    var event = SeatModelFixture.event(EVENT);
+    var strict = new SeatGroupStateFixture();
+    var event = SeatGroupStateFixture.event(EVENT);
     event.getCreateEventBuilder().setSeatLimitPerBooking(2);
     strict.done(event);
-    strict.done(SeatModelFixture.publish(EVENT));
+    strict.done(SeatGroupStateFixture.publish(EVENT));
 
     strict.done(hold("h1", "ann", "a-1", "a-2"));
     var refusal =
-        strict.refused(SeatReason.SEAT_LIMIT_PER_BOOKING, hold("h2", "ann", "a-3", "a-4", "a-5"));
+        strict.refused(
+            SeatRefusalReason.SEAT_LIMIT_PER_BOOKING, hold("h2", "ann", "a-3", "a-4", "a-5"));
     assertThat(details(refusal)).containsEntry("limit", "2");
   }
 
@@ -172,7 +178,7 @@ class HoldTableTest {
   void moreSeatsThanAnyEventMayAllowAreRefusedBeforeTheyAreLookedAt() {
     var many = IntStream.rangeClosed(0, 100).mapToObj(i -> "x-" + i).toArray(String[]::new);
 
-    var refusal = group.refused(SeatReason.SEAT_LIMIT_PER_BOOKING, hold("h1", "ann", many));
+    var refusal = group.refused(SeatRefusalReason.SEAT_LIMIT_PER_BOOKING, hold("h1", "ann", many));
     assertThat(details(refusal)).containsEntry("limit", "100");
   }
 
@@ -188,8 +194,8 @@ class HoldTableTest {
   void theSameHoldIdForOtherSeatsIsRefused() {
     group.done(hold("h1", "ann", "a-1"));
 
-    group.refused(SeatReason.REQUEST_ID_REUSED, hold("h1", "ann", "a-2"));
-    group.refused(SeatReason.REQUEST_ID_REUSED, hold("h1", "bob", "a-1"));
+    group.refused(SeatRefusalReason.REQUEST_ID_REUSED, hold("h1", "ann", "a-2"));
+    group.refused(SeatRefusalReason.REQUEST_ID_REUSED, hold("h1", "bob", "a-1"));
   }
 
   @Test
@@ -251,7 +257,7 @@ class HoldTableTest {
   void somebodyElsesHoldIsNotFound() {
     group.done(hold("h1", "ann", "a-1"));
 
-    var refusal = group.refused(SeatReason.RESOURCE_NOT_FOUND, deleteHold("h1", "bob"));
+    var refusal = group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, deleteHold("h1", "bob"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show/holds/h1");
     assertThat(group.state("a-1")).isEqualTo(HELD);

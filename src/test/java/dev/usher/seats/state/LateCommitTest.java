@@ -1,25 +1,25 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.SeatView.SeatState.BOOKED;
-import static dev.usher.seats.SeatView.SeatState.FREE;
+import static dev.usher.seats.SeatGroupView.SeatState.BOOKED;
+import static dev.usher.seats.SeatGroupView.SeatState.FREE;
 import static dev.usher.seats.proto.BookingRecord.State.STATE_FENCED;
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.commitHold;
-import static dev.usher.seats.state.SeatModelFixture.commitOf;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.fence;
-import static dev.usher.seats.state.SeatModelFixture.hold;
-import static dev.usher.seats.state.SeatModelFixture.voided;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.commitHold;
+import static dev.usher.seats.state.SeatGroupStateFixture.commitOf;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.fence;
+import static dev.usher.seats.state.SeatGroupStateFixture.hold;
+import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Commits after the hold expired, and repeated commits after a rejection or a fence. */
 class LateCommitTest {
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void aLatePaymentGetsTheSeatsOfItsExpiredHoldWhenTheyAreStillFree() {
@@ -38,7 +38,8 @@ class LateCommitTest {
     group.advanceTime(Duration.ofMinutes(6));
     group.committed("b0", "bob", "a-2");
 
-    var refusal = group.refused(SeatReason.HOLD_EXPIRED, commitHold("b1", "ann", 5000, "h1"));
+    var refusal =
+        group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b1", "ann", 5000, "h1"));
 
     assertThat(details(refusal)).containsEntry("hold", "h1").containsEntry("seats", "a-2");
     assertThat(group.booking("b1").getVoidPending()).isTrue();
@@ -55,7 +56,7 @@ class LateCommitTest {
     group.done(commitHold("b1", "ann", 2500, "h1"));
     group
         .after(Duration.ofMillis(1))
-        .refused(SeatReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h2"));
+        .refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h2"));
   }
 
   @Test
@@ -63,15 +64,15 @@ class LateCommitTest {
     group.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1"));
     group.advanceTime(Duration.ofMinutes(6));
 
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, commitHold("b1", "bob", 2500, "h1"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commitHold("b1", "bob", 2500, "h1"));
   }
 
   @Test
   void aHoldThatItsOwnerGaveBackIsOver() {
     group.done(hold("h1", "ann", "a-1"));
-    group.done(SeatModelFixture.deleteHold("h1", "ann"));
+    group.done(SeatGroupStateFixture.deleteHold("h1", "ann"));
 
-    group.refused(SeatReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
+    group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
   }
 
   @Test
@@ -79,7 +80,7 @@ class LateCommitTest {
     group.done(hold("h1", "ann", "a-1"));
     group.done(commitHold("b1", "ann", 2500, "h1"));
 
-    group.refused(SeatReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h1"));
+    group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h1"));
   }
 
   @Test
@@ -93,10 +94,10 @@ class LateCommitTest {
   @Test
   void aRefusedBookingAgainIsRefusedTheSameWayEvenWhenTheSeatIsFreeByNow() {
     group.done(hold("h1", "bob", Duration.ofMinutes(1), "a-1"));
-    var first = group.refused(SeatReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    var first = group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     group.advanceTime(Duration.ofMinutes(1));
 
-    assertThat(group.refused(SeatReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1")))
+    assertThat(group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1")))
         .isEqualTo(first);
     assertThat(group.state("a-1")).isEqualTo(FREE);
   }
@@ -104,11 +105,11 @@ class LateCommitTest {
   @Test
   void aRejectedBookingRepeatedWithAnotherPaymentHasThatVoidPendingToo() {
     group.committed("b0", "bob", "a-1");
-    group.refused(SeatReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     group.done(voided("b1"));
 
     group.refused(
-        SeatReason.SEAT_UNAVAILABLE,
+        SeatRefusalReason.SEAT_UNAVAILABLE,
         commitOf("b1", "ann", 2500, b -> b.addSeatIds("a-1").setPaymentId("pay-2")));
 
     assertThat(group.booking("b1").getPaymentId()).isEqualTo("pay-2");
@@ -119,7 +120,7 @@ class LateCommitTest {
   void somebodyElsesBookingIsNotFound() {
     group.committed("b1", "ann", "a-1");
 
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, commit("b1", "bob", 2500, "a-1"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commit("b1", "bob", 2500, "a-1"));
     assertThat(group.booking("b1").getUserId()).isEqualTo("ann");
   }
 
@@ -129,7 +130,7 @@ class LateCommitTest {
     assertThat(tombstone.getState()).isEqualTo(STATE_FENCED);
     assertThat(group.view().pendingSettlements(1000)).isEmpty();
 
-    group.refused(SeatReason.BOOKING_FENCED, commit("b1", "ann", 2500, "a-1"));
+    group.refused(SeatRefusalReason.BOOKING_FENCED, commit("b1", "ann", 2500, "a-1"));
 
     assertThat(group.booking("b1").getState()).isEqualTo(STATE_FENCED);
     assertThat(group.booking("b1").getVoidPending()).isTrue();
@@ -148,7 +149,7 @@ class LateCommitTest {
   @Test
   void aRejectedBookingIsDeletedAWeekAfterItsLastSettlement() {
     group.committed("b0", "bob", "a-1");
-    group.refused(SeatReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     group.advanceTime(Duration.ofDays(30));
     assertThat(group.booking("b1").getVoidPending()).isTrue();
 

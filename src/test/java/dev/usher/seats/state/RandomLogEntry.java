@@ -58,33 +58,34 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
             .filter(i -> (seatBits >> i & 1) == 1)
             .mapToObj(i -> "a-" + (i + 1))
             .toArray(String[]::new);
-    long seatsTotal = SeatModelFixture.total(seats);
-    long money = amount < 6 ? seatsTotal : amount * (SeatModelFixture.STALLS_PRICE / 2);
+    long seatsTotal = SeatGroupStateFixture.total(seats);
+    long money = amount < 6 ? seatsTotal : amount * (SeatGroupStateFixture.STALLS_PRICE / 2);
     var command =
         switch (kind) {
           case HOLD ->
-              SeatModelFixture.hold(holdId, userId, Duration.ofSeconds(30L + amount * 20L), seats);
+              SeatGroupStateFixture.hold(
+                  holdId, userId, Duration.ofSeconds(30L + amount * 20L), seats);
           case EXTEND_HOLD ->
-              SeatModelFixture.extendHold(holdId, userId, Duration.ofMinutes(amount * 12L));
-          case SHORTEN_HOLD -> SeatModelFixture.shortenHold(holdId, userId, amount * 60_000L);
+              SeatGroupStateFixture.extendHold(holdId, userId, Duration.ofMinutes(amount * 12L));
+          case SHORTEN_HOLD -> SeatGroupStateFixture.shortenHold(holdId, userId, amount * 60_000L);
           case HOLD_BEST ->
-              SeatModelFixture.best(
+              SeatGroupStateFixture.best(
                   holdId,
                   userId,
                   BestSeats.newBuilder()
                       .setCount(seats.length)
                       .setCategory("Stalls")
                       .setAllowSplit(amount % 2 == 0));
-          case DELETE_HOLD -> SeatModelFixture.deleteHold(holdId, userId);
-          case COMMIT_SEATS -> SeatModelFixture.commit(bookingId, userId, money, seats);
-          case COMMIT_HOLD -> SeatModelFixture.commitHold(bookingId, userId, money, holdId);
-          case CAPTURED -> SeatModelFixture.captured(bookingId, money);
-          case VOIDED -> SeatModelFixture.voided(bookingId);
-          case CANCEL -> SeatModelFixture.cancel(bookingId, userId);
-          case REFUNDED -> SeatModelFixture.refunded(bookingId, money);
-          case FENCE -> SeatModelFixture.fence(bookingId);
-          case RELEASE -> SeatModelFixture.release(bookingId);
-          case REDEEM -> SeatModelFixture.redeem(bookingId, seats[0], "r" + hold);
+          case DELETE_HOLD -> SeatGroupStateFixture.deleteHold(holdId, userId);
+          case COMMIT_SEATS -> SeatGroupStateFixture.commit(bookingId, userId, money, seats);
+          case COMMIT_HOLD -> SeatGroupStateFixture.commitHold(bookingId, userId, money, holdId);
+          case CAPTURED -> SeatGroupStateFixture.captured(bookingId, money);
+          case VOIDED -> SeatGroupStateFixture.voided(bookingId);
+          case CANCEL -> SeatGroupStateFixture.cancel(bookingId, userId);
+          case REFUNDED -> SeatGroupStateFixture.refunded(bookingId, money);
+          case FENCE -> SeatGroupStateFixture.fence(bookingId);
+          case RELEASE -> SeatGroupStateFixture.release(bookingId);
+          case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);
         };
     return new RandomLogEntry(command.build(), Duration.ofSeconds(seconds));
   }

@@ -1,14 +1,14 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.commitHold;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.event;
-import static dev.usher.seats.state.SeatModelFixture.hold;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.commitHold;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.event;
+import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -17,14 +17,16 @@ import org.junit.jupiter.api.Test;
 class RefusalReceiptTest {
   private static final Duration STEP = Duration.ofMillis(40);
 
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void aLostBookingNamesTheEntryThatTookTheSeatAndTheTimeSince() {
     long won = group.committed("b1", "ann", "a-1").getRevision();
 
     var refusal =
-        group.after(STEP).refused(SeatReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
+        group
+            .after(STEP)
+            .refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
 
     assertReceipt(refusal, won, 40);
     assertThat(refusal.toString()).doesNotContain("ann").doesNotContain("b1");
@@ -35,7 +37,9 @@ class RefusalReceiptTest {
     long won = group.done(hold("h1", "ann", "a-1")).getHold().getRevision();
 
     assertReceipt(
-        group.after(STEP).refused(SeatReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1")), won, 40);
+        group.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1")),
+        won,
+        40);
   }
 
   @Test
@@ -47,7 +51,7 @@ class RefusalReceiptTest {
     assertReceipt(
         group
             .after(STEP)
-            .refused(SeatReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3")),
+            .refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3")),
         won,
         80);
   }
@@ -56,21 +60,23 @@ class RefusalReceiptTest {
   void aRepeatedRequestAndARestoredReplicaHaveTheSameReceipt() {
     group.committed("b1", "ann", "a-1");
     var late = commit("b2", "bob", 2500, "a-1");
-    var first = group.after(STEP).refused(SeatReason.SEAT_UNAVAILABLE, late);
+    var first = group.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, late);
     var restored = group.restored(group.model.snapshot());
 
-    assertThat(group.after(STEP).refused(SeatReason.SEAT_UNAVAILABLE, late)).isEqualTo(first);
-    assertThat(restored.after(STEP).refused(SeatReason.SEAT_UNAVAILABLE, late)).isEqualTo(first);
-    assertThat(restored.refused(SeatReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")))
-        .isEqualTo(group.refused(SeatReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")));
+    assertThat(group.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, late))
+        .isEqualTo(first);
+    assertThat(restored.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, late))
+        .isEqualTo(first);
+    assertThat(restored.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")))
+        .isEqualTo(group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")));
   }
 
   @Test
   void nodesOfAnOlderReleaseDecideWithoutAReceipt() {
-    var old = new SeatModelFixture(ClusterVersion.V2).with(event(SeatModelFixture.EVENT));
+    var old = new SeatGroupStateFixture(ClusterVersion.V2).with(event(SeatGroupStateFixture.EVENT));
     old.committed("b1", "ann", "a-1");
 
-    assertThat(details(old.refused(SeatReason.SEAT_UNAVAILABLE, hold("h1", "bob", "a-1"))))
+    assertThat(details(old.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h1", "bob", "a-1"))))
         .containsOnlyKeys("seats", "revision");
   }
 

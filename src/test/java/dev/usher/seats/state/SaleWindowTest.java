@@ -1,13 +1,13 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.cancel;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.hold;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.cancel;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.SeatCommand;
@@ -28,11 +28,11 @@ class SaleWindowTest {
     var refusal =
         group
             .after(Duration.ofMillis(1))
-            .refused(SeatReason.SALE_ENDED, commit("b2", "ann", 2500, "a-2"));
+            .refused(SeatRefusalReason.SALE_ENDED, commit("b2", "ann", 2500, "a-2"));
 
     assertThat(details(refusal)).containsEntry("name", "events/" + EVENT);
     assertThat(group.booking("b2").getVoidPending()).isTrue();
-    group.refused(SeatReason.SALE_ENDED, hold("h1", "ann", "a-3"));
+    group.refused(SeatRefusalReason.SALE_ENDED, hold("h1", "ann", "a-3"));
     assertThat(group.done(commit("b1", "ann", 2500, "a-1")).getBooking())
         .as("a repetition")
         .isEqualTo(group.booking("b1"));
@@ -45,7 +45,9 @@ class SaleWindowTest {
     group.confirmed("b2", "ann", "a-2");
     group.after(UNTIL_START.minusMillis(1)).done(cancel("b1", "ann"));
 
-    group.after(Duration.ofMillis(1)).refused(SeatReason.REFUND_WINDOW_CLOSED, cancel("b2", "ann"));
+    group
+        .after(Duration.ofMillis(1))
+        .refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel("b2", "ann"));
 
     assertThat(group.booking("b2").getState()).isEqualTo(State.STATE_CONFIRMED);
     assertThat(group.done(cancel("b1", "ann")).getBooking())
@@ -73,7 +75,7 @@ class SaleWindowTest {
 
   @Test
   void anEventCanSetBothTimes() {
-    long startMs = SeatModelFixture.START_MS + UNTIL_START.toMillis();
+    long startMs = SeatGroupStateFixture.START_MS + UNTIL_START.toMillis();
     var group =
         event(
             event ->
@@ -84,14 +86,16 @@ class SaleWindowTest {
 
     group
         .after(UNTIL_START.minusDays(1))
-        .refused(SeatReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
+        .refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
     group.after(Duration.ofDays(1)).committed("b2", "ann", "a-2");
-    group.after(Duration.ofHours(1)).refused(SeatReason.SALE_ENDED, hold("h1", "ann", "a-3"));
+    group
+        .after(Duration.ofHours(1))
+        .refused(SeatRefusalReason.SALE_ENDED, hold("h1", "ann", "a-3"));
   }
 
-  private static SeatModelFixture event(Consumer<CreateEvent.Builder> change) {
-    var event = SeatModelFixture.eventOf(EVENT);
+  private static SeatGroupStateFixture event(Consumer<CreateEvent.Builder> change) {
+    var event = SeatGroupStateFixture.eventOf(EVENT);
     change.accept(event);
-    return SeatModelFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
+    return SeatGroupStateFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
   }
 }

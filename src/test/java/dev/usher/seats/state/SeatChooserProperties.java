@@ -2,7 +2,7 @@ package dev.usher.seats.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatView.Seat;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.BestSeats;
 import java.util.ArrayList;
 import java.util.Comparator;

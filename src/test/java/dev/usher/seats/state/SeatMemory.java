@@ -29,7 +29,7 @@ record SeatMemory(long perSeat, long perBooking) {
   }
 
   static SeatMemory of(int events) {
-    var model = new SeatModel();
+    var model = new SeatGroupState();
     long index = 0;
     long before = usedHeap();
     for (int e = 0; e < events; e++) {
@@ -103,7 +103,7 @@ record SeatMemory(long perSeat, long perBooking) {
         .build();
   }
 
-  private static long apply(SeatModel model, long index, SeatCommand.Builder command) {
+  private static long apply(SeatGroupState model, long index, SeatCommand.Builder command) {
     model.advance(index + 1, index + 1);
     model.apply(index + 1, index + 1, Bytes.wrap(command.build().toByteArray()));
     return index + 1;

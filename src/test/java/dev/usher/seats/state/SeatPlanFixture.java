@@ -1,8 +1,8 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatState;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
@@ -21,10 +21,10 @@ import java.util.List;
 final class SeatPlanFixture {
   static final double SPACING = 10;
 
-  final SeatModelFixture group;
+  final SeatGroupStateFixture group;
   private int holds;
 
-  private SeatPlanFixture(SeatModelFixture group) {
+  private SeatPlanFixture(SeatGroupStateFixture group) {
     this.group = group;
   }
 
@@ -46,13 +46,13 @@ final class SeatPlanFixture {
         }
       }
     }
-    var event = SeatModelFixture.event(SeatModelFixture.EVENT);
+    var event = SeatGroupStateFixture.event(SeatGroupStateFixture.EVENT);
     event
         .getCreateEventBuilder()
         .setPlan(plan)
         .setSeatLimitPerBooking(SeatLimits.MAX_SEATS_PER_BOOKING);
-    var fixture = new SeatPlanFixture(SeatModelFixture.withEvent(event));
-    taken.forEach(id -> fixture.group.done(SeatModelFixture.hold("taken-" + id, "bob", id)));
+    var fixture = new SeatPlanFixture(SeatGroupStateFixture.withEvent(event));
+    taken.forEach(id -> fixture.group.done(SeatGroupStateFixture.hold("taken-" + id, "bob", id)));
     return fixture;
   }
 
@@ -82,7 +82,7 @@ final class SeatPlanFixture {
   }
 
   SeatCommand.Builder holdBest(BestSeats.Builder request) {
-    return SeatModelFixture.best("h" + ++holds, "ann", request);
+    return SeatGroupStateFixture.best("h" + ++holds, "ann", request);
   }
 
   SeatResult tryHold(BestSeats.Builder request) {
@@ -99,7 +99,7 @@ final class SeatPlanFixture {
   }
 
   List<Seat> seats() {
-    return group.view().seats(SeatModelFixture.EVENT);
+    return group.view().seats(SeatGroupStateFixture.EVENT);
   }
 
   static boolean isFree(Seat seat) {

@@ -1,12 +1,12 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateMachine;
-import dev.usher.seats.SeatView.Seat;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import java.util.ArrayList;
@@ -34,8 +34,8 @@ class SeatSnapshotCodecProperties {
 
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
   void aRestoredModelIsTheSameAndStaysTheSame(@ForAll("logs") List<RandomLogEntry> log) {
-    var group = SeatModelFixture.withEvent();
-    group.done(SeatModelFixture.event("another"));
+    var group = SeatGroupStateFixture.withEvent();
+    group.done(SeatGroupStateFixture.event("another"));
     int half = log.size() / 2;
     log.subList(0, half).forEach(step -> play(group, step));
     var digest = group.model.digest();
@@ -58,7 +58,7 @@ class SeatSnapshotCodecProperties {
 
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
   void aWatchGoesOnWhenASnapshotIsInstalledUnderIt(@ForAll("logs") List<RandomLogEntry> log) {
-    var ahead = SeatModelFixture.withEvent();
+    var ahead = SeatGroupStateFixture.withEvent();
     var behind = ahead.restored(ahead.model.snapshot());
     Map<String, Seat> known = new HashMap<>();
     behind.view().seats(EVENT).forEach(seat -> known.put(seat.seatId(), seat));
@@ -80,14 +80,15 @@ class SeatSnapshotCodecProperties {
 
   @Test
   void aLargePlanIsSplitIntoBoundedPieces() {
-    var group = new SeatModelFixture();
-    var plan = SeatModelFixture.plan().toBuilder();
+    var group = new SeatGroupStateFixture();
+    var plan = SeatGroupStateFixture.plan().toBuilder();
     var template = plan.getSeats(0);
     for (int i = 0; i < 10_000; i++) {
       plan.addSeats(template.toBuilder().setSeatId("x-" + i));
     }
     group.done(
-        SeatCommand.newBuilder().setCreateEvent(SeatModelFixture.eventOf("arena").setPlan(plan)));
+        SeatCommand.newBuilder()
+            .setCreateEvent(SeatGroupStateFixture.eventOf("arena").setPlan(plan)));
 
     var pieces = drain(group.model.snapshot());
 
@@ -102,7 +103,7 @@ class SeatSnapshotCodecProperties {
   void anInvalidPieceIsRefused() {
     var invalid = List.of(Bytes.wrap(new byte[] {(byte) 0xff, 1})).iterator();
 
-    assertThatThrownBy(() -> new SeatModel().restore(invalid))
+    assertThatThrownBy(() -> new SeatGroupState().restore(invalid))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("not a piece");
   }
@@ -113,7 +114,7 @@ class SeatSnapshotCodecProperties {
     return drained;
   }
 
-  private static SeatResult play(SeatModelFixture group, RandomLogEntry step) {
+  private static SeatResult play(SeatGroupStateFixture group, RandomLogEntry step) {
     return group.after(step.delay()).propose(step.command().toBuilder());
   }
 }

@@ -1,6 +1,6 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.proto.BookingRecord;
@@ -32,8 +32,8 @@ class SeatTicketProperties {
   }
 
   /** Starts with two confirmed bookings, which are rare in random logs. */
-  private static SeatModelFixture withBookings() {
-    var group = SeatModelFixture.withEvent();
+  private static SeatGroupStateFixture withBookings() {
+    var group = SeatGroupStateFixture.withEvent();
     group.confirmed("b0", "user-0", "a-1", "a-2");
     group.confirmed("b1", "user-1", "a-3", "a-4", "a-5");
     return group;
@@ -62,7 +62,7 @@ class SeatTicketProperties {
 
   /** The result according to the reference model; empty when it has none. */
   private static String expectation(
-      SeatModelFixture group, Map<Ticket, TicketRedemption> redeemed, SeatCommand command) {
+      SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, SeatCommand command) {
     if (command.hasRedeemTicket()) {
       return expected(group, redeemed, command.getRedeemTicket());
     }
@@ -70,7 +70,7 @@ class SeatTicketProperties {
   }
 
   private static String expected(
-      SeatModelFixture group, Map<Ticket, TicketRedemption> redeemed, CancelBooking cancel) {
+      SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, CancelBooking cancel) {
     var bookingId = cancel.getBookingId();
     if (redeemed.keySet().stream().noneMatch(ticket -> ticket.bookingId().equals(bookingId))) {
       return "";
@@ -81,7 +81,7 @@ class SeatTicketProperties {
   }
 
   private static String expected(
-      SeatModelFixture group, Map<Ticket, TicketRedemption> redeemed, RedeemTicket command) {
+      SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, RedeemTicket command) {
     var before = redeemed.get(new Ticket(command.getBookingId(), command.getSeatId()));
     if (before != null) {
       return before.getRedemptionId().equals(command.getRedemptionId())
@@ -113,7 +113,7 @@ class SeatTicketProperties {
   }
 
   private static void assertSameRedemptions(
-      SeatModelFixture group, Map<Ticket, TicketRedemption> redeemed) {
+      SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed) {
     Map<Ticket, TicketRedemption> recorded = new HashMap<>();
     for (var booking : group.view().bookingsAfter("", "", 100)) {
       for (var redemption : booking.getRedemptionsList()) {
@@ -152,13 +152,13 @@ class SeatTicketProperties {
     assertThat(tickets(restored)).isEqualTo(tickets(group));
   }
 
-  private static List<TicketRedemption> tickets(SeatModelFixture group) {
+  private static List<TicketRedemption> tickets(SeatGroupStateFixture group) {
     var all = new ArrayList<TicketRedemption>();
     group.view().bookingsAfter("", "", 100).forEach(b -> all.addAll(b.getRedemptionsList()));
     return all;
   }
 
-  private static SeatResult play(SeatModelFixture group, RandomLogEntry step) {
+  private static SeatResult play(SeatGroupStateFixture group, RandomLogEntry step) {
     return group.after(step.delay()).propose(step.command().toBuilder());
   }
 }

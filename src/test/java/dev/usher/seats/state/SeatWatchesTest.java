@@ -1,21 +1,21 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.SeatView.SeatState.FREE;
-import static dev.usher.seats.SeatView.SeatState.HELD;
-import static dev.usher.seats.state.SeatModelFixture.EVENT;
-import static dev.usher.seats.state.SeatModelFixture.deleteHold;
-import static dev.usher.seats.state.SeatModelFixture.hold;
+import static dev.usher.seats.SeatGroupView.SeatState.FREE;
+import static dev.usher.seats.SeatGroupView.SeatState.HELD;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.SeatGroupStateFixture.deleteHold;
+import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatView.Seat;
-import dev.usher.seats.SeatView.SeatChanges;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatChanges;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SeatWatchesTest {
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
   private final List<SeatChanges> seen = new ArrayList<>();
 
   @Test
@@ -23,7 +23,7 @@ class SeatWatchesTest {
     watchFromHere();
 
     group.done(hold("h1", "ann", "a-1", "a-2"));
-    group.done(SeatModelFixture.publish(EVENT));
+    group.done(SeatGroupStateFixture.publish(EVENT));
     group.done(deleteHold("h1", "ann"));
 
     assertThat(seen).hasSize(2);
@@ -113,8 +113,8 @@ class SeatWatchesTest {
 
   @Test
   void otherEventsAreNotTold() {
-    group.done(SeatModelFixture.event("other"));
-    group.done(SeatModelFixture.publish("other"));
+    group.done(SeatGroupStateFixture.event("other"));
+    group.done(SeatGroupStateFixture.publish("other"));
     watchFromHere();
 
     var command = hold("h1", "ann", "a-1");

@@ -1,15 +1,15 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.state.SeatModelFixture.cancel;
-import static dev.usher.seats.state.SeatModelFixture.captured;
-import static dev.usher.seats.state.SeatModelFixture.commit;
-import static dev.usher.seats.state.SeatModelFixture.refunded;
-import static dev.usher.seats.state.SeatModelFixture.voided;
+import static dev.usher.seats.state.SeatGroupStateFixture.cancel;
+import static dev.usher.seats.state.SeatGroupStateFixture.captured;
+import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.refunded;
+import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatReason;
-import dev.usher.seats.SeatView.SettlementBacklog;
-import dev.usher.seats.SeatView.SettlementKind;
+import dev.usher.seats.SeatGroupView.SettlementBacklog;
+import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.SeatRefusalReason;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,14 +17,16 @@ import org.junit.jupiter.api.Test;
 class SettlementBacklogTest {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void theBacklogHasTheCountAndOldestLogTimeOfEachKind() {
     long startMs = group.timeMs();
     group.committed("b1", "ann", "a-1");
     group.after(MINUTE).committed("b2", "ann", "a-2");
-    group.after(MINUTE).refused(SeatReason.SEAT_UNAVAILABLE, commit("b3", "bob", 2500, "a-2"));
+    group
+        .after(MINUTE)
+        .refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b3", "bob", 2500, "a-2"));
 
     assertThat(group.view().settlementBacklog())
         .isEqualTo(
@@ -80,7 +82,9 @@ class SettlementBacklogTest {
   @Test
   void aSnapshotKeepsTheBacklog() {
     group.committed("b1", "ann", "a-1");
-    group.after(MINUTE).refused(SeatReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
+    group
+        .after(MINUTE)
+        .refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
 
     var restored = group.restored(group.model.snapshot());
 

@@ -1,19 +1,19 @@
 package dev.usher.seats.state;
 
-import static dev.usher.seats.SeatView.SeatState.BOOKED;
+import static dev.usher.seats.SeatGroupView.SeatState.BOOKED;
 import static dev.usher.seats.proto.BookingRecord.State.STATE_CANCELLED;
 import static dev.usher.seats.proto.BookingRecord.State.STATE_CONFIRMED;
-import static dev.usher.seats.state.SeatModelFixture.cancel;
-import static dev.usher.seats.state.SeatModelFixture.captured;
-import static dev.usher.seats.state.SeatModelFixture.details;
-import static dev.usher.seats.state.SeatModelFixture.redeem;
-import static dev.usher.seats.state.SeatModelFixture.release;
+import static dev.usher.seats.state.SeatGroupStateFixture.cancel;
+import static dev.usher.seats.state.SeatGroupStateFixture.captured;
+import static dev.usher.seats.state.SeatGroupStateFixture.details;
+import static dev.usher.seats.state.SeatGroupStateFixture.redeem;
+import static dev.usher.seats.state.SeatGroupStateFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatReason;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketRedemption;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Redeeming tickets (docs/booking.md §2, row 22). */
 class TicketRedemptionTest {
-  private final SeatModelFixture group = SeatModelFixture.withEvent();
+  private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
   void aTicketIsRedeemedAtTheTimeOfTheLog() {
@@ -65,7 +65,7 @@ class TicketRedemptionTest {
     var refusal =
         group
             .after(Duration.ofMinutes(1))
-            .refused(SeatReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-1", "r2"));
+            .refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-1", "r2"));
 
     assertThat(details(refusal))
         .containsEntry("name", "events/show/bookings/b1/tickets/a-1")
@@ -78,17 +78,17 @@ class TicketRedemptionTest {
     group.confirmed("b1", "ann", "a-1");
     group.confirmed("b2", "bob", "a-2");
 
-    var refusal = group.refused(SeatReason.RESOURCE_NOT_FOUND, redeem("b1", "a-2", "r1"));
+    var refusal = group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, redeem("b1", "a-2", "r1"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show/bookings/b1/tickets/a-2");
-    group.refused(SeatReason.RESOURCE_NOT_FOUND, redeem("b3", "a-1", "r1"));
+    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, redeem("b3", "a-1", "r1"));
   }
 
   @Test
   void aTicketIsNotRedeemedWhileTheCaptureIsPending() {
     group.committed("b1", "ann", "a-1");
 
-    group.refused(SeatReason.TICKET_UNPAID, redeem("b1", "a-1", "r1"));
+    group.refused(SeatRefusalReason.TICKET_UNPAID, redeem("b1", "a-1", "r1"));
 
     group.done(captured("b1", 2500));
     group.done(redeem("b1", "a-1", "r1"));
@@ -99,7 +99,7 @@ class TicketRedemptionTest {
     group.confirmed("b1", "ann", "a-1");
     group.done(cancel("b1", "ann"));
 
-    var refusal = group.refused(SeatReason.TICKET_CANCELLED, redeem("b1", "a-1", "r1"));
+    var refusal = group.refused(SeatRefusalReason.TICKET_CANCELLED, redeem("b1", "a-1", "r1"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show/bookings/b1/tickets/a-1");
     assertThat(group.booking("b1").getState()).isEqualTo(STATE_CANCELLED);
@@ -110,11 +110,11 @@ class TicketRedemptionTest {
     group.committed("b1", "ann", "a-1");
     group.done(release("b1"));
     group.committed("b2", "ann", "a-1");
-    group.propose(SeatModelFixture.commit("b3", "bob", 2500, "a-1"));
-    group.done(SeatModelFixture.fence("b4"));
+    group.propose(SeatGroupStateFixture.commit("b3", "bob", 2500, "a-1"));
+    group.done(SeatGroupStateFixture.fence("b4"));
 
     for (var bookingId : new String[] {"b1", "b3", "b4"}) {
-      group.refused(SeatReason.RESOURCE_NOT_FOUND, redeem(bookingId, "a-1", "r1"));
+      group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, redeem(bookingId, "a-1", "r1"));
     }
   }
 
@@ -124,7 +124,7 @@ class TicketRedemptionTest {
     group.done(redeem("b1", "a-2", "r1"));
     var before = group.booking("b1");
 
-    var refusal = group.refused(SeatReason.TICKET_ALREADY_REDEEMED, cancel("b1", "ann"));
+    var refusal = group.refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, cancel("b1", "ann"));
 
     assertThat(details(refusal))
         .containsEntry("name", "events/show/bookings/b1")
@@ -142,7 +142,7 @@ class TicketRedemptionTest {
 
     var command = cancel("b1", "ann");
     command.getCancelBookingBuilder().setEventId("wide");
-    var refusal = group.refused(SeatReason.TICKET_ALREADY_REDEEMED, command);
+    var refusal = group.refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, command);
 
     assertThat(details(refusal)).containsEntry("redeemed", "100");
     assertThat(details(refusal).getOrDefault("tickets", "").split(",")).hasSize(10);
@@ -166,11 +166,11 @@ class TicketRedemptionTest {
         IntStream.range(0, SeatLimits.MAX_SEATS_PER_BOOKING)
             .mapToObj(i -> "a".repeat(SeatLimits.MAX_ID_LENGTH - 3) + (100 + i))
             .toList();
-    long total = seats.size() * SeatModelFixture.STALLS_PRICE;
+    long total = seats.size() * SeatGroupStateFixture.STALLS_PRICE;
     group.done(SeatCommand.newBuilder().setCreateEvent(eventWith(eventId, seats)));
-    group.done(SeatModelFixture.publish(eventId));
+    group.done(SeatGroupStateFixture.publish(eventId));
     group.done(
-        SeatModelFixture.commitOf(
+        SeatGroupStateFixture.commitOf(
             "b1", "ann", total, booking -> booking.setEventId(eventId).addAllSeatIds(seats)));
     var capture = captured("b1", total);
     capture.getRecordCaptureBuilder().setEventId(eventId);
@@ -183,7 +183,7 @@ class TicketRedemptionTest {
   }
 
   private static CreateEvent eventWith(String eventId, List<String> seats) {
-    var event = SeatModelFixture.eventOf(eventId).setSeatLimitPerBooking(seats.size());
+    var event = SeatGroupStateFixture.eventOf(eventId).setSeatLimitPerBooking(seats.size());
     var plan = event.getPlanBuilder();
     var template = plan.getSeats(0);
     seats.forEach(seatId -> plan.addSeats(template.toBuilder().setSeatId(seatId)));

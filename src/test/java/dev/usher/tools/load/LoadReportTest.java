@@ -33,8 +33,8 @@ class LoadReportTest {
           IntStream.rangeClosed(1, 100)
               .mapToObj(
                   i ->
-                      new LoadOrder.OrderResult(
-                          LoadOrder.of(buyer, "events/e", "events/e/seats/" + i),
+                      new LoadBookingRequest.OrderResult(
+                          LoadBookingRequest.of(buyer, "events/e", "events/e/seats/" + i),
                           i % 10 == 0
                               ? new BookingOutcome.Refused("SEAT_UNAVAILABLE")
                               : new BookingOutcome.Booked("events/e/bookings/" + i),

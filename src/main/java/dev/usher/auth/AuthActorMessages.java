@@ -1,0 +1,229 @@
+package dev.usher.auth;
+
+import dev.usher.directory.AccountDirectoryView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.pekko.actor.typed.ActorRef;
+
+/** Requests to {@link AuthActor} and their replies. */
+public final class AuthActorMessages {
+  /** The authenticated caller. */
+  public record Principal(String userId, String sessionId, Set<Role> roles) {
+    public Principal {
+      roles = Set.copyOf(roles);
+    }
+
+    public boolean has(Role role) {
+      return roles.contains(role);
+    }
+  }
+
+  private AuthActorMessages() {}
+
+  /** A password or token. {@code toString} does not reveal it. */
+  public record Secret(String value) {
+    @Override
+    public String toString() {
+      return "Secret[…]";
+    }
+  }
+
+  /**
+   * A user's login credentials.
+   *
+   * @param totpCode a one-time code or recovery code; empty for none
+   * @param clientAddress where the request comes from; failures are counted per address
+   */
+  public record Credentials(String email, Secret password, Secret totpCode, String clientAddress) {}
+
+  public sealed interface Request
+      permits CreateUser, Login, Authenticate, Logout, GetUser, AccountRequest {}
+
+  /**
+   * @param requestKey see {@link dev.usher.replica.Proposal}; empty for none
+   */
+  public record CreateUser(
+      String email,
+      String displayName,
+      Secret password,
+      Set<Role> roles,
+      String requestKey,
+      Duration timeout,
+      ActorRef<CreateUserReply> replyTo)
+      implements Request {}
+
+  public sealed interface CreateUserReply {}
+
+  public record UserCreated(AccountDirectoryView.User user) implements CreateUserReply {}
+
+  public record Login(Credentials credentials, Duration timeout, ActorRef<LoginReply> replyTo)
+      implements Request {}
+
+  public sealed interface LoginReply {}
+
+  /**
+   * @param token only its digest is stored, so it cannot be retrieved again
+   */
+  public record LoggedIn(
+      AccountDirectoryView.User user, AccountDirectoryView.Session session, Secret token)
+      implements LoginReply {}
+
+  /**
+   * Finds the principal of a token.
+   *
+   * @param linearizable false to accept a session from this node's replica, which may already have
+   *     ended. Use that to identify a caller, not to authorize one
+   */
+  public record Authenticate(
+      Secret token, boolean linearizable, Duration timeout, ActorRef<AuthenticateReply> replyTo)
+      implements Request {}
+
+  public sealed interface AuthenticateReply {}
+
+  public record Authenticated(Principal principal) implements AuthenticateReply {}
+
+  /** Ends a session. Idempotent. */
+  public record Logout(
+      String userId, String sessionId, Duration timeout, ActorRef<LogoutReply> replyTo)
+      implements Request {}
+
+  public sealed interface LogoutReply {}
+
+  public record LoggedOut() implements LogoutReply {}
+
+  public record GetUser(String userId, Duration timeout, ActorRef<GetUserReply> replyTo)
+      implements Request {}
+
+  public sealed interface GetUserReply {}
+
+  public record FoundUser(AccountDirectoryView.User user) implements GetUserReply, AccountReply {}
+
+  /** An account management request. Each gets the reply named in its Javadoc, or is refused. */
+  public sealed interface AccountRequest extends Request {
+    Duration timeout();
+
+    ActorRef<AccountReply> replyTo();
+  }
+
+  public sealed interface AccountReply {}
+
+  public record Done() implements AccountReply {}
+
+  /**
+   * Lists accounts by id. Reply: {@link UserPage}.
+   *
+   * @param email only the account with this address; empty for all
+   * @param role only accounts with this role
+   * @param after id of the last account of the previous page; empty for the first page
+   */
+  public record ListUsers(
+      String email,
+      Optional<Role> role,
+      String after,
+      int limit,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * @param next {@code after} of the next page; empty on the last page
+   */
+  public record UserPage(List<AccountDirectoryView.User> users, String next)
+      implements AccountReply {}
+
+  /** Updates the fields that are present. Reply: {@link FoundUser}. */
+  public record UpdateUser(
+      String userId,
+      Optional<Set<Role>> roles,
+      Optional<Boolean> disabled,
+      String requestKey,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** Reply: {@link Done}. */
+  public record EraseUser(
+      String userId, String requestKey, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * Reply: {@link Done}.
+   *
+   * @param caller the session that stays valid if it belongs to the account
+   */
+  public record ChangePassword(
+      Credentials credentials,
+      Secret newPassword,
+      Optional<Principal> caller,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** Reply: {@link TemporaryPassword}. */
+  public record ResetPassword(String userId, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  public record TemporaryPassword(Secret password, long expireTimeMs) implements AccountReply {}
+
+  /** Reply: {@link UserSessions}. */
+  public record ListSessions(String userId, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * @param sessions the newest first
+   */
+  public record UserSessions(List<AccountDirectoryView.Session> sessions) implements AccountReply {}
+
+  /** Reply: {@link NewTotpSecret}. */
+  public record CreateTotpSecret(String userId, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  public record NewTotpSecret(Secret secret, Secret uri) implements AccountReply {}
+
+  /**
+   * Reply: {@link RecoveryCodes}.
+   *
+   * @param totpCode made with {@code totpSecret}
+   */
+  public record EnableTotp(
+      String userId,
+      Secret password,
+      String clientAddress,
+      Secret totpSecret,
+      Secret totpCode,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  public record RecoveryCodes(List<Secret> codes) implements AccountReply {}
+
+  /**
+   * Reply: {@link Done}.
+   *
+   * @param password of the account; empty when an operator does it for another user
+   */
+  public record DisableTotp(
+      String userId,
+      Optional<Secret> password,
+      String clientAddress,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * The request was refused.
+   *
+   * @param reason an ErrorInfo reason of the public API, for example CREDENTIALS_INVALID
+   * @param message one sentence for the caller
+   * @param retryAfter delay before a retry; zero when a retry would not help
+   */
+  public record Refused(String reason, String message, Duration retryAfter)
+      implements CreateUserReply,
+          LoginReply,
+          AuthenticateReply,
+          LogoutReply,
+          GetUserReply,
+          AccountReply {}
+}

@@ -1,0 +1,62 @@
+package dev.usher.auth;
+
+import dev.usher.auth.AuthErrors.RefusedException;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** The reads and commands of one request. They share its timeout. */
+record DeadlineDirectoryClient(AccountDirectoryClient directory, long endNanos) {
+  static DeadlineDirectoryClient begin(AccountDirectoryClient directory, Duration timeout) {
+    return new DeadlineDirectoryClient(directory, System.nanoTime() + timeout.toNanos());
+  }
+
+  /** At least 1 ms, so that a step which needs no waiting can still succeed. */
+  private Duration remaining() {
+    return Duration.ofNanos(Math.max(1_000_000, endNanos - System.nanoTime()));
+  }
+
+  /** A linearizable read. */
+  <R> CompletionStage<R> read(Function<AccountDirectoryView, R> query) {
+    return directory.read(query, remaining());
+  }
+
+  /** Without a request key: for commands that are idempotent or never retried. */
+  CompletionStage<Void> apply(DirectoryCommand.Builder command) {
+    return apply("", Bytes.EMPTY, command);
+  }
+
+  /**
+   * Proposes a command. Fails with {@link RefusedException} unless it was applied.
+   *
+   * @param fingerprint of the client's request, see {@link AccountDirectoryClient#propose}
+   */
+  CompletionStage<Void> apply(
+      String requestKey, Bytes fingerprint, DirectoryCommand.Builder command) {
+    return directory
+        .propose(requestKey, fingerprint, command.build(), remaining())
+        .thenAccept(
+            outcome ->
+                AuthErrors.of(outcome)
+                    .ifPresent(
+                        refused -> {
+                          throw new RefusedException(refused);
+                        }));
+  }
+
+  /** Whether all nodes know the commands of {@link ClusterVersion#V3}. */
+  boolean hasAccountCommands() {
+    return directory.replica().clusterVersion() >= ClusterVersion.V3;
+  }
+
+  void requireAccountCommands() {
+    if (!hasAccountCommands()) {
+      throw new RefusedException(AuthErrors.olderNodes());
+    }
+  }
+}

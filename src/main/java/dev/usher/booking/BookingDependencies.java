@@ -1,0 +1,17 @@
+package dev.usher.booking;
+
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.payment.PaymentProvider;
+import dev.usher.seats.SeatGroups;
+import java.time.Duration;
+
+/**
+ * The services a booking uses: seats, payment methods, the journal and payments.
+ *
+ * @param timeout of a proposal or a read; payments have their own
+ */
+public record BookingDependencies(
+    SeatGroups seats,
+    AccountDirectoryClient directory,
+    PaymentProvider payments,
+    Duration timeout) {}

@@ -1,0 +1,384 @@
+package dev.usher.booking.audit;
+
+import dev.usher.booking.BookingRefusals;
+import dev.usher.booking.audit.BookingInvariantChecker.Difference;
+import dev.usher.booking.audit.BookingInvariantChecker.Promise;
+import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Checks the provider's payments, the bookings and the seats against the guarantees of a booking
+ * (docs/booking.md §1). A pure function of its input. Pending settlements and pending sagas are not
+ * reported as differences.
+ */
+public final class BookingInvariantChecker {
+  /** The guarantees; each text describes a violation. */
+  public enum Promise {
+    ONE_OWNER_PER_SEAT("G1", "a seat has two bookings, or a booked seat none"),
+    CAPTURED_MEANS_BOOKED("G2", "money was taken without a booking"),
+    CONFIRMED_MEANS_PAID("G3", "a confirmed booking is not paid in full"),
+    ONE_CHARGE("G4", "a booking has more than one live authorization or capture"),
+    DECLINED_MEANS_NOTHING("G5", "a declined payment was used for a booking"),
+    NOTHING_LEFT_RESERVED("G6", "an authorization is open that no booking will use"),
+    ONE_ANSWER("G7", "one request id has payments or bookings of two orders"),
+    ALL_SEATS_OR_NONE("G8", "a booking does not have its seats"),
+    MONEY_ADDS_UP("G9", "captured, refunded and kept money do not add up"),
+    REDEEMED_MEANS_KEPT("G11", "a ticket was redeemed whose booking is not confirmed and paid");
+
+    private final String number;
+    private final String meaning;
+
+    Promise(String number, String meaning) {
+      this.number = number;
+      this.meaning = meaning;
+    }
+
+    @Override
+    public String toString() {
+      return number + ": " + meaning;
+    }
+  }
+
+  /**
+   * A violated guarantee.
+   *
+   * @param name of the booking or seat
+   */
+  public record Difference(Promise promise, String name, String description) {}
+
+  /**
+   * The data to check. Must be read in this order, or changes in between look like differences:
+   * payments, pending sagas, bookings, seats.
+   *
+   * @param pendingSagas booking ids
+   * @param bookedSeats {@code events/{event}/seats/{seat}}
+   * @param sinceMs earlier bookings are not compared with payments; milliseconds since 1970
+   */
+  public record AuditInput(
+      List<Payment> payments,
+      Set<String> pendingSagas,
+      List<BookingRecord> bookings,
+      Set<String> bookedSeats,
+      long sinceMs) {}
+
+  /**
+   * The result: how much was checked, and what is wrong.
+   *
+   * @param pendingSettlements bookings with a pending capture, void or refund
+   * @param omittedDifferences number of differences left out of {@code differences}
+   */
+  public record Report(
+      int payments,
+      int bookings,
+      int bookedSeats,
+      int pendingSettlements,
+      int pendingSagas,
+      List<Difference> differences,
+      int omittedDifferences) {}
+
+  private final AuditInput input;
+  private final Map<String, BookingRecord> bookings;
+  private final List<Difference> differences = new ArrayList<>();
+
+  private BookingInvariantChecker(AuditInput input) {
+    this.input = input;
+    this.bookings =
+        input.bookings().stream()
+            .collect(Collectors.toMap(BookingInvariantChecker::bookingName, booking -> booking));
+  }
+
+  public static Report check(AuditInput input) {
+    var differences = new ArrayList<>(checkRequests(input));
+    differences.addAll(checkSeats(input.bookings(), input.bookedSeats()));
+    return new Report(
+        input.payments().size(),
+        input.bookings().size(),
+        input.bookedSeats().size(),
+        (int)
+            input.bookings().stream().filter(BookingInvariantChecker::hasPendingSettlement).count(),
+        input.pendingSagas().size(),
+        List.copyOf(differences),
+        0);
+  }
+
+  /**
+   * Runs all checks except the seat checks. The input may be a subset of the data if it has all
+   * payments and bookings of its booking ids.
+   */
+  static List<Difference> checkRequests(AuditInput input) {
+    var audit = new BookingInvariantChecker(input);
+    audit.checkPayments();
+    audit.checkBookings();
+    audit.checkOrders();
+    return audit.differences;
+  }
+
+  /**
+   * Checks that bookings and seats match. The arguments may be a subset of the data if they have
+   * all bookings and booked seats of its events.
+   */
+  static List<Difference> checkSeats(List<BookingRecord> bookings, Set<String> bookedSeats) {
+    var audit =
+        new BookingInvariantChecker(new AuditInput(List.of(), Set.of(), bookings, bookedSeats, 0));
+    audit.checkSeats();
+    return audit.differences;
+  }
+
+  private void checkPayments() {
+    Map<String, Integer> live = new HashMap<>();
+    for (var payment : input.payments()) {
+      var booking = Optional.ofNullable(bookings.get(payment.bookingName()));
+      switch (payment.state()) {
+        case CAPTURED, REFUNDED -> {
+          live.merge(payment.bookingName(), 1, Integer::sum);
+          checkCaptured(payment, booking);
+        }
+        case AUTHORIZED -> {
+          live.merge(payment.bookingName(), 1, Integer::sum);
+          checkAuthorized(payment, booking);
+        }
+        case DECLINED -> checkDeclined(payment, booking);
+        case VOIDED, REQUIRES_ACTION -> {}
+      }
+      if (payment.refundedMinor() > payment.capturedMinor()) {
+        add(
+            Promise.MONEY_ADDS_UP,
+            payment.bookingName(),
+            "more refunded than captured: " + payment);
+      }
+    }
+    live.forEach(
+        (name, count) -> {
+          if (count > 1) {
+            add(Promise.ONE_CHARGE, name, count + " payments");
+          }
+        });
+  }
+
+  private void checkCaptured(Payment payment, Optional<BookingRecord> booking) {
+    boolean everSold =
+        booking
+            .filter(
+                found ->
+                    switch (found.getState()) {
+                      case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED -> true;
+                      case STATE_FENCED,
+                          STATE_REJECTED,
+                          STATE_RELEASED,
+                          STATE_UNSPECIFIED,
+                          UNRECOGNIZED ->
+                          false;
+                    })
+            .filter(found -> found.getPaymentId().equals(payment.paymentId()))
+            .isPresent();
+    if (!everSold && payment.capturedMinor() > payment.refundedMinor()) {
+      add(
+          Promise.CAPTURED_MEANS_BOOKED,
+          payment.bookingName(),
+          payment.paymentId() + " is captured");
+    }
+  }
+
+  private void checkAuthorized(Payment payment, Optional<BookingRecord> booking) {
+    boolean used =
+        input.pendingSagas().contains(payment.bookingId())
+            || booking
+                .filter(found -> found.getPaymentId().equals(payment.paymentId()))
+                .filter(BookingInvariantChecker::hasPendingSettlement)
+                .isPresent();
+    if (!used) {
+      add(Promise.NOTHING_LEFT_RESERVED, payment.bookingName(), payment.paymentId() + " is open");
+    }
+  }
+
+  /** No commit may name a declined payment (G5), not even one that was refused. */
+  private void checkDeclined(Payment payment, Optional<BookingRecord> booking) {
+    if (booking.filter(found -> found.getPaymentId().equals(payment.paymentId())).isPresent()) {
+      add(
+          Promise.DECLINED_MEANS_NOTHING,
+          payment.bookingName(),
+          payment.paymentId() + " is declined, but the log has a commit with it");
+    }
+  }
+
+  /** A booking id is derived from user and request id, so it must not occur at two events (G7). */
+  private void checkOrders() {
+    Map<String, Set<String>> orders = new HashMap<>();
+    input
+        .payments()
+        .forEach(
+            payment ->
+                orders
+                    .computeIfAbsent(payment.bookingId(), id -> new TreeSet<>())
+                    .add(payment.bookingName()));
+    bookings.forEach(
+        (name, booking) ->
+            orders.computeIfAbsent(booking.getBookingId(), id -> new TreeSet<>()).add(name));
+    orders.forEach(
+        (id, names) -> {
+          if (names.size() > 1) {
+            add(Promise.ONE_ANSWER, id, String.join(" and ", names));
+          }
+        });
+  }
+
+  private void checkBookings() {
+    Map<String, Payment> payments = new HashMap<>();
+    input.payments().forEach(payment -> payments.put(payment.paymentId(), payment));
+    bookings.forEach(
+        (name, booking) -> {
+          var payment = Optional.ofNullable(payments.get(booking.getPaymentId()));
+          differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
+          if (booking.getCreateTimeMillis() < input.sinceMs()) {
+            return;
+          }
+          switch (booking.getState()) {
+            case STATE_CONFIRMED -> checkConfirmed(name, booking, payment);
+            case STATE_CANCELLED -> checkCancelled(name, booking, payment);
+            case STATE_COMMITTED,
+                STATE_FENCED,
+                STATE_REJECTED,
+                STATE_RELEASED,
+                STATE_UNSPECIFIED,
+                UNRECOGNIZED -> {}
+          }
+        });
+  }
+
+  private void checkConfirmed(String name, BookingRecord booking, Optional<Payment> payment) {
+    long captured = payment.map(Payment::capturedMinor).orElse(0L);
+    if (captured != booking.getTotalMinor() || booking.getCapturedMinor() != captured) {
+      add(
+          Promise.CONFIRMED_MEANS_PAID,
+          name,
+          "total "
+              + booking.getTotalMinor()
+              + ", recorded "
+              + booking.getCapturedMinor()
+              + ", at the provider "
+              + captured);
+    }
+  }
+
+  private void checkCancelled(String name, BookingRecord booking, Optional<Payment> payment) {
+    if (hasPendingSettlement(booking)) {
+      return;
+    }
+    long refunded = payment.map(Payment::refundedMinor).orElse(0L);
+    boolean open = payment.filter(p -> p.state() == PaymentState.AUTHORIZED).isPresent();
+    if (open
+        || refunded + booking.getWrittenOffMinor() != booking.getCapturedMinor()
+        || booking.getRefundedMinor() != refunded) {
+      add(
+          Promise.MONEY_ADDS_UP,
+          name,
+          "captured "
+              + booking.getCapturedMinor()
+              + ", recorded as refunded "
+              + booking.getRefundedMinor()
+              + ", at the provider "
+              + refunded);
+    }
+  }
+
+  private void checkSeats() {
+    Set<String> owned = new HashSet<>();
+    bookings.forEach(
+        (name, booking) -> {
+          if (hasSeats(booking)) {
+            checkSeatsOf(name, booking, owned);
+          }
+        });
+    for (var seat : input.bookedSeats()) {
+      if (!owned.contains(seat)) {
+        add(Promise.ONE_OWNER_PER_SEAT, seat, "booked, but no booking has it");
+      }
+    }
+  }
+
+  private void checkSeatsOf(String name, BookingRecord booking, Set<String> owned) {
+    for (var seatId : booking.getSeatIdsList()) {
+      var seat = seatName(booking.getEventId(), seatId);
+      if (!owned.add(seat)) {
+        add(Promise.ONE_OWNER_PER_SEAT, seat, "booked twice, the second time by " + name);
+      }
+      if (!input.bookedSeats().contains(seat)) {
+        add(Promise.ALL_SEATS_OR_NONE, name, seat + " is not booked");
+      }
+    }
+  }
+
+  public static String seatName(String eventId, String seatId) {
+    return "events/" + eventId + "/seats/" + seatId;
+  }
+
+  private static String bookingName(BookingRecord booking) {
+    return BookingRefusals.bookingName(booking.getEventId(), booking.getBookingId());
+  }
+
+  /** Whether the seats of the booking are sold to it. */
+  static boolean hasSeats(BookingRecord booking) {
+    return switch (booking.getState()) {
+      case STATE_COMMITTED, STATE_CONFIRMED -> true;
+      case STATE_CANCELLED,
+          STATE_FENCED,
+          STATE_REJECTED,
+          STATE_RELEASED,
+          STATE_UNSPECIFIED,
+          UNRECOGNIZED ->
+          false;
+    };
+  }
+
+  static boolean hasPendingSettlement(BookingRecord booking) {
+    return booking.getCapturePending() || booking.getVoidPending() || booking.getRefundPending();
+  }
+
+  private void add(Promise promise, String name, String description) {
+    differences.add(new Difference(promise, name, description));
+  }
+
+  /** Redeemed tickets (G11): each was redeemed once, and its booking is confirmed and paid. */
+  private static final class RedeemedTicketCheck {
+    private RedeemedTicketCheck() {}
+
+    static List<Difference> check(String name, BookingRecord booking, Optional<Payment> payment) {
+      if (booking.getRedemptionsCount() == 0) {
+        return List.of();
+      }
+      var problems = new ArrayList<String>();
+      if (booking.getState() != State.STATE_CONFIRMED) {
+        problems.add("redeemed, but its booking is " + booking.getState());
+      }
+      long refunded =
+          Math.max(booking.getRefundedMinor(), payment.map(Payment::refundedMinor).orElse(0L));
+      if (refunded > 0) {
+        problems.add("redeemed, but " + refunded + " were refunded");
+      }
+      var seen = new HashSet<String>();
+      for (var redemption : booking.getRedemptionsList()) {
+        if (!booking.getSeatIdsList().contains(redemption.getSeatId())) {
+          problems.add(
+              "redeemed: seat " + redemption.getSeatId() + ", which the booking does not have");
+        }
+        if (!seen.add(redemption.getSeatId())) {
+          problems.add("redeemed twice: seat " + redemption.getSeatId());
+        }
+      }
+      return problems.stream()
+          .map(problem -> new Difference(Promise.REDEEMED_MEANS_KEPT, name, problem))
+          .toList();
+    }
+  }
+}

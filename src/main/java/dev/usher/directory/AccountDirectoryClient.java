@@ -1,0 +1,59 @@
+package dev.usher.directory;
+
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.Proposal;
+import dev.usher.replica.ProposalOutcome;
+import dev.usher.replica.Replica;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Client of the system group: proposes directory commands and reads the {@link
+ * AccountDirectoryView}.
+ */
+public final class AccountDirectoryClient {
+  private final Replica<AccountDirectoryView> replica;
+
+  public AccountDirectoryClient(Replica<AccountDirectoryView> replica) {
+    this.replica = replica;
+  }
+
+  public Replica<AccountDirectoryView> replica() {
+    return replica;
+  }
+
+  /** A linearizable read; see {@link Replica#read}. */
+  public <R> CompletionStage<R> read(Function<AccountDirectoryView, R> query, Duration timeout) {
+    return replica.read(query, timeout);
+  }
+
+  /**
+   * @param requestKey see {@link Proposal}
+   * @param fingerprint of the caller's request. Not derived from the command, which may have a new
+   *     salt or token each time
+   */
+  public CompletionStage<AccountDirectoryOutcome> propose(
+      String requestKey, Bytes fingerprint, DirectoryCommand command, Duration timeout) {
+    var proposal = new Proposal(requestKey, fingerprint, Bytes.wrap(command.toByteArray()));
+    return replica.propose(proposal, timeout).thenApply(AccountDirectoryClient::decode);
+  }
+
+  private static AccountDirectoryOutcome decode(ProposalOutcome outcome) {
+    return switch (outcome) {
+      case ProposalOutcome.Done(var revision, var result) -> decode(revision, result);
+      case ProposalOutcome.Rejected(var reason) -> new AccountDirectoryOutcome.Rejected(reason);
+      case ProposalOutcome.Unknown unknown -> new AccountDirectoryOutcome.Unknown();
+    };
+  }
+
+  private static AccountDirectoryOutcome decode(long revision, Bytes bytes) {
+    var result = DirectoryResults.parse(bytes);
+    return switch (result.getResultCase()) {
+      case DONE -> new AccountDirectoryOutcome.Applied(revision);
+      case REFUSAL -> new AccountDirectoryOutcome.Refused(revision, result.getRefusal());
+      case RESULT_NOT_SET -> throw new IllegalStateException("empty result of a directory command");
+    };
+  }
+}

@@ -1,0 +1,83 @@
+package dev.usher.directory;
+
+import java.time.Duration;
+
+/** Limits of the directory. A command above a limit is refused unless stated otherwise. */
+public final class AccountDirectoryLimits {
+  public static final int MAX_USERS = 1_000_000;
+
+  /** Another login ends the account's oldest session. */
+  public static final int MAX_SESSIONS_PER_USER = 100;
+
+  public static final int MAX_PAYMENT_METHODS_PER_USER = 20;
+
+  public static final Duration MAX_SESSION_LIFETIME = Duration.ofDays(90);
+
+  /** Sessions that one command renews. */
+  public static final int MAX_RENEWED_SESSIONS = 1_000;
+
+  public static final int MAX_TOTP_SECRET_BYTES = 64;
+
+  public static final int MAX_RECOVERY_CODES = 20;
+
+  /** Replaced keys whose tickets are still valid. */
+  public static final int MAX_OLD_TICKET_KEYS = 16;
+
+  /** Characters in an id. */
+  public static final int MAX_ID_LENGTH = 128;
+
+  /** Characters (RFC 5321 §4.5.3.1.3, without the angle brackets). */
+  public static final int MAX_EMAIL_LENGTH = 254;
+
+  /** Characters in a display name, an encoded hash, a role or a brand. */
+  public static final int MAX_TEXT_LENGTH = 500;
+
+  public static final int MAX_ROLES_PER_USER = 20;
+
+  /** Consecutive failures that lock the account, up to {@code ClusterVersion.V2}. */
+  public static final int LOGIN_FAILURES_BEFORE_LOCKOUT = 5;
+
+  /** The first lockout; each further failure doubles it. */
+  public static final Duration INITIAL_LOCKOUT = Duration.ofSeconds(1);
+
+  public static final Duration MAX_LOCKOUT = Duration.ofMinutes(15);
+
+  /** Persistent actors in the journal, including those that have nothing left. */
+  public static final int MAX_JOURNAL_IDS = 1_000_000;
+
+  /** Characters in a persistence id. */
+  public static final int MAX_JOURNAL_ID_LENGTH = 255;
+
+  public static final int MAX_JOURNAL_EVENTS_PER_ID = 10_000;
+
+  public static final int MAX_JOURNAL_EVENT_BYTES = 256 << 10;
+
+  /** All events of one write are one log entry. */
+  public static final int MAX_JOURNAL_WRITE_BYTES = 2 << 20;
+
+  public static final int MAX_JOURNAL_SNAPSHOTS_PER_ID = 16;
+
+  public static final int MAX_JOURNAL_SNAPSHOT_BYTES = 1 << 20;
+
+  /** Memory of all actors, events and snapshots on every node. */
+  public static final long MAX_JOURNAL_BYTES = 256L << 20;
+
+  /**
+   * The share of that memory available to events with an expiry, from cluster version 3 on.
+   * Conversations expire and bookings do not, so chat traffic cannot block sales.
+   */
+  public static final long MAX_EXPIRING_JOURNAL_BYTES = MAX_JOURNAL_BYTES / 4;
+
+  /**
+   * How long the highest sequence number of an actor without events and snapshots is kept. Must
+   * exceed the time that an outdated instance of the actor can keep running.
+   */
+  public static final Duration EMPTY_JOURNAL_RETENTION = Duration.ofHours(1);
+
+  /**
+   * The same for a short-lived actor, such as a saga, which may soon restart at sequence number 1.
+   */
+  public static final Duration SHORT_LIVED_JOURNAL_RETENTION = Duration.ofMinutes(5);
+
+  private AccountDirectoryLimits() {}
+}

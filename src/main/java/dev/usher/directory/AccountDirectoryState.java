@@ -1,0 +1,299 @@
+package dev.usher.directory;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.directory.proto.DirectoryClock;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.DirectoryResult;
+import dev.usher.directory.proto.DirectorySnapshotPiece;
+import dev.usher.directory.proto.EraseUser;
+import dev.usher.directory.proto.SetPassword;
+import dev.usher.directory.proto.UpdateUser;
+import dev.usher.raft.Bytes;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.engine.GroupSpec;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.replica.statemachine.StateMachine;
+import dev.usher.replica.statemachine.UnknownFieldCheck;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+
+/** The state of the system group. Passes each command to the table that it changes. */
+public final class AccountDirectoryState implements StateMachine<AccountDirectoryView> {
+  private final UserTable users = new UserTable();
+  private final SessionTable sessions = new SessionTable(users);
+  private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
+  private final JournalTable journal = new JournalTable();
+  private final TicketKeyTable ticketKeys = new TicketKeyTable();
+  private final AccountDirectoryView view = new View();
+
+  private int clusterVersion = ClusterVersion.V1;
+  private long revision;
+  private long timeMs;
+
+  /** The group {@code system}, which every cluster has once. */
+  public static GroupSpec<AccountDirectoryView> group() {
+    return new GroupSpec<>(new GroupId("system"), AccountDirectoryState::new);
+  }
+
+  @Override
+  public void advance(long index, long timeMs) {
+    if (index < revision || timeMs < this.timeMs) {
+      throw new IllegalStateException(
+          "entry " + index + " at " + timeMs + " after " + revision + " at " + this.timeMs);
+    }
+    this.revision = index;
+    this.timeMs = timeMs;
+    users.expireLockouts(timeMs);
+    sessions.expire(timeMs);
+    journal.expire(timeMs);
+    ticketKeys.expire(timeMs);
+  }
+
+  @Override
+  public Bytes apply(long index, long timeMs, Bytes command) {
+    return Bytes.wrap(execute(timeMs, command).toByteArray());
+  }
+
+  @Override
+  public boolean isRefusal(Bytes result) {
+    return DirectoryResults.parse(result).hasRefusal();
+  }
+
+  private DirectoryResult execute(long timeMs, Bytes bytes) {
+    DirectoryCommand command;
+    try {
+      command =
+          UnknownFieldCheck.requireKnown(
+              "a directory command", DirectoryCommand.parseFrom(bytes.unsafeArray()));
+    } catch (InvalidProtocolBufferException e) {
+      return DirectoryResults.malformed("command: not a directory command");
+    }
+    return switch (command.getCommandCase()) {
+      case CREATE_USER -> users.create(timeMs, command.getCreateUser());
+      case RECORD_LOGIN_FAILURE ->
+          users.recordLoginFailure(timeMs, command.getRecordLoginFailure());
+      case CREATE_SESSION -> sessions.create(timeMs, command.getCreateSession());
+      case DELETE_SESSION -> sessions.delete(command.getDeleteSession());
+      case SET_PASSWORD -> setPassword(timeMs, command.getSetPassword());
+      case UPDATE_USER -> updateUser(command.getUpdateUser());
+      case ERASE_USER -> eraseUser(command.getEraseUser());
+      case SET_TOTP -> users.setTotp(command.getSetTotp());
+      case RENEW_SESSIONS -> sessions.renew(timeMs, command.getRenewSessions());
+      case ADD_PAYMENT_METHOD -> paymentMethods.add(command.getAddPaymentMethod());
+      case REMOVE_PAYMENT_METHOD -> paymentMethods.remove(command.getRemovePaymentMethod());
+      case APPEND_EVENTS -> journal.append(timeMs, command.getAppendEvents());
+      case DELETE_EVENTS -> journal.delete(timeMs, command.getDeleteEvents());
+      case SAVE_SNAPSHOT -> journal.save(command.getSaveSnapshot());
+      case DELETE_SNAPSHOTS -> journal.delete(timeMs, command.getDeleteSnapshots());
+      case CREATE_TICKET_KEY -> ticketKeys.create(command.getCreateTicketKey());
+      case ROTATE_TICKET_KEY -> ticketKeys.rotate(timeMs, command.getRotateTicketKey());
+      case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
+    };
+  }
+
+  private DirectoryResult setPassword(long timeMs, SetPassword command) {
+    var result = users.setPassword(timeMs, command);
+    if (result.hasDone()) {
+      sessions.endAll(command.getUserId(), command.getKeptSessionId());
+    }
+    return result;
+  }
+
+  private DirectoryResult updateUser(UpdateUser command) {
+    var before = users.find(command.getUserId());
+    var result = users.update(command);
+    if (result.hasDone()
+        && UserTable.needsNewLogin(
+            before.orElseThrow(), users.find(command.getUserId()).orElseThrow())) {
+      sessions.endAll(command.getUserId(), "");
+    }
+    return result;
+  }
+
+  private DirectoryResult eraseUser(EraseUser command) {
+    var result = users.erase(command);
+    if (result.hasDone()) {
+      sessions.endAll(command.getUserId(), "");
+      paymentMethods.removeAll(command.getUserId());
+    }
+    return result;
+  }
+
+  @Override
+  public void clusterVersion(int version) {
+    clusterVersion = version;
+    if (version >= ClusterVersion.V3) {
+      journal.limitExpiring();
+    }
+  }
+
+  @Override
+  public OptionalLong nextDeadlineMs() {
+    return Stream.of(
+            sessions.nextExpiryMs(),
+            users.nextLockoutEndMs(),
+            journal.nextExpiryMs(),
+            ticketKeys.nextExpiryMs())
+        .flatMapToLong(OptionalLong::stream)
+        .min();
+  }
+
+  @Override
+  public AccountDirectoryView view() {
+    return view;
+  }
+
+  /**
+   * See {@code directory_snapshot.proto}. The tables copy their references now; the pieces are
+   * serialized lazily, possibly on another thread.
+   */
+  @Override
+  public Iterator<Bytes> snapshot() {
+    var clock =
+        DirectoryClock.newBuilder()
+            .setRevision(revision)
+            .setTimeMillis(timeMs)
+            .setNextSessionNumber(sessions.nextNumber());
+    return Stream.of(
+            Stream.of(DirectorySnapshotPiece.newBuilder().setClock(clock).build()),
+            users.snapshot(),
+            sessions.snapshot(),
+            paymentMethods.snapshot(),
+            journal.snapshot(),
+            ticketKeys.snapshot())
+        .reduce(Stream.empty(), Stream::concat)
+        .map(piece -> Bytes.wrap(piece.toByteArray()))
+        .iterator();
+  }
+
+  @Override
+  public void restore(Iterator<Bytes> pieces) {
+    users.clear();
+    sessions.clear();
+    paymentMethods.clear();
+    journal.clear();
+    ticketKeys.clear();
+    var clock = DirectoryClock.getDefaultInstance();
+    while (pieces.hasNext()) {
+      var piece = parse(pieces.next());
+      switch (piece.getPieceCase()) {
+        case CLOCK -> clock = piece.getClock();
+        case USER -> users.restore(piece.getUser());
+        case SESSION -> sessions.restore(piece.getSession());
+        case PAYMENT_METHOD -> paymentMethods.put(piece.getPaymentMethod());
+        case JOURNAL_ROW -> journal.restore(piece.getJournalRow());
+        case JOURNAL_EVENT -> journal.restore(piece.getJournalEvent());
+        case JOURNAL_SNAPSHOT -> journal.restore(piece.getJournalSnapshot());
+        case JOURNAL_PENDING -> journal.restore(piece.getJournalPending());
+        case JOURNAL_EMPTY -> journal.restore(piece.getJournalEmpty());
+        case TICKET_KEY -> ticketKeys.restore(piece.getTicketKey());
+        case OLD_TICKET_KEY -> ticketKeys.restore(piece.getOldTicketKey());
+        case PIECE_NOT_SET ->
+            throw new IllegalArgumentException("an empty piece of a directory snapshot");
+      }
+    }
+    sessions.rebuildIndexes(clock.getNextSessionNumber());
+    revision = clock.getRevision();
+    timeMs = clock.getTimeMillis();
+  }
+
+  private static DirectorySnapshotPiece parse(Bytes piece) {
+    try {
+      return UnknownFieldCheck.requireKnown(
+          "a snapshot of the directory", DirectorySnapshotPiece.parseFrom(piece.unsafeArray()));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("not a piece of a directory snapshot", e);
+    }
+  }
+
+  @Override
+  public Bytes digest() {
+    var digest = new StateDigest().add(revision).add(timeMs);
+    users.digest(digest, clusterVersion);
+    sessions.digest(digest, clusterVersion);
+    paymentMethods.digest(digest);
+    journal.digest(digest);
+    ticketKeys.digest(digest);
+    return digest.finish();
+  }
+
+  private final class View implements AccountDirectoryView {
+    @Override
+    public long revision() {
+      return revision;
+    }
+
+    @Override
+    public long timeMs() {
+      return timeMs;
+    }
+
+    @Override
+    public int userCount() {
+      return users.count();
+    }
+
+    @Override
+    public Optional<User> user(String userId) {
+      return users.find(userId);
+    }
+
+    @Override
+    public Optional<User> userByEmail(String email) {
+      return users.findByEmail(email);
+    }
+
+    @Override
+    public Stream<User> usersAfter(String userId) {
+      return users.after(userId);
+    }
+
+    @Override
+    public boolean hasOperator() {
+      return users.hasOperator();
+    }
+
+    @Override
+    public Optional<Session> session(Bytes tokenSha256) {
+      return sessions.find(tokenSha256);
+    }
+
+    @Override
+    public List<Session> sessionsOf(String userId) {
+      return sessions.sessionsOf(userId);
+    }
+
+    @Override
+    public Optional<PaymentMethod> paymentMethod(String paymentMethodId) {
+      return paymentMethods.find(paymentMethodId);
+    }
+
+    @Override
+    public List<PaymentMethod> paymentMethodsOf(String userId) {
+      return paymentMethods.methodsOf(userId);
+    }
+
+    @Override
+    public JournalView journal() {
+      return journal;
+    }
+
+    @Override
+    public Optional<TicketKeys> ticketKeys() {
+      return ticketKeys.keys();
+    }
+
+    @Override
+    public Map<String, Integer> tableSizes() {
+      return Map.of(
+          "accounts", users.count(),
+          "sessions", sessions.count(),
+          "journal", journal.rowCount());
+    }
+  }
+}

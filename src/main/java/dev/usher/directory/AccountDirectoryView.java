@@ -1,0 +1,218 @@
+package dev.usher.directory;
+
+import dev.usher.directory.proto.AccountState;
+import dev.usher.directory.proto.JournalEvent;
+import dev.usher.directory.proto.JournalSnapshot;
+import dev.usher.raft.Bytes;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Read access to the live state of the system group. Use it only inside a query of a {@code
+ * Replica}; the returned values are immutable and may be kept.
+ */
+public interface AccountDirectoryView {
+  long revision();
+
+  /** Log time in milliseconds since 1970. */
+  long timeMs();
+
+  int userCount();
+
+  Optional<User> user(String userId);
+
+  /**
+   * @param email in lower case
+   */
+  Optional<User> userByEmail(String email);
+
+  /** Accounts by id, after the given one; all for an empty id. Do not keep the stream. */
+  Stream<User> usersAfter(String userId);
+
+  /** Whether an account with the role OPERATOR exists that is not disabled. */
+  boolean hasOperator();
+
+  /** A session that has neither ended nor been deleted. */
+  Optional<Session> session(Bytes tokenSha256);
+
+  /** A user's sessions, the oldest first. */
+  List<Session> sessionsOf(String userId);
+
+  Optional<PaymentMethod> paymentMethod(String paymentMethodId);
+
+  default boolean ownsPaymentMethod(String userId, String paymentMethodId) {
+    return paymentMethod(paymentMethodId).filter(m -> m.userId().equals(userId)).isPresent();
+  }
+
+  /** A user's payment methods, by id. */
+  List<PaymentMethod> paymentMethodsOf(String userId);
+
+  JournalView journal();
+
+  /** The keys that sign the codes of tickets. */
+  Optional<TicketKeys> ticketKeys();
+
+  /** Number of rows by table, for metrics. */
+  Map<String, Integer> tableSizes();
+
+  /**
+   * @param passwordHash Argon2id, encoded
+   * @param roles names without the prefix, for example CUSTOMER
+   * @param loginFailures always 0 from {@code ClusterVersion.V3} on
+   * @param lockedUntilMs log time before which no login succeeds; 0 when not locked
+   */
+  record User(
+      String userId,
+      String email,
+      String displayName,
+      String passwordHash,
+      Set<String> roles,
+      long createTimeMs,
+      int loginFailures,
+      long lockedUntilMs,
+      AccountState account) {
+    User withPasswordHash(String hash) {
+      return new User(
+          userId,
+          email,
+          displayName,
+          hash,
+          roles,
+          createTimeMs,
+          loginFailures,
+          lockedUntilMs,
+          account);
+    }
+
+    User withRoles(Set<String> newRoles) {
+      return new User(
+          userId,
+          email,
+          displayName,
+          passwordHash,
+          newRoles,
+          createTimeMs,
+          loginFailures,
+          lockedUntilMs,
+          account);
+    }
+
+    User withFailures(int failures, long untilMs) {
+      return new User(
+          userId,
+          email,
+          displayName,
+          passwordHash,
+          roles,
+          createTimeMs,
+          failures,
+          untilMs,
+          account);
+    }
+
+    User withAccount(AccountState.Builder changed) {
+      return new User(
+          userId,
+          email,
+          displayName,
+          passwordHash,
+          roles,
+          createTimeMs,
+          loginFailures,
+          lockedUntilMs,
+          changed.build());
+    }
+
+    @Override
+    public String toString() {
+      return "User[" + userId + "]";
+    }
+  }
+
+  /**
+   * @param expireTimeMs end of the session, regardless of use
+   * @param idleLifetimeMs the session also ends this long after its last use; 0 for never
+   */
+  record Session(
+      String sessionId,
+      String userId,
+      long createTimeMs,
+      long expireTimeMs,
+      long idleLifetimeMs,
+      long lastUseMs) {
+    long endMs() {
+      return idleLifetimeMs == 0
+          ? expireTimeMs
+          : Math.min(expireTimeMs, lastUseMs + idleLifetimeMs);
+    }
+  }
+
+  /**
+   * @param expMonth 1 to 12, or 0 when unknown
+   * @param expYear four digits, or 0 when unknown
+   */
+  record PaymentMethod(
+      String paymentMethodId,
+      String userId,
+      String brand,
+      String last4,
+      int expMonth,
+      int expYear) {}
+
+  /**
+   * Private keys: Ed25519, 32 bytes. Must not be logged.
+   *
+   * @param signing signs tickets now
+   * @param old replaced keys whose tickets are still valid
+   */
+  record TicketKeys(Bytes signing, List<OldKey> old) {
+    public record OldKey(Bytes privateKey, long expireTimeMs) {}
+
+    @Override
+    public String toString() {
+      return "TicketKeys[old=" + old.size() + "]";
+    }
+  }
+
+  /** Events and snapshots of persistent actors. Live, as {@link AccountDirectoryView} is. */
+  interface JournalView {
+    /**
+     * A page of an actor's events in the order of their sequence numbers.
+     *
+     * @param from first sequence number, inclusive
+     * @param to last sequence number, inclusive
+     * @param limit maximum number of events
+     * @param maxBytes maximum size of the page; a larger event is returned alone
+     */
+    List<JournalEvent> events(String persistenceId, long from, long to, int limit, int maxBytes);
+
+    /** The highest sequence number that the actor used; 0 when it is not in the journal. */
+    long highestSequenceNumber(String persistenceId);
+
+    /** The snapshot with the highest sequence number within all four bounds, inclusive. */
+    Optional<JournalSnapshot> snapshot(
+        String persistenceId,
+        long minSequenceNumber,
+        long maxSequenceNumber,
+        long minTimestamp,
+        long maxTimestamp);
+
+    /**
+     * Actors with events that do not expire, ordered by the time of their last write.
+     *
+     * @param prefix of the persistence ids
+     */
+    List<PendingActor> pendingActors(String prefix, int limit);
+
+    /**
+     * @param tags of the actor's last event
+     */
+    record PendingActor(String persistenceId, List<String> tags) {}
+
+    /** Memory for actors with events or snapshots. */
+    long bytes();
+  }
+}

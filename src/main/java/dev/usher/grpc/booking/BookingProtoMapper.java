@@ -1,0 +1,163 @@
+package dev.usher.grpc.booking;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.booking.v1.SeatMap;
+import dev.usher.api.booking.v1.SeatMapChange;
+import dev.usher.api.booking.v1.Ticket;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.TicketRedemption;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Converts seats, holds and bookings to messages of the public API. */
+final class BookingProtoMapper {
+  private BookingProtoMapper() {}
+
+  static Seat seat(String eventId, String currency, SeatGroupView.Seat seat) {
+    return Seat.newBuilder()
+        .setName(ResourceNames.seat(eventId, seat.seatId()))
+        .setState(
+            switch (seat.state()) {
+              case FREE -> Seat.State.STATE_FREE;
+              case HELD -> Seat.State.STATE_HELD;
+              case BOOKED -> Seat.State.STATE_BOOKED;
+            })
+        .setSection(seat.section())
+        .setRow(seat.row())
+        .setNumber(seat.number())
+        .setCategory(seat.category())
+        .setPrice(MoneyCodec.toProto(seat.priceMinor(), currency))
+        .setX(seat.x())
+        .setY(seat.y())
+        .setAccessValue(seat.access().getNumber())
+        .build();
+  }
+
+  static SeatMap map(SeatGroupView.SeatMap map) {
+    return SeatMap.newBuilder()
+        .setSeatingPlan(ResourceNames.seatingPlan(map.planId()))
+        .setHeld(ByteString.copyFrom(map.held().toByteArray()))
+        .setBooked(ByteString.copyFrom(map.booked().toByteArray()))
+        .build();
+  }
+
+  static SeatMapChange mapChange(List<SeatGroupView.Seat> changed) {
+    var change = SeatMapChange.newBuilder();
+    for (var seat : changed) {
+      switch (seat.state()) {
+        case FREE -> change.addFree(seat.position());
+        case HELD -> change.addHeld(seat.position());
+        case BOOKED -> change.addBooked(seat.position());
+      }
+    }
+    return change.build();
+  }
+
+  static Hold hold(HoldRecord hold) {
+    var message =
+        Hold.newBuilder()
+            .setName(ResourceNames.hold(hold.getEventId(), hold.getHoldId()))
+            .setTotal(MoneyCodec.toProto(hold.getTotalMinor(), hold.getCurrency()))
+            .setExpireTime(Timestamps.fromMillis(hold.getExpireTimeMillis()))
+            .setRevision(hold.getRevision())
+            .setAdjacent(hold.getAdjacent());
+    hold.getSeatIdsList()
+        .forEach(id -> message.addSeats(ResourceNames.seat(hold.getEventId(), id)));
+    return message.build();
+  }
+
+  /** Empty for records of bookings that never had seats: refused or fenced. */
+  static Optional<Booking> booking(BookingRecord record) {
+    return state(record.getState()).map(state -> booking(record, state));
+  }
+
+  /** A booking whose payment has no known outcome yet. */
+  static Booking paymentUnknown(String eventId, String bookingId, String userId) {
+    return Booking.newBuilder()
+        .setName(ResourceNames.booking(eventId, bookingId))
+        .setState(Booking.State.STATE_PAYMENT_UNKNOWN)
+        .setUser(ResourceNames.user(userId))
+        .build();
+  }
+
+  /** A booking that waits for the buyer's 3-D Secure authentication. */
+  static Booking authorizing(BookingCoordinator.Authorizing booking, String userId) {
+    return Booking.newBuilder()
+        .setName(ResourceNames.booking(booking.eventId(), booking.bookingId()))
+        .setState(Booking.State.STATE_AUTHORIZING)
+        .setUser(ResourceNames.user(userId))
+        .setNextActionUri(booking.nextActionUri())
+        .build();
+  }
+
+  private static Optional<Booking.State> state(BookingRecord.State state) {
+    return switch (state) {
+      case STATE_COMMITTED -> Optional.of(Booking.State.STATE_COMMITTED);
+      case STATE_CONFIRMED -> Optional.of(Booking.State.STATE_CONFIRMED);
+      case STATE_CANCELLED -> Optional.of(Booking.State.STATE_CANCELLED);
+      case STATE_RELEASED -> Optional.of(Booking.State.STATE_PAYMENT_FAILED);
+      case STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
+  }
+
+  private static Booking booking(BookingRecord record, Booking.State state) {
+    var eventId = record.getEventId();
+    var currency = record.getCurrency();
+    var message =
+        Booking.newBuilder()
+            .setName(ResourceNames.booking(eventId, record.getBookingId()))
+            .setState(state)
+            .setUser(ResourceNames.user(record.getUserId()))
+            .setTotal(MoneyCodec.toProto(record.getTotalMinor(), currency))
+            .setCaptured(MoneyCodec.toProto(record.getCapturedMinor(), currency))
+            .setRefunded(MoneyCodec.toProto(record.getRefundedMinor(), currency))
+            .setPayment(
+                record.getPaymentId().isEmpty() ? "" : ResourceNames.payment(record.getPaymentId()))
+            .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
+            .setRevision(record.getRevision());
+    record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
+    if (state == Booking.State.STATE_CONFIRMED) {
+      message.addAllTickets(tickets(record));
+    }
+    if (state == Booking.State.STATE_CANCELLED && record.getStaffActionsCount() > 0) {
+      message.setCancelReason(record.getStaffActions(0).getReason());
+    }
+    return message.build();
+  }
+
+  private static List<Ticket> tickets(BookingRecord record) {
+    Map<String, TicketRedemption> redeemed = new HashMap<>();
+    record
+        .getRedemptionsList()
+        .forEach(redemption -> redeemed.put(redemption.getSeatId(), redemption));
+    return record.getSeatIdsList().stream()
+        .map(
+            seatId -> {
+              var name = ResourceNames.ticket(record.getEventId(), record.getBookingId(), seatId);
+              var redemption = redeemed.get(seatId);
+              return redemption == null
+                  ? Ticket.newBuilder().setName(name).build()
+                  : ticket(name, redemption);
+            })
+        .toList();
+  }
+
+  static Ticket ticket(String name, TicketRedemption redemption) {
+    return Ticket.newBuilder()
+        .setName(name)
+        .setRedeemTime(Timestamps.fromMillis(redemption.getTimeMillis()))
+        .setRevision(redemption.getRevision())
+        .build();
+  }
+}

@@ -1,0 +1,225 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.CancelBookingRequest;
+import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.ListBookingsRequest;
+import dev.usher.api.booking.v1.ListBookingsResponse;
+import dev.usher.auth.Role;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ErrorReason;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.BookingRecord;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
+
+/** Creates, cancels and reads bookings. */
+public final class BookingRpcHandler {
+  private static final int DEFAULT_PAGE_SIZE = 50;
+  private static final int MAX_PAGE_SIZE = 500;
+
+  /** Oldest first: new bookings come at the end, so page tokens stay valid. */
+  private static final Comparator<BookingRecord> BY_CREATION =
+      Comparator.comparingLong(BookingRecord::getCreateTimeMillis)
+          .thenComparing(BookingRecord::getBookingId);
+
+  private final BookingCoordinator bookings;
+  private final SeatGroups seats;
+  private final TicketCodeService ticketCodes;
+  private final RequestIds requestIds;
+
+  public BookingRpcHandler(
+      BookingCoordinator bookings,
+      SeatGroups seats,
+      TicketCodeService ticketCodes,
+      RequestIds requestIds) {
+    this.bookings = bookings;
+    this.seats = seats;
+    this.ticketCodes = ticketCodes;
+    this.requestIds = requestIds;
+  }
+
+  CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
+    var order = parseOrder(in, call);
+    return bookings
+        .book(order, call.timeout())
+        .thenApply(result -> toBooking(result, call.userId()))
+        .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
+  }
+
+  private static BookingCoordinator.BookingRequest parseOrder(
+      CreateBookingRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var names = in.getBooking().getSeatsList();
+    if (in.getHold().isEmpty() == names.isEmpty()) {
+      violations.add("hold", "give either hold or booking.seats");
+    }
+    var seatIds =
+        names.isEmpty()
+            ? List.<String>of()
+            : ResourceNames.parseSeats(names, eventId, "booking.seats", violations);
+    var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, violations);
+    // Required unless the total is 0, which the saga finds out.
+    var paymentMethod =
+        in.getPaymentMethod().isEmpty()
+            ? ""
+            : ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
+    var expected =
+        in.hasExpectedTotal()
+            ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", violations)
+            : Optional.<MoneyCodec.Amount>empty();
+    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    var waitFor = parseWaitFor(in.getWaitFor(), violations);
+    violations.check();
+    return new BookingCoordinator.BookingRequest(
+        call.principal(),
+        requestId,
+        eventId,
+        seatIds,
+        holdId,
+        paymentMethod,
+        expected.map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
+        expected.map(MoneyCodec.Amount::currency).orElse(""),
+        in.getInteractive(),
+        waitFor);
+  }
+
+  private static BookingRecord.State parseWaitFor(Booking.State state, Violations violations) {
+    if (state == Booking.State.STATE_COMMITTED) {
+      return BookingRecord.State.STATE_COMMITTED;
+    }
+    if (state != Booking.State.STATE_CONFIRMED && state != Booking.State.STATE_UNSPECIFIED) {
+      violations.add("wait_for", "must be STATE_COMMITTED or STATE_CONFIRMED");
+    }
+    return BookingRecord.State.STATE_CONFIRMED;
+  }
+
+  private static String parseHold(String hold, String eventId, Violations violations) {
+    var name = ResourceNames.parseEventResource(hold, "holds", "hold", violations);
+    if (!name.eventId().isEmpty() && !name.eventId().equals(eventId)) {
+      violations.add("hold", "must be a hold of " + ResourceNames.event(eventId));
+    }
+    return name.id();
+  }
+
+  CompletionStage<Booking> cancel(CancelBookingRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.limited("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    if (in.getReason().isBlank() && !call.has(Role.CUSTOMER)) {
+      violations.add("reason", "required to cancel the booking of a customer");
+    }
+    violations.check();
+    if (!in.getReason().isBlank() && !isStaff(call)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Only box office and finance give a reason; leave it out to cancel your own booking.",
+          Map.of("roles", "BOX_OFFICE,FINANCE"));
+    }
+    var cancellation =
+        new BookingCoordinator.CancellationRequest(
+            call.principal(), requestId, name.eventId(), name.id(), in.getReason().strip());
+    return bookings
+        .cancel(cancellation, call.timeout())
+        .thenApply(result -> toBooking(result, call.userId()));
+  }
+
+  private static boolean isStaff(CallContext call) {
+    return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
+  }
+
+  private static Booking toBooking(BookingCoordinator.Result result, String userId) {
+    return switch (result) {
+      case BookingCoordinator.Booked booked ->
+          BookingProtoMapper.booking(booked.booking())
+              .orElseThrow(
+                  () ->
+                      new IllegalStateException(
+                          "unexpected state of a new booking: " + booked.booking().getState()));
+      case BookingCoordinator.Refused refused -> throw ApiErrors.refusal(refused.refusal());
+      case BookingCoordinator.PaymentUnknown unknown ->
+          BookingProtoMapper.paymentUnknown(unknown.eventId(), unknown.bookingId(), userId);
+      case BookingCoordinator.Authorizing authorizing ->
+          BookingProtoMapper.authorizing(authorizing, userId);
+      case BookingCoordinator.Unavailable unavailable ->
+          throw ApiErrors.ofReasonName(
+              unavailable.reason(), unavailable.message(), ApiErrors.RETRY_DELAY);
+    };
+  }
+
+  CompletionStage<Booking> get(GetBookingRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    violations.check();
+    return seats
+        .groupOf(name.eventId())
+        .read(view -> view.booking(name.eventId(), name.id()), call.timeout())
+        .thenApply(
+            booking ->
+                booking
+                    .filter(b -> b.getUserId().equals(call.userId()) || isStaff(call))
+                    .flatMap(BookingProtoMapper::booking)
+                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
+  }
+
+  CompletionStage<ListBookingsResponse> list(ListBookingsRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var scope = "ListBookings " + call.userId() + " " + eventId;
+    var pages = new Paginator(scope, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    violations.check();
+    return ownBookings(eventId, call).thenApply(all -> response(all, pages, window));
+  }
+
+  private CompletionStage<List<BookingRecord>> ownBookings(String eventId, CallContext call) {
+    var userId = call.userId();
+    return eventId.equals(ResourceNames.ANY)
+        ? seats.readAll(view -> view.bookingsOf(userId), BY_CREATION, call.timeout())
+        : seats
+            .groupOf(eventId)
+            .read(view -> view.bookingsOf(userId), call.timeout())
+            .thenApply(
+                all ->
+                    all.stream()
+                        .filter(booking -> booking.getEventId().equals(eventId))
+                        .sorted(BY_CREATION)
+                        .toList());
+  }
+
+  private static ListBookingsResponse response(
+      List<BookingRecord> all, Paginator pages, Paginator.Window window) {
+    var page =
+        pages.page(
+            all,
+            window,
+            booking -> position(booking).compareTo(window.after()) > 0,
+            BookingRpcHandler::position);
+    var response = ListBookingsResponse.newBuilder().setNextPageToken(page.nextToken());
+    page.items().stream()
+        .flatMap(booking -> BookingProtoMapper.booking(booking).stream())
+        .forEach(response::addBookings);
+    return response.build();
+  }
+
+  /** Sorts like the list: the time has a fixed width. */
+  private static String position(BookingRecord booking) {
+    return String.format("%016x", booking.getCreateTimeMillis()) + booking.getBookingId();
+  }
+}

@@ -1,0 +1,253 @@
+package dev.usher.grpc.booking;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.ListTicketKeysResponse;
+import dev.usher.api.booking.v1.RedeemTicketRequest;
+import dev.usher.api.booking.v1.RotateTicketKeyRequest;
+import dev.usher.api.booking.v1.TicketKey;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.CreateTicketKey;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.RotateTicketKey;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ErrorReason;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.ticket.TicketCode;
+import dev.usher.ticket.TicketSigner;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Signs and verifies the codes of tickets. The cluster's keys are in the directory, and the first
+ * one is created by the first call that needs it. There is none while some nodes are too old to
+ * support keys.
+ */
+public final class TicketCodeService {
+  private static final String REQUEST_KEY = "ticket-key";
+
+  /** Codes signed with a replaced key stay valid this long after the last event has begun. */
+  private static final Duration MAX_EVENT_DURATION = Duration.ofDays(7);
+
+  /**
+   * The keys of the directory as they are used here.
+   *
+   * @param published of all keys, the one that signs first
+   */
+  private record Keys(
+      AccountDirectoryView.TicketKeys source, TicketSigner signer, List<TicketKey> published) {
+    static Keys of(AccountDirectoryView.TicketKeys source) {
+      var signer = TicketSigner.of(source.signing().toArray());
+      var published = new ArrayList<TicketKey>();
+      published.add(publicKey(signer).build());
+      for (var old : source.old()) {
+        published.add(
+            publicKey(TicketSigner.of(old.privateKey().toArray()))
+                .setExpireTime(Timestamps.fromMillis(old.expireTimeMs()))
+                .build());
+      }
+      return new Keys(source, signer, List.copyOf(published));
+    }
+
+    private static TicketKey.Builder publicKey(TicketSigner signer) {
+      return TicketKey.newBuilder().setPublicKey(ByteString.copyFrom(signer.publicKey()));
+    }
+
+    TicketCode.Verification verify(String code) {
+      return TicketCode.verify(
+          code, published.stream().map(key -> key.getPublicKey().toByteArray()).toList());
+    }
+  }
+
+  private final AccountDirectoryClient directory;
+  private final SeatGroups seats;
+  private final RandomGenerator random;
+
+  /** Cached from the last read, to avoid deriving the public keys each time. */
+  private volatile @Nullable Keys known;
+
+  /**
+   * @param random cryptographically strong
+   */
+  public TicketCodeService(
+      AccountDirectoryClient directory, SeatGroups seats, RandomGenerator random) {
+    this.directory = directory;
+    this.seats = seats;
+    this.random = random;
+  }
+
+  /** Adds the codes to a booking's tickets. Leaves them out if the key cannot be read in time. */
+  CompletionStage<Booking> sign(Booking booking, Duration timeout) {
+    return booking.getTicketsCount() == 0
+        ? CompletableFuture.completedStage(booking)
+        : keys(timeout)
+            .exceptionally(noLeader -> Optional.empty())
+            .thenApply(keys -> keys.map(k -> sign(booking, k.signer())).orElse(booking));
+  }
+
+  private static Booking sign(Booking booking, TicketSigner signer) {
+    var signed = booking.toBuilder();
+    for (var ticket : signed.getTicketsBuilderList()) {
+      var ids =
+          ResourceNames.match(ticket.getName(), "events", "bookings", "tickets").orElseThrow();
+      ticket.setCode(new TicketCode(ids.get(0), ids.get(1), ids.get(2)).sign(signer));
+    }
+    return signed.build();
+  }
+
+  CompletionStage<ListTicketKeysResponse> list(Duration timeout) {
+    return keys(timeout).thenApply(TicketCodeService::response);
+  }
+
+  private static ListTicketKeysResponse response(Optional<Keys> keys) {
+    var response = ListTicketKeysResponse.newBuilder();
+    keys.ifPresent(found -> response.addAllTicketKeys(found.published()));
+    return response.build();
+  }
+
+  /**
+   * Replaces the signing key. Codes signed with the old key stay valid until all existing events
+   * are over, or expire now if old keys are revoked.
+   */
+  CompletionStage<ListTicketKeysResponse> rotate(
+      RotateTicketKeyRequest in, RequestIds requestIds, CallContext call) {
+    var violations = new Violations();
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    if (directory.replica().clusterVersion() < ClusterVersion.V3) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    var expireMs =
+        in.getRevokeOldKeys()
+            ? CompletableFuture.completedStage(0L)
+            : lastEventEndMs(call.timeout());
+    return expireMs
+        .thenCompose(
+            ms ->
+                directory.propose(
+                    RequestIds.idempotencyKey(call.userId(), "RotateTicketKey", requestId),
+                    Bytes.wrap(new byte[] {(byte) (in.getRevokeOldKeys() ? 1 : 0)}),
+                    DirectoryCommand.newBuilder()
+                        .setRotateTicketKey(
+                            RotateTicketKey.newBuilder()
+                                .setPrivateKey(newKey())
+                                .setOldKeyExpireTimeMillis(ms))
+                        .build(),
+                    call.timeout()))
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenCompose(rotated -> ApiErrors.readBack(newestKeys(call.timeout())))
+        .thenApply(TicketCodeService::response);
+  }
+
+  /** 0 if there are no events, and therefore no tickets. */
+  private CompletionStage<Long> lastEventEndMs(Duration timeout) {
+    return seats
+        .readAll(
+            view ->
+                view.events().stream()
+                    .map(SeatGroupView.Event::startTimeMs)
+                    .max(Comparator.naturalOrder())
+                    .stream()
+                    .toList(),
+            Comparator.<Long>reverseOrder(),
+            timeout)
+        .thenApply(
+            latest -> latest.isEmpty() ? 0L : latest.getFirst() + MAX_EVENT_DURATION.toMillis());
+  }
+
+  /** The ticket whose code is redeemed; fails if the code is not genuine. */
+  CompletionStage<ResourceNames.TicketResource> read(RedeemTicketRequest in, Duration timeout) {
+    return keys(timeout)
+        .thenCompose(
+            keys ->
+                verify(in, keys) instanceof TicketCode.Forged
+                    // Or signed with a key that has not arrived at this node yet.
+                    ? newestKeys(timeout).thenApply(newest -> verify(in, newest))
+                    : CompletableFuture.completedStage(verify(in, keys)))
+        .thenApply(
+            verification ->
+                switch (verification) {
+                  case TicketCode.Genuine(var ticket) ->
+                      new ResourceNames.TicketResource(
+                          ticket.eventId(), ticket.bookingId(), ticket.seatId());
+                  case TicketCode.Forged forged ->
+                      throw ApiErrors.of(
+                          ErrorReason.TICKET_FORGED,
+                          "This code was not issued here, or was revoked: its signature is wrong.",
+                          Map.of());
+                  case TicketCode.Unreadable unreadable ->
+                      throw ApiErrors.invalidField(
+                          ErrorReason.FIELD_INVALID,
+                          "code",
+                          "is not a complete ticket code; scan it again");
+                });
+  }
+
+  private static TicketCode.Verification verify(RedeemTicketRequest in, Optional<Keys> keys) {
+    return keys.map(found -> found.verify(in.getCode()))
+        .orElseGet(() -> TicketCode.verify(in.getCode(), List.of()));
+  }
+
+  /** The keys in this node's replica. Creates the first key if there is none. */
+  private CompletionStage<Optional<Keys>> keys(Duration timeout) {
+    return directory
+        .replica()
+        .readStale(AccountDirectoryView::ticketKeys)
+        .thenCompose(
+            found ->
+                found.isPresent() || directory.replica().clusterVersion() < ClusterVersion.V3
+                    ? CompletableFuture.completedStage(found.map(this::remember))
+                    : create(timeout));
+  }
+
+  private CompletionStage<Optional<Keys>> create(Duration timeout) {
+    return directory
+        .propose(
+            REQUEST_KEY,
+            Bytes.EMPTY,
+            DirectoryCommand.newBuilder()
+                .setCreateTicketKey(CreateTicketKey.newBuilder().setPrivateKey(newKey()))
+                .build(),
+            timeout)
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        // Another node may have created it first.
+        .thenCompose(created -> newestKeys(timeout));
+  }
+
+  private CompletionStage<Optional<Keys>> newestKeys(Duration timeout) {
+    return directory
+        .read(AccountDirectoryView::ticketKeys, timeout)
+        .thenApply(found -> found.map(this::remember));
+  }
+
+  private ByteString newKey() {
+    return ByteString.copyFrom(TicketSigner.generate(random).privateKey());
+  }
+
+  private Keys remember(AccountDirectoryView.TicketKeys source) {
+    var keys = known;
+    if (keys == null || !keys.source().equals(source)) {
+      keys = Keys.of(source);
+      known = keys;
+    }
+    return keys;
+  }
+}

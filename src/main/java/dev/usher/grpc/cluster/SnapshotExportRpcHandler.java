@@ -1,0 +1,98 @@
+package dev.usher.grpc.cluster;
+
+import dev.usher.api.cluster.v1.ExportSnapshotRequest;
+import dev.usher.api.cluster.v1.ExportSnapshotResponse;
+import dev.usher.backup.SnapshotExportIterator;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.DrainControl;
+import dev.usher.grpc.ErrorReason;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.Violations;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.GroupUnavailableException;
+import dev.usher.replica.cluster.ClusterControl;
+import dev.usher.replica.statemachine.StateExport;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.BackpressureTimeoutException;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * Serves ExportSnapshot. An export keeps the exported state in memory until the client has read it,
+ * so their number is limited, and one that is not read for 60 s is cancelled.
+ */
+public final class SnapshotExportRpcHandler {
+  static final int MAX_EXPORTS = 2;
+
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+
+  private final ClusterControl cluster;
+  private final DrainControl drainControl;
+  private final Semaphore permits = new Semaphore(MAX_EXPORTS);
+
+  public SnapshotExportRpcHandler(ClusterControl cluster, DrainControl drainControl) {
+    this.cluster = cluster;
+    this.drainControl = drainControl;
+  }
+
+  Source<ExportSnapshotResponse, NotUsed> export(ExportSnapshotRequest in, CallContext call) {
+    var violations = new Violations();
+    var group = ClusterGrpcService.parseGroup(in.getGroup(), violations);
+    violations.check();
+    return Source.lazySource(() -> open(group.orElseThrow(), call))
+        .mapMaterializedValue(inner -> NotUsed.getInstance())
+        .via(drainControl.untilShutdown());
+  }
+
+  private Source<ExportSnapshotResponse, NotUsed> open(GroupId group, CallContext call) {
+    if (!permits.tryAcquire()) {
+      return Source.failed(
+          ApiErrors.of(
+              ErrorReason.OVERLOADED,
+              "This node is already exporting "
+                  + MAX_EXPORTS
+                  + " snapshots. Use another node, or try again later."));
+    }
+    return Source.completionStage(state(group, call))
+        .flatMapConcat(
+            state -> Source.fromIterator(() -> new SnapshotExportIterator(cluster.name(), state)))
+        .backpressureTimeout(READ_TIMEOUT)
+        .mapError(
+            BackpressureTimeoutException.class,
+            late ->
+                ApiErrors.of(
+                    ErrorReason.CALL_CANCELLED,
+                    "The client read nothing for "
+                        + READ_TIMEOUT.toSeconds()
+                        + " s. Start the export again."))
+        .watchTermination(
+            (used, end) -> {
+              end.whenComplete((done, failure) -> permits.release());
+              return used;
+            });
+  }
+
+  private CompletionStage<StateExport> state(GroupId group, CallContext call) {
+    return cluster
+        .status()
+        .thenCompose(
+            nodes -> {
+              ClusterGrpcService.requireKnown(nodes, group, Optional.empty());
+              return cluster.export(group, call.timeout());
+            })
+        .exceptionally(
+            failure -> {
+              var cause = ExceptionMapper.unwrap(failure);
+              throw cause instanceof GroupUnavailableException
+                  ? ApiErrors.noLeader(Optional.empty())
+                  : cause instanceof ApiErrors.CallException error
+                      ? error
+                      : new CompletionException(cause);
+            });
+  }
+}

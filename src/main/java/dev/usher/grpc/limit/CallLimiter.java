@@ -1,0 +1,310 @@
+package dev.usher.grpc.limit;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.usher.api.auth.v1.AuthService;
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.chatbot.v1.ChatbotService;
+import dev.usher.api.payment.v1.PaymentService;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.io.Inet;
+
+/**
+ * Decides whether a caller may make another call, open another stream or send more bytes. Requests
+ * are counted by address before anything is done for them, and by account once the session is
+ * checked. Thread-safe.
+ */
+public final class CallLimiter {
+  /**
+   * A call that is not served.
+   *
+   * @param message what was exceeded, as a sentence
+   */
+  public record Refusal(String message, Duration retryAfter) {}
+
+  /** Each costs a password hash, 0.1 s of CPU time. */
+  private static final Set<String> LOGINS =
+      Set.of(
+          AuthService.name + "/ChangePassword",
+          AuthService.name + "/CreateSession",
+          AuthService.name + "/CreateUser");
+
+  private static final String CREATE_VENUE = CatalogService.name + "/CreateVenue";
+  private static final String SEND_MESSAGE = ChatbotService.name + "/SendMessage";
+
+  /** Each is a request to the payment provider, whose rate limit is shared by all buyers. */
+  private static final Set<String> PROVIDER_CALLS =
+      Set.of(
+          BookingService.name + "/CreateBooking",
+          PaymentService.name + "/CreatePaymentMethod",
+          PaymentService.name + "/GetPayment",
+          PaymentService.name + "/ListPayments");
+
+  private static final int MAX_MESSAGE_BYTES = 64 << 10;
+
+  /** A seating plan of 4 MiB and the other fields. */
+  private static final int MAX_VENUE_BYTES = (4 << 20) + MAX_MESSAGE_BYTES;
+
+  /** How long an idle conversation is kept. */
+  private static final Duration CONVERSATION_LIFETIME = Duration.ofHours(1);
+
+  /** A response counts as one more request per chunk of this size. */
+  private static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
+
+  /** One address may use one of this many shares of the memory for incomplete requests. */
+  private static final int REQUEST_MEMORY_SHARES = 4;
+
+  private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
+
+  private final LimitSettings settings;
+  private final TrustedNetworks trusted;
+  private final RateLimiter requestsByAddress;
+  private final RateLimiter requestsByAccount;
+  private final RateLimiter logins;
+  private final RateLimiter payments;
+  private final RateLimiter messages;
+  private final RateLimiter conversations;
+  private final Cache<String, Boolean> knownConversations;
+  private final ConnectionLimiter connections;
+  private final FloodGuard floods;
+  private final PerCallerSerialQueue turns;
+  private final InUse calls = new InUse();
+  private final InUse streams = new InUse();
+  private final InUse requestBytesByAddress = new InUse();
+  private final AtomicLong requestBytes = new AtomicLong();
+
+  /**
+   * @param nanoTime monotonic
+   */
+  public CallLimiter(LimitSettings settings, LongSupplier nanoTime) {
+    this.settings = settings;
+    this.trusted = TrustedNetworks.parse(settings.trustedNetworks());
+    this.requestsByAddress = new RateLimiter(settings.requestsPerAddress(), nanoTime);
+    this.requestsByAccount = new RateLimiter(settings.requestsPerAccount(), nanoTime);
+    this.logins = new RateLimiter(settings.loginsPerAddress(), nanoTime);
+    this.payments = new RateLimiter(settings.paymentsPerAccount(), nanoTime);
+    this.messages = new RateLimiter(settings.messagesPerAccount(), nanoTime);
+    this.conversations = new RateLimiter(settings.conversationsPerAccount(), nanoTime);
+    this.connections =
+        new ConnectionLimiter(trusted, settings.connectionsPerAddress(), this::countConnection);
+    this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
+    this.turns = new PerCallerSerialQueue(settings.callsPerAddress());
+    this.knownConversations =
+        Caffeine.newBuilder()
+            .maximumSize(RateLimiter.MAX_CALLERS)
+            .expireAfterAccess(CONVERSATION_LIFETIME)
+            .ticker(nanoTime::getAsLong)
+            .executor(Runnable::run)
+            .build();
+  }
+
+  /** Where a request comes from. */
+  public ClientAddress clientOf(HttpRequest request) {
+    return trusted.clientOf(request);
+  }
+
+  /** To be set on the client port. */
+  public Inet.SocketOption connectionLimit() {
+    return connections;
+  }
+
+  private boolean countConnection(String network) {
+    floods.count(network, FloodGuard.CONNECTION_POINTS);
+    return floods.remainingBlock(network).isZero();
+  }
+
+  /**
+   * Counts a request of any kind towards a {@linkplain FloodGuard block} of its address.
+   *
+   * @return whether the address is {@linkplain FloodGuard#isBusy busy}
+   */
+  public boolean received(HttpRequest request) {
+    var client = clientOf(request);
+    if (!client.isLimited()) {
+      return false;
+    }
+    // Other bodies are counted as they arrive.
+    long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
+    floods.count(
+        client.network(), FloodGuard.REQUEST_POINTS + bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
+    return floods.isBusy(client.network());
+  }
+
+  /** Counts a call by the address that it comes from. Empty if it may be made. */
+  public Optional<Refusal> countCall(String method, ClientAddress client) {
+    if (!client.isLimited()) {
+      return Optional.empty();
+    }
+    var network = client.network();
+    // Behind a proxy, a blocked address has no connection that could be closed.
+    var block = floods.remainingBlock(network);
+    var wait = block.isZero() ? requestsByAddress.count(network) : block;
+    if (wait.isZero() && LOGINS.contains(method)) {
+      return refusal(network, logins.count(network), "logins and new accounts");
+    }
+    return refusal(network, wait, "requests");
+  }
+
+  /** Empty if a limited client may start a call. It is in progress until {@link #endCall}. */
+  public Optional<Refusal> startCall(ClientAddress client) {
+    return calls.take(client.network(), 1, settings.callsPerAddress())
+        ? Optional.empty()
+        : refusal(client.network(), BUSY_RETRY_DELAY, "concurrent calls");
+  }
+
+  public void endCall(ClientAddress client) {
+    calls.release(client.network(), 1);
+  }
+
+  /**
+   * Completes when this address's earlier expensive calls have {@linkplain #endTurn ended}. Empty
+   * if too many are waiting.
+   */
+  public Optional<CompletionStage<?>> requestTurn(ClientAddress client) {
+    return turns.request(client.network());
+  }
+
+  /** Empty unless the address was blocked while it waited, or responses used up its limit. */
+  public Optional<Refusal> beginTurn(ClientAddress client) {
+    var network = client.network();
+    var block = floods.remainingBlock(network);
+    return refusal(
+        network, block.isZero() ? requestsByAddress.overdrawn(network) : block, "requests");
+  }
+
+  public void endTurn(ClientAddress client) {
+    turns.end(client.network());
+  }
+
+  /** Counts a response to a limited client, by its size before compression. */
+  public void countResponse(ClientAddress client, long responseBytes) {
+    requestsByAddress.charge(client.network(), responseBytes / RESPONSE_BYTES_PER_REQUEST);
+  }
+
+  /** Counts a call by its account. Empty if it may be made. */
+  public Optional<Refusal> countCall(String method, ClientAddress client, String userId) {
+    if (!client.isLimited()) {
+      return Optional.empty();
+    }
+    var wait = requestsByAccount.count(userId);
+    if (wait.isZero() && method.equals(SEND_MESSAGE)) {
+      return refusal(messages.count(userId), "messages of your account");
+    }
+    if (wait.isZero() && PROVIDER_CALLS.contains(method)) {
+      return refusal(payments.count(userId), "bookings and payments of your account");
+    }
+    return refusal(wait, "requests of your account");
+  }
+
+  /** Counts a conversation when its first message comes to this node. Empty if it is allowed. */
+  public Optional<Refusal> countConversation(
+      String conversation, ClientAddress client, String userId) {
+    if (!client.isLimited() || knownConversations.getIfPresent(conversation) != null) {
+      return Optional.empty();
+    }
+    var refusal = refusal(conversations.count(userId), "new conversations of your account");
+    if (refusal.isEmpty()) {
+      knownConversations.put(conversation, true);
+    }
+    return refusal;
+  }
+
+  private Optional<Refusal> refusal(String network, Duration wait, String what) {
+    if (wait.isZero()) {
+      return Optional.empty();
+    }
+    floods.count(network, FloodGuard.REFUSAL_POINTS);
+    return refusal(wait, what + " from your network");
+  }
+
+  private static Optional<Refusal> refusal(Duration wait, String what) {
+    if (wait.isZero()) {
+      return Optional.empty();
+    }
+    long seconds = wait.plusMillis(999).toSeconds();
+    return Optional.of(
+        new Refusal(
+            "Too many " + what + ". Nothing was done; try again in " + seconds + " s.", wait));
+  }
+
+  /**
+   * Counts a stream as open until it is {@linkplain #closeStream closed}.
+   *
+   * @param caller from {@link #streamCaller}
+   */
+  public boolean openStream(StreamCaller caller) {
+    return streams.take(caller.name(), 1, caller.maxStreams());
+  }
+
+  public void closeStream(StreamCaller caller) {
+    streams.release(caller.name(), 1);
+  }
+
+  /** The key under which a caller's streams are counted. */
+  public record StreamCaller(String name, int maxStreams) {}
+
+  /** An account, or the address of callers without one. */
+  public StreamCaller streamCaller(ClientAddress client, Optional<String> userId) {
+    if (!client.isLimited()) {
+      return new StreamCaller("", Integer.MAX_VALUE);
+    }
+    return userId
+        .map(id -> new StreamCaller("users/" + id, settings.streamsPerAccount()))
+        .orElseGet(() -> new StreamCaller(client.network(), settings.streamsPerAddress()));
+  }
+
+  /** Size of the largest request of a method. */
+  public static int maxMessageBytes(String method) {
+    return method.equals(CREATE_VENUE) ? MAX_VENUE_BYTES : MAX_MESSAGE_BYTES;
+  }
+
+  /** Counts bytes of a request that has not arrived completely. False if there are too many. */
+  public boolean holdBytes(ClientAddress client, long bytes) {
+    if (client.isLimited()) {
+      floods.count(client.network(), bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
+      long share = settings.requestBytes() / REQUEST_MEMORY_SHARES;
+      if (!requestBytesByAddress.take(client.network(), bytes, share)) {
+        return false;
+      }
+    }
+    if (requestBytes.addAndGet(bytes) <= settings.requestBytes()) {
+      return true;
+    }
+    releaseBytes(client, bytes);
+    return false;
+  }
+
+  public void releaseBytes(ClientAddress client, long bytes) {
+    if (client.isLimited()) {
+      requestBytesByAddress.release(client.network(), bytes);
+    }
+    requestBytes.addAndGet(-bytes);
+  }
+
+  /** Usage per caller. Callers with no usage are forgotten. */
+  private static final class InUse {
+    private final Map<String, Long> amounts = new ConcurrentHashMap<>();
+
+    boolean take(String caller, long amount, long max) {
+      if (amounts.merge(caller, amount, Long::sum) <= max) {
+        return true;
+      }
+      release(caller, amount);
+      return false;
+    }
+
+    void release(String caller, long amount) {
+      amounts.computeIfPresent(caller, (name, has) -> has == amount ? null : has - amount);
+    }
+  }
+}

@@ -1,0 +1,266 @@
+package dev.usher.grpc.payment;
+
+import dev.usher.api.payment.v1.CancelPaymentRequest;
+import dev.usher.api.payment.v1.CapturePaymentRequest;
+import dev.usher.api.payment.v1.CreatePaymentRequest;
+import dev.usher.api.payment.v1.CreateRefundRequest;
+import dev.usher.api.payment.v1.Payment;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ErrorReason;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.MoneyCodec.Amount;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.payment.PaymentClient;
+import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.PaymentProvider.AuthorizationRequest;
+import dev.usher.payment.PaymentProvider.SettlementOutcome;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Payments outside bookings. The payment of a booking is changed by its saga only, so that it
+ * always matches the booking's log entries; here such a change fails with PAYMENT_OF_BOOKING.
+ */
+public final class NonBookingPaymentRpcHandler {
+  private final PaymentClient payments;
+  private final AccountDirectoryClient directory;
+  private final InstantSource clock;
+
+  /**
+   * @param clock for the creation time of authorizations
+   */
+  public NonBookingPaymentRpcHandler(
+      PaymentClient payments, AccountDirectoryClient directory, InstantSource clock) {
+    this.payments = payments;
+    this.directory = directory;
+    this.clock = clock;
+  }
+
+  CompletionStage<Payment> create(CreatePaymentRequest in, CallContext call) {
+    var violations = new Violations();
+    var amount = parseAmount(in.getPayment().getAmount(), "payment.amount", violations);
+    var methodId =
+        ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
+    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    violations.check();
+    var id = HexFormat.of().formatHex(digest(call, requestId), 0, 16);
+    var authorization =
+        new AuthorizationRequest(
+            "",
+            "payment-" + id,
+            call.userId(),
+            1,
+            amount.minor(),
+            amount.currency(),
+            methodId,
+            true,
+            clock.millis(),
+            "");
+    return requireOwnedMethod(methodId, call)
+        .thenCompose(owned -> findExisting(authorization, call))
+        .thenCompose(
+            existing ->
+                existing.isEmpty()
+                    ? authorize(authorization, call)
+                    : CompletableFuture.completedFuture(
+                        repeatedResponse(existing.getFirst(), authorization)));
+  }
+
+  private CompletionStage<Boolean> requireOwnedMethod(String methodId, CallContext call) {
+    return directory
+        .read(view -> view.ownsPaymentMethod(call.userId(), methodId), call.timeout())
+        .thenApply(
+            owned -> {
+              if (!owned) {
+                throw ApiErrors.notFound(ResourceNames.paymentMethod(methodId));
+              }
+              return true;
+            });
+  }
+
+  /** The provider's idempotency keys expire, so a repeated request is looked up first. */
+  private CompletionStage<List<PaymentProvider.Payment>> findExisting(
+      AuthorizationRequest authorization, CallContext call) {
+    return payments
+        .withTimeout(call.timeout())
+        .findByBooking(authorization.bookingId())
+        .thenApply(PaymentGrpcService.PaymentMessages::requireFound);
+  }
+
+  private static Payment repeatedResponse(
+      PaymentProvider.Payment existing, AuthorizationRequest authorization) {
+    if (existing.amountMinor() != authorization.amountMinor()
+        || !existing.currency().equals(authorization.currency())) {
+      throw ApiErrors.invalidField(
+          ErrorReason.REQUEST_ID_REUSED,
+          "request_id",
+          "was used before with another amount; use a new id");
+    }
+    if (existing.state() == PaymentProvider.PaymentState.DECLINED) {
+      throw PaymentGrpcService.PaymentMessages.declined(
+          new PaymentProvider.Declined(
+              existing.declineCode().orElse("generic_decline"), "The card was declined."));
+    }
+    return PaymentGrpcService.PaymentMessages.of(existing);
+  }
+
+  private CompletionStage<Payment> authorize(AuthorizationRequest authorization, CallContext call) {
+    return payments
+        .withTimeout(call.timeout())
+        .authorize(authorization)
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case PaymentProvider.Authorized(var id) -> find(id, call);
+                  case PaymentProvider.RequiresAction(var id, var page) -> find(id, call);
+                  case PaymentProvider.Declined no ->
+                      throw PaymentGrpcService.PaymentMessages.declined(no);
+                  case PaymentProvider.RequestRejected no ->
+                      throw ApiErrors.invalidField(
+                          ErrorReason.FIELD_INVALID, "payment", no.message());
+                  case PaymentProvider.NotSent no -> throw ApiErrors.overloaded();
+                  case PaymentProvider.OutcomeUnknown none -> throw ApiErrors.outcomeUnknown();
+                })
+        .thenApply(PaymentGrpcService.PaymentMessages::of);
+  }
+
+  CompletionStage<Payment> capture(CapturePaymentRequest in, CallContext call) {
+    var violations = new Violations();
+    var id = ResourceNames.parse(in.getName(), "payments", "name", violations);
+    var part =
+        in.hasAmount()
+            ? Optional.of(parseAmount(in.getAmount(), "amount", violations))
+            : Optional.<Amount>empty();
+    violations.limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    violations.check();
+    return findStandalone(id, call)
+        .thenCompose(
+            payment -> {
+              part.ifPresent(amount -> requireWithin(amount, payment));
+              var minor = part.map(a -> OptionalLong.of(a.minor())).orElse(OptionalLong.empty());
+              return payments
+                  .withTimeout(call.timeout())
+                  .capture(id, idempotencyKey(payment), minor);
+            })
+        .thenApply(NonBookingPaymentRpcHandler::requireSettled)
+        .thenApply(
+            captured -> {
+              if (part.isPresent() && captured.capturedMinor() != part.get().minor()) {
+                throw stateError("another amount was captured before", "amount_captured");
+              }
+              return PaymentGrpcService.PaymentMessages.of(captured);
+            });
+  }
+
+  CompletionStage<Payment> cancel(CancelPaymentRequest in, CallContext call) {
+    var violations = new Violations();
+    var id = ResourceNames.parse(in.getName(), "payments", "name", violations);
+    violations.limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    violations.check();
+    return findStandalone(id, call)
+        .thenCompose(
+            payment ->
+                payments.withTimeout(call.timeout()).voidAuthorization(id, idempotencyKey(payment)))
+        .thenApply(NonBookingPaymentRpcHandler::requireSettled)
+        .thenApply(PaymentGrpcService.PaymentMessages::of);
+  }
+
+  CompletionStage<Payment> refund(CreateRefundRequest in, CallContext call) {
+    var violations = new Violations();
+    var id = ResourceNames.parse(in.getParent(), "payments", "parent", violations);
+    var amount = parseAmount(in.getAmount(), "amount", violations);
+    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    violations.check();
+    int number = ByteBuffer.wrap(digest(call, requestId)).getInt() & Integer.MAX_VALUE;
+    return findStandalone(id, call)
+        .thenCompose(
+            payment -> {
+              requireWithin(amount, payment);
+              return payments
+                  .withTimeout(call.timeout())
+                  .refund(id, idempotencyKey(payment), amount.minor(), number);
+            })
+        .thenApply(NonBookingPaymentRpcHandler::requireSettled)
+        .thenApply(PaymentGrpcService.PaymentMessages::of);
+  }
+
+  /** Throws PAYMENT_OF_BOOKING for the payment of a booking. */
+  private CompletionStage<PaymentProvider.Payment> findStandalone(String id, CallContext call) {
+    return find(id, call)
+        .thenApply(
+            payment -> {
+              if (!payment.bookingName().isEmpty()) {
+                throw ApiErrors.of(
+                    ErrorReason.PAYMENT_OF_BOOKING,
+                    "The payment belongs to "
+                        + payment.bookingName()
+                        + " and changes with it. To refund it, cancel the booking.",
+                    Map.of("booking", payment.bookingName()));
+              }
+              return payment;
+            });
+  }
+
+  private CompletionStage<PaymentProvider.Payment> find(String id, CallContext call) {
+    return payments
+        .withTimeout(call.timeout())
+        .find(id)
+        .thenApply(PaymentGrpcService.PaymentMessages::requireFound)
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.payment(id))));
+  }
+
+  private static PaymentProvider.Payment requireSettled(SettlementOutcome outcome) {
+    return switch (outcome) {
+      case PaymentProvider.Settled(var payment) -> payment;
+      case PaymentProvider.RequestRejected no -> throw stateError(no.message(), no.code());
+      case PaymentProvider.OutcomeUnknown none -> throw ApiErrors.outcomeUnknown();
+    };
+  }
+
+  private static ApiErrors.CallException stateError(String problem, String code) {
+    return ApiErrors.of(
+        ErrorReason.PAYMENT_STATE,
+        "The payment cannot be changed: " + problem,
+        Map.of("code", code));
+  }
+
+  /** Payments that were not made by Usher have no booking id. */
+  private static String idempotencyKey(PaymentProvider.Payment payment) {
+    return payment.bookingId().isEmpty() ? payment.paymentId() : payment.bookingId();
+  }
+
+  private static byte[] digest(CallContext call, String requestId) {
+    return RequestIds.sha256(call.userId(), requestId);
+  }
+
+  private static Amount parseAmount(
+      com.google.type.Money money, String field, Violations violations) {
+    var amount = MoneyCodec.parse(money, field, violations);
+    if (amount.isPresent() && amount.get().minor() == 0) {
+      violations.add(field, "must be greater than 0");
+    }
+    return amount.orElse(new Amount(0, ""));
+  }
+
+  private static void requireWithin(Amount amount, PaymentProvider.Payment payment) {
+    var violations = new Violations();
+    if (!amount.currency().equals(payment.currency())) {
+      violations.add(
+          "amount.currency_code", "must be " + payment.currency() + ", as in the payment");
+    } else if (amount.minor() > payment.amountMinor()) {
+      violations.add("amount", "must not exceed the amount of the payment");
+    }
+    violations.check();
+  }
+}

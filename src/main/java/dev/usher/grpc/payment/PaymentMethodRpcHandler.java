@@ -1,0 +1,281 @@
+package dev.usher.grpc.payment;
+
+import com.google.protobuf.Empty;
+import dev.usher.api.payment.v1.Card;
+import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
+import dev.usher.api.payment.v1.DeletePaymentMethodRequest;
+import dev.usher.api.payment.v1.ListPaymentMethodsRequest;
+import dev.usher.api.payment.v1.ListPaymentMethodsResponse;
+import dev.usher.api.payment.v1.PaymentMethod;
+import dev.usher.booking.BookingRefusals;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryRefusalReason;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.AddPaymentMethod;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.RemovePaymentMethod;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ErrorReason;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.payment.DeclineLimiter;
+import dev.usher.payment.PaymentClient;
+import dev.usher.payment.PaymentProvider;
+import dev.usher.raft.Bytes;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+
+/** The caller's payment methods. Card numbers go to the provider only. */
+public final class PaymentMethodRpcHandler {
+  private static final Paginator PAGES = new Paginator("ListPaymentMethods", 50, 100);
+  private static final Pattern PROVIDER_ID = Pattern.compile("pm_[A-Za-z0-9_]{1,100}");
+
+  private final PaymentClient payments;
+  private final AccountDirectoryClient directory;
+  private final DeclineLimiter declines;
+  private final boolean acceptsCardNumbers;
+  private final RequestIds requestIds;
+
+  /**
+   * @param acceptsCardNumbers if not, cards have to be entered at the provider
+   */
+  public PaymentMethodRpcHandler(
+      PaymentClient payments,
+      AccountDirectoryClient directory,
+      DeclineLimiter declines,
+      boolean acceptsCardNumbers,
+      RequestIds requestIds) {
+    this.payments = payments;
+    this.acceptsCardNumbers = acceptsCardNumbers;
+    this.declines = declines;
+    this.directory = directory;
+    this.requestIds = requestIds;
+  }
+
+  CompletionStage<PaymentMethod> create(CreatePaymentMethodRequest in, CallContext call) {
+    var violations = new Violations();
+    var card = parseCard(in, violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    // Stripe asks the issuer as soon as a card is stored.
+    declines
+        .waitingTime(call.userId())
+        .ifPresent(
+            time -> {
+              throw ApiErrors.refusal(BookingRefusals.tooManyDeclines(time));
+            });
+    var key = RequestIds.idempotencyKey(call.userId(), "CreatePaymentMethod", requestId);
+    return payments
+        .withTimeout(call.timeout())
+        .createPaymentMethod(card, call.userId(), key)
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case PaymentProvider.MethodCreated method -> save(method, key, call);
+                  case PaymentProvider.Declined no -> {
+                    declines.recordDecline(call.userId());
+                    throw PaymentGrpcService.PaymentMessages.declined(no);
+                  }
+                  case PaymentProvider.RequestRejected no ->
+                      throw ApiErrors.invalidField(
+                          ErrorReason.FIELD_INVALID,
+                          in.hasCard() ? "card" : "provider_payment_method",
+                          no.message());
+                  case PaymentProvider.OutcomeUnknown none ->
+                      throw PaymentGrpcService.PaymentMessages.providerUnavailable();
+                });
+  }
+
+  private PaymentProvider.CardSource parseCard(
+      CreatePaymentMethodRequest in, Violations violations) {
+    if (in.hasCard() && !acceptsCardNumbers) {
+      throw ApiErrors.of(
+          ErrorReason.CARD_NUMBERS_REFUSED,
+          "This cluster does not accept card numbers. Enter the card at the payment provider,"
+              + " with Stripe.js, and send the id that it returns as provider_payment_method. Or"
+              + " set usher.payment.accept-card-numbers on the nodes (docs/payments.md).");
+    }
+    if (in.hasCard() == !in.getProviderPaymentMethod().isEmpty()) {
+      violations.add("card", "give either card or provider_payment_method");
+    } else if (in.hasCard()) {
+      return CardParser.parse(in.getCard(), violations);
+    } else if (!PROVIDER_ID.matcher(in.getProviderPaymentMethod()).matches()) {
+      // Without the text, which may be a card number.
+      violations.add("provider_payment_method", "must be the provider's id of a card, pm_…");
+    }
+    return new PaymentProvider.EnteredAtProvider(in.getProviderPaymentMethod());
+  }
+
+  /** Stores the owner in the directory; only the owner may pay with the card. */
+  private CompletionStage<PaymentMethod> save(
+      PaymentProvider.MethodCreated method, String key, CallContext call) {
+    var saved =
+        new AccountDirectoryView.PaymentMethod(
+            method.paymentMethodId(),
+            call.userId(),
+            method.brand(),
+            method.last4(),
+            method.expMonth(),
+            method.expYear());
+    var command =
+        DirectoryCommand.newBuilder()
+            .setAddPaymentMethod(
+                AddPaymentMethod.newBuilder()
+                    .setUserId(saved.userId())
+                    .setPaymentMethodId(saved.paymentMethodId())
+                    .setBrand(saved.brand())
+                    .setLast4(saved.last4())
+                    .setExpMonth(saved.expMonth())
+                    .setExpYear(saved.expYear()))
+            .build();
+    // Not derived from the card number, which could be guessed from its digest.
+    var fingerprint =
+        Bytes.wrap(RequestIds.sha256(saved.paymentMethodId(), saved.brand(), saved.last4()));
+    return directory
+        .propose(key, fingerprint, command, call.timeout())
+        .thenCompose(outcome -> deleteIfOverLimit(outcome, saved.paymentMethodId(), call))
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenApply(done -> PaymentGrpcService.PaymentMessages.of(saved));
+  }
+
+  /** A payment method that the directory refused must not stay at the provider. */
+  private CompletionStage<AccountDirectoryOutcome> deleteIfOverLimit(
+      AccountDirectoryOutcome outcome, String id, CallContext call) {
+    return outcome instanceof AccountDirectoryOutcome.Refused refused
+            && refused
+                .refusal()
+                .getReason()
+                .equals(AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT.name())
+        ? deleteAtProvider(id, call).thenApply(any -> outcome)
+        : CompletableFuture.completedStage(outcome);
+  }
+
+  CompletionStage<ListPaymentMethodsResponse> list(ListPaymentMethodsRequest in, CallContext call) {
+    var violations = new Violations();
+    var window = PAGES.window(in.getPageSize(), in.getPageToken(), violations);
+    violations.check();
+    return directory
+        .read(view -> view.paymentMethodsOf(call.userId()), call.timeout())
+        .thenApply(
+            own -> {
+              var page =
+                  PAGES.page(
+                      own,
+                      window,
+                      method -> method.paymentMethodId().compareTo(window.after()) > 0,
+                      AccountDirectoryView.PaymentMethod::paymentMethodId);
+              var response =
+                  ListPaymentMethodsResponse.newBuilder().setNextPageToken(page.nextToken());
+              page.items()
+                  .forEach(
+                      method ->
+                          response.addPaymentMethods(
+                              PaymentGrpcService.PaymentMessages.of(method)));
+              return response.build();
+            });
+  }
+
+  /**
+   * Deletes at the provider first. After a crash in between, the payment method is declined and can
+   * be deleted again; in the other order it could no longer be deleted at the provider.
+   */
+  CompletionStage<Empty> delete(DeletePaymentMethodRequest in, CallContext call) {
+    var violations = new Violations();
+    var id = ResourceNames.parsePaymentMethod(in.getName(), "name", violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return directory
+        .read(view -> view.ownsPaymentMethod(call.userId(), id), call.timeout())
+        .thenCompose(
+            owned ->
+                owned
+                    ? deleteAtProvider(id, call)
+                    : CompletableFuture.completedStage(new PaymentProvider.Deleted()))
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case PaymentProvider.Deleted deleted -> remove(id, requestId, call);
+                  case PaymentProvider.OutcomeUnknown none ->
+                      throw PaymentGrpcService.PaymentMessages.providerUnavailable();
+                });
+  }
+
+  /**
+   * Must run before the user is erased; afterwards the user's cards can no longer be identified.
+   */
+  public CompletionStage<Void> deleteAllAtProvider(String userId, CallContext call) {
+    return directory
+        .read(view -> view.paymentMethodsOf(userId), call.timeout())
+        .thenCompose(
+            methods -> {
+              CompletionStage<Void> deleted = CompletableFuture.completedFuture(null);
+              for (var method : methods) {
+                deleted =
+                    deleted
+                        .thenCompose(done -> deleteAtProvider(method.paymentMethodId(), call))
+                        .thenAccept(PaymentMethodRpcHandler::requireDeleted);
+              }
+              return deleted;
+            });
+  }
+
+  private static void requireDeleted(PaymentProvider.DeleteOutcome outcome) {
+    switch (outcome) {
+      case PaymentProvider.Deleted deleted -> {}
+      case PaymentProvider.OutcomeUnknown none ->
+          throw PaymentGrpcService.PaymentMessages.providerUnavailable();
+    }
+  }
+
+  private CompletionStage<PaymentProvider.DeleteOutcome> deleteAtProvider(
+      String id, CallContext call) {
+    return payments.withTimeout(call.timeout()).deletePaymentMethod(id);
+  }
+
+  /** Proposed even if it is already deleted, so that a repeated request has the same outcome. */
+  private CompletionStage<Empty> remove(String id, String requestId, CallContext call) {
+    var command =
+        DirectoryCommand.newBuilder()
+            .setRemovePaymentMethod(
+                RemovePaymentMethod.newBuilder().setUserId(call.userId()).setPaymentMethodId(id))
+            .build();
+    return directory
+        .propose(
+            RequestIds.idempotencyKey(call.userId(), "DeletePaymentMethod", requestId),
+            Bytes.wrap(RequestIds.sha256(id)),
+            command,
+            call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenApply(done -> Empty.getDefaultInstance());
+  }
+
+  /** Checks the format of a card. Its errors must not echo the input. */
+  private static final class CardParser {
+    private static final Pattern NUMBER = Pattern.compile("[0-9]{12,19}");
+    private static final Pattern CVC = Pattern.compile("[0-9]{3,4}");
+
+    private CardParser() {}
+
+    static PaymentProvider.Card parse(Card card, Violations violations) {
+      var number = card.getNumber().replace(" ", "");
+      if (!NUMBER.matcher(number).matches()) {
+        violations.add("card.number", "must be 12 to 19 digits; spaces are ignored");
+      }
+      if (card.getExpMonth() < 1 || card.getExpMonth() > 12) {
+        violations.add("card.exp_month", "must be 1 to 12");
+      }
+      if (card.getExpYear() < 2000 || card.getExpYear() > 2100) {
+        violations.add("card.exp_year", "must be four digits, for example 2030");
+      }
+      if (!CVC.matcher(card.getCvc()).matches()) {
+        violations.add("card.cvc", "must be 3 or 4 digits");
+      }
+      return new PaymentProvider.Card(number, card.getExpMonth(), card.getExpYear(), card.getCvc());
+    }
+  }
+}

@@ -1,0 +1,231 @@
+package dev.usher.seats;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatAccess;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Read access to the live state of one seat group. Use it only inside a query of a {@code Replica};
+ * the returned values are immutable and may be kept. Venues and events are ordered by id, seats as
+ * in the plan.
+ */
+public interface SeatGroupView {
+  /** Log index of the last applied entry. */
+  long revision();
+
+  /** Log time of the last applied entry, in milliseconds since 1970. */
+  long timeMs();
+
+  Optional<Venue> venue(String venueId);
+
+  List<Venue> venues();
+
+  /** The plan that new events at this venue copy. */
+  Optional<Plan> plan(String venueId);
+
+  Optional<Event> event(String eventId);
+
+  List<Event> events();
+
+  /** All seats of an event; empty when there is no such event. */
+  List<Seat> seats(String eventId);
+
+  Optional<Seat> seat(String eventId, String seatId);
+
+  /** The states of all seats of an event, at a fraction of the cost of {@link #seats}. */
+  Optional<SeatMap> seatMap(String eventId);
+
+  /** The plan with this {@link SeatMap#planId}. */
+  Optional<Plan> seatingPlan(String planId);
+
+  /** A hold that has not expired. */
+  Optional<HoldRecord> hold(String eventId, String holdId);
+
+  Optional<BookingRecord> booking(String eventId, String bookingId);
+
+  /** The booking with this id, at any event of the group, unless it was rejected or fenced. */
+  Optional<BookingRecord> findSoldBooking(String bookingId);
+
+  /**
+   * The current price of a commit's seats or hold, or the reason why it would be refused. The other
+   * fields of the command are ignored.
+   */
+  Quote quote(CommitBooking commit);
+
+  /** A user's bookings in this group, oldest first, without rejected and fenced ones. */
+  List<BookingRecord> bookingsOf(String userId);
+
+  /** Bookings with a pending capture, void or refund, oldest first. */
+  default List<BookingRecord> pendingSettlements(int limit) {
+    return pendingSettlements(Set.of(), limit);
+  }
+
+  /**
+   * @param except names of bookings to leave out
+   */
+  List<BookingRecord> pendingSettlements(Set<String> except, int limit);
+
+  /** All pending settlements by kind; a kind without any is absent. */
+  Map<SettlementKind, SettlementBacklog> settlementBacklog();
+
+  /** Number of rows by table, for metrics. */
+  Map<String, Integer> tableSizes();
+
+  /** Estimated heap of each table in bytes, for metrics. */
+  Map<String, Long> tableBytes();
+
+  /** Size of the files with archived bookings and their indexes, for metrics. */
+  long archiveDiskBytes();
+
+  /**
+   * A page of all bookings, including rejected and fenced ones, in a stable order. Starts after the
+   * given booking, which need not exist.
+   */
+  List<BookingRecord> bookingsAfter(String eventId, String bookingId, int limit);
+
+  /**
+   * Calls the consumer after each entry that changes seats of the event, in log order. The first
+   * call has all changes since {@code afterRevision}, if there are any. Runs on the state machine's
+   * thread: the consumer must not block.
+   *
+   * @return empty when there is no such event
+   */
+  Optional<Subscription> watch(String eventId, long afterRevision, Consumer<SeatChanges> consumer);
+
+  /** Ends a watch. Safe for any thread. */
+  interface Subscription {
+    void cancel();
+  }
+
+  /**
+   * Changes of an event's seats up to a revision.
+   *
+   * @param seats the current state of each changed seat, at most once each
+   */
+  record SeatChanges(long revision, List<Seat> seats) {}
+
+  /** The kinds of settlement that can be pending for a booking. */
+  enum SettlementKind {
+    CAPTURE,
+    VOID,
+    REFUND
+  }
+
+  /**
+   * The pending settlements of one kind.
+   *
+   * @param oldestSinceMs log time since which the oldest is pending, in milliseconds since 1970
+   */
+  record SettlementBacklog(int count, long oldestSinceMs) {
+    public SettlementBacklog plus(SettlementBacklog other) {
+      return new SettlementBacklog(
+          count + other.count, Math.min(oldestSinceMs, other.oldestSinceMs));
+    }
+  }
+
+  sealed interface Quote {}
+
+  /**
+   * @param holdExpireMs when the hold ends, in milliseconds since 1970; {@link Long#MAX_VALUE} for
+   *     seats without one
+   */
+  record Offer(long totalMinor, String currency, long holdExpireMs) implements Quote {}
+
+  record Refused(Refusal refusal) implements Quote {}
+
+  enum SeatState {
+    FREE,
+    HELD,
+    BOOKED
+  }
+
+  /**
+   * Seats that are not free, by position in the plan.
+   *
+   * @param planId derived from the content of the plan, which never changes
+   */
+  record SeatMap(String planId, BitSet held, BitSet booked) {}
+
+  /**
+   * A seat with its current state.
+   *
+   * @param position index into the event's plan
+   * @param access whom the seat is for
+   */
+  record Seat(
+      int position,
+      String seatId,
+      SeatState state,
+      String section,
+      String row,
+      String number,
+      String category,
+      long priceMinor,
+      double x,
+      double y,
+      SeatAccess access) {}
+
+  record Venue(
+      String venueId,
+      String displayName,
+      String city,
+      List<String> categories,
+      int seatCount,
+      List<String> repairs,
+      long revision,
+      VisitorInfo info) {}
+
+  /**
+   * Information for visitors; a field is empty or 0 if unknown.
+   *
+   * @param accessibility how to get in with a wheelchair
+   * @param durationMinutes of an event, with intervals
+   * @param doorsOpenMs when visitors of an event are let in
+   */
+  record VisitorInfo(
+      String address, String accessibility, String parking, int durationMinutes, long doorsOpenMs) {
+    public static final VisitorInfo NONE = new VisitorInfo("", "", "", 0, 0);
+
+    public static VisitorInfo of(dev.usher.seats.proto.VisitorInfo info) {
+      return new VisitorInfo(
+          info.getAddress(),
+          info.getAccessibility(),
+          info.getParking(),
+          info.getDurationMinutes(),
+          info.getDoorsOpenTimeMillis());
+    }
+  }
+
+  /**
+   * @param saleEndMs log time from which seats are neither held nor sold
+   * @param refundEndMs log time from which bookings cannot be cancelled
+   */
+  record Event(
+      String eventId,
+      String displayName,
+      String venueId,
+      String venueDisplayName,
+      String city,
+      long startTimeMs,
+      long saleEndMs,
+      long refundEndMs,
+      String currency,
+      List<Price> prices,
+      boolean published,
+      int seatLimitPerBooking,
+      int seatCount,
+      int freeSeatCount,
+      long revision,
+      VisitorInfo info) {}
+
+  record Price(String category, long priceMinor) {}
+}

@@ -1,0 +1,305 @@
+package dev.usher.seats.state;
+
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.SeatRefusalReason;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Books seats or a hold, or rejects the booking. Both are recorded together with the settlement of
+ * the authorization: a pending capture or a pending void (G2, docs/booking.md §2 T4).
+ */
+final class CommitBookingHandler {
+  private sealed interface Decision {}
+
+  /**
+   * @param held the seats are in the live hold that the command names
+   */
+  private record Accepted(EventTable.LiveEvent event, List<String> seatIds, boolean held)
+      implements Decision {}
+
+  private record Rejected(Refusal refusal) implements Decision {}
+
+  private final EventTable events;
+  private final HoldTable holds;
+  private final BookingTable bookings;
+
+  CommitBookingHandler(EventTable events, HoldTable holds, BookingTable bookings) {
+    this.events = events;
+    this.holds = holds;
+    this.bookings = bookings;
+  }
+
+  SeatResult commit(long index, long timeMs, CommitBooking command) {
+    var malformed =
+        SeatCommandChecks.ids(
+            "event_id", command.getEventId(),
+            "booking_id", command.getBookingId(),
+            "user_id", command.getUserId());
+    if (malformed.isPresent()) {
+      return SeatResults.refused(malformed.get());
+    }
+    if (command.getOrderDigest().size() > SeatLimits.MAX_ORDER_DIGEST_BYTES) {
+      return SeatResults.refused(
+          SeatResults.malformed(
+              "order_digest", "at most " + SeatLimits.MAX_ORDER_DIGEST_BYTES + " bytes"));
+    }
+    var existing = bookings.find(new ResourceKey(command.getEventId(), command.getBookingId()));
+    if (existing.isPresent()) {
+      return repeat(index, timeMs, existing.get(), command);
+    }
+    return switch (decide(index, timeMs, command)) {
+      case Accepted accepted -> book(index, timeMs, accepted, command);
+      case Rejected(var refusal) -> reject(index, timeMs, refusal, command);
+    };
+  }
+
+  /** The booking id exists: the command is a repetition, or another order (G7). */
+  private SeatResult repeat(
+      long index, long timeMs, BookingRecord existing, CommitBooking command) {
+    var key = BookingTable.keyOf(existing);
+    var name = SeatResourceName.booking(key);
+    boolean isOwner = existing.getUserId().equals(command.getUserId());
+    if (isOwner && isOtherOrder(existing, command)) {
+      return SeatResults.refused(
+          SeatRefusalReason.REQUEST_ID_REUSED,
+          name,
+          name + " already exists for another order; use another request id.");
+    }
+    return switch (existing.getState()) {
+      case STATE_FENCED -> {
+        addPendingVoid(index, timeMs, existing, command);
+        yield SeatResults.refused(
+            SeatRefusalReason.BOOKING_FENCED,
+            name,
+            name + " was abandoned before it was committed; book again with a new request id.");
+      }
+      case STATE_REJECTED -> {
+        if (!isOwner) {
+          yield SeatResults.refused(SeatResults.notFound(name));
+        }
+        addPendingVoid(index, timeMs, existing, command);
+        yield SeatResults.refused(
+            bookings
+                .refusal(key)
+                .orElseThrow(() -> new IllegalStateException(name + " has no refusal")));
+      }
+      case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED ->
+          isOwner ? SeatResults.done(existing) : SeatResults.refused(SeatResults.notFound(name));
+      case STATE_UNSPECIFIED, UNRECOGNIZED -> throw BookingTable.missingState(key);
+    };
+  }
+
+  private static boolean isOtherOrder(BookingRecord existing, CommitBooking command) {
+    return !existing.getOrderDigest().isEmpty()
+        && !command.getOrderDigest().isEmpty()
+        && !existing.getOrderDigest().equals(command.getOrderDigest());
+  }
+
+  /**
+   * Records that the payment of a late commit has to be voided. A booking has room for one payment:
+   * while another one is pending, the saga voids its own, after the fence.
+   */
+  private void addPendingVoid(
+      long index, long timeMs, BookingRecord existing, CommitBooking command) {
+    if (command.getPaymentId().isEmpty()
+        || command.getPaymentId().equals(existing.getPaymentId())
+        || BookingTable.hasPendingSettlement(existing)
+        || existing.getCapturedMinor() > 0) {
+      return;
+    }
+    bookings.put(
+        existing.toBuilder()
+            .setUserId(command.getUserId())
+            .setPaymentId(command.getPaymentId())
+            .setTotalMinor(command.getTotalMinor())
+            .setCurrency(command.getCurrency())
+            .setVoidPending(true)
+            .setRevision(index)
+            .build(),
+        timeMs);
+  }
+
+  private Decision decide(long index, long timeMs, CommitBooking command) {
+    var malformed = checkFields(command);
+    if (malformed.isPresent()) {
+      return new Rejected(malformed.get());
+    }
+    var decision = decideSeats(index, timeMs, command);
+    return decision instanceof Accepted accepted ? checkPrice(accepted, command) : decision;
+  }
+
+  SeatGroupView.Quote quote(long index, long timeMs, CommitBooking command) {
+    var malformed = checkSelection(command);
+    if (malformed.isPresent()) {
+      return new SeatGroupView.Refused(malformed.get());
+    }
+    return switch (decideSeats(index, timeMs, command)) {
+      case Accepted accepted ->
+          new SeatGroupView.Offer(
+              accepted.event().seats().total(accepted.seatIds()),
+              accepted.event().currency(),
+              accepted.held()
+                  ? holds
+                      .find(new ResourceKey(command.getEventId(), command.getHoldId()))
+                      .map(HoldRecord::getExpireTimeMillis)
+                      .orElseThrow()
+                  : Long.MAX_VALUE);
+      case Rejected(var refusal) -> new SeatGroupView.Refused(refusal);
+    };
+  }
+
+  /** Checks everything except the price. */
+  private Decision decideSeats(long index, long timeMs, CommitBooking command) {
+    var found = events.find(command.getEventId());
+    if (found.isEmpty()) {
+      return new Rejected(SeatResults.notFound(SeatResourceName.event(command.getEventId())));
+    }
+    var event = found.get();
+    var notOnSale = event.checkOnSale(timeMs);
+    if (notOnSale.isPresent()) {
+      return new Rejected(notOnSale.get());
+    }
+    return command.getHoldId().isEmpty()
+        ? decideSeats(index, timeMs, event, command)
+        : decideHold(index, event, command);
+  }
+
+  private static Optional<Refusal> checkSelection(CommitBooking command) {
+    return command.getHoldId().isEmpty() == command.getSeatIdsList().isEmpty()
+        ? SeatCommandChecks.malformed("seat_ids", "exactly one of seat_ids and hold_id is needed")
+        : Optional.empty();
+  }
+
+  private static Optional<Refusal> checkFields(CommitBooking command) {
+    var selection = checkSelection(command);
+    if (selection.isPresent()) {
+      return selection;
+    }
+    if (command.getTotalMinor() < 0) {
+      return SeatCommandChecks.malformed("total_minor", "must not be negative");
+    }
+    if (command.getPaymentId().length() > SeatLimits.MAX_ID_LENGTH) {
+      return SeatCommandChecks.malformed(
+          "payment_id", "at most " + SeatLimits.MAX_ID_LENGTH + " characters");
+    }
+    if (command.getPaymentId().isEmpty() != (command.getTotalMinor() == 0)) {
+      return SeatCommandChecks.malformed("payment_id", "needed exactly when the total is above 0");
+    }
+    return Optional.empty();
+  }
+
+  private Decision decideSeats(
+      long index, long timeMs, EventTable.LiveEvent event, CommitBooking command) {
+    List<String> seatIds = command.getSeatIdsList();
+    var invalid =
+        event
+            .checkSeats(seatIds)
+            .or(() -> holds.checkAllSeats(event, command.getUserId(), seatIds.size()));
+    if (invalid.isPresent()) {
+      return new Rejected(invalid.get());
+    }
+    var taken = event.seats().taken(seatIds);
+    return taken.isEmpty()
+        ? new Accepted(event, seatIds, false)
+        : new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
+  }
+
+  private Decision decideHold(long index, EventTable.LiveEvent event, CommitBooking command) {
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    var live = holds.find(key);
+    var hold = live.or(() -> holds.findExpired(key));
+    if (hold.isEmpty()) {
+      return new Rejected(SeatResults.holdExpired(key.id(), List.of(), index));
+    }
+    if (!hold.get().getUserId().equals(command.getUserId())) {
+      return new Rejected(SeatResults.notFound(SeatResourceName.hold(key)));
+    }
+    List<String> seatIds = hold.get().getSeatIdsList();
+    if (live.isPresent()) {
+      return new Accepted(event, seatIds, true);
+    }
+    // Row 14 of the crash matrix: the hold has expired, but its seats are still free.
+    var taken = event.seats().taken(seatIds);
+    return taken.isEmpty()
+        ? new Accepted(event, seatIds, false)
+        : new Rejected(SeatResults.holdExpired(key.id(), taken, index));
+  }
+
+  private static Decision checkPrice(Accepted accepted, CommitBooking command) {
+    long totalMinor = accepted.event().seats().total(accepted.seatIds());
+    var currency = accepted.event().currency();
+    return totalMinor == command.getTotalMinor() && currency.equals(command.getCurrency())
+        ? accepted
+        : new Rejected(SeatResults.priceChanged(totalMinor, currency));
+  }
+
+  private SeatResult book(long index, long timeMs, Accepted accepted, CommitBooking command) {
+    var seats = accepted.event().seats();
+    if (accepted.held()) {
+      seats.bookHeld(accepted.seatIds(), command.getHoldId(), command.getBookingId(), index);
+    } else {
+      seats.book(accepted.seatIds(), command.getBookingId(), index);
+    }
+    if (!command.getHoldId().isEmpty()) {
+      holds.end(new ResourceKey(command.getEventId(), command.getHoldId()));
+    }
+    boolean free = command.getTotalMinor() == 0;
+    var booking =
+        newRecord(index, timeMs, command)
+            .addAllSeatIds(accepted.seatIds())
+            .setState(free ? State.STATE_CONFIRMED : State.STATE_COMMITTED)
+            .setCapturePending(!free)
+            .build();
+    bookings.put(booking, timeMs);
+    return SeatResults.done(booking);
+  }
+
+  private SeatResult reject(long index, long timeMs, Refusal refusal, CommitBooking command) {
+    var booking =
+        newRecord(index, timeMs, command)
+            .addAllSeatIds(requestedSeats(command))
+            .setState(State.STATE_REJECTED)
+            .setVoidPending(!command.getPaymentId().isEmpty())
+            .build();
+    bookings.putRejected(booking, refusal, timeMs);
+    return SeatResults.refused(refusal);
+  }
+
+  /** Empty when the command names too many seats to keep. */
+  private List<String> requestedSeats(CommitBooking command) {
+    if (command.getHoldId().isEmpty()) {
+      return SeatCommandChecks.seatIds(command.getSeatIdsList()).isEmpty()
+          ? command.getSeatIdsList()
+          : List.of();
+    }
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    return holds
+        .find(key)
+        .or(() -> holds.findExpired(key))
+        .filter(hold -> hold.getUserId().equals(command.getUserId()))
+        .<List<String>>map(HoldRecord::getSeatIdsList)
+        .orElse(List.of());
+  }
+
+  private static BookingRecord.Builder newRecord(long index, long timeMs, CommitBooking command) {
+    return BookingRecord.newBuilder()
+        .setEventId(command.getEventId())
+        .setBookingId(command.getBookingId())
+        .setUserId(command.getUserId())
+        .setTotalMinor(command.getTotalMinor())
+        .setCurrency(command.getCurrency())
+        .setPaymentId(command.getPaymentId())
+        .setOrderDigest(command.getOrderDigest())
+        .setCreateTimeMillis(timeMs)
+        .setRevision(index);
+  }
+}

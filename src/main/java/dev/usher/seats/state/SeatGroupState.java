@@ -1,0 +1,431 @@
+package dev.usher.seats.state;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.replica.statemachine.StateMachine;
+import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.proto.ArchivedBookings;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingState;
+import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.SeatClock;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import dev.usher.seats.storage.ScratchFile;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The state of one seat group. Passes each command to the class that implements it. An entry of the
+ * log is applied in three steps:
+ *
+ * <ol>
+ *   <li>{@link #advance} advances log time, expires holds and archives bookings;
+ *   <li>{@link #apply} executes the command, if the entry has one;
+ *   <li>{@link #publishChanges} notifies watches of all changes together.
+ * </ol>
+ */
+public final class SeatGroupState implements StateMachine<SeatGroupView> {
+  private final SeatStateMachine.SeatWatches watches = new SeatStateMachine.SeatWatches();
+  private final SeatPlan.Plans plans = new SeatPlan.Plans();
+  private final VenueTable venues = new VenueTable(plans);
+  private final EventTable events = new EventTable(plans, watches);
+  private final BookingTable bookings;
+  private final HoldTable holds;
+  private final CommitBookingHandler commit;
+  private final BookingTransitions transitions;
+  private final int maxSettledBookings;
+  private final SeatGroupView view = new View();
+
+  private int clusterVersion = ClusterVersion.V1;
+  private long revision;
+  private long timeMs;
+
+  /** While a snapshot is restored: whether it is from before {@link ClusterVersion#V4}. */
+  private boolean isOldSnapshot;
+
+  /** With the archive in the temporary directory. */
+  public SeatGroupState() {
+    this(ScratchFile.Factory.inTemporaryDirectory());
+  }
+
+  /**
+   * @param files for the {@link BookingArchive}
+   */
+  public SeatGroupState(ScratchFile.Factory files) {
+    this(files, SeatLimits.MAX_SETTLED_BOOKINGS);
+  }
+
+  SeatGroupState(ScratchFile.Factory files, int maxSettledBookings) {
+    this.bookings = new BookingTable(events, files);
+    this.holds = new HoldTable(events, bookings);
+    this.commit = new CommitBookingHandler(events, holds, bookings);
+    this.transitions = new BookingTransitions(events, bookings);
+    this.maxSettledBookings = maxSettledBookings;
+  }
+
+  @Override
+  public void clusterVersion(int version) {
+    clusterVersion = version;
+    if (version >= ClusterVersion.V2) {
+      holds.limitUsers();
+    }
+    if (version >= ClusterVersion.V3) {
+      holds.giveReceipts();
+      holds.limitAllSeats();
+    }
+  }
+
+  @Override
+  public void advance(long index, long timeMs) {
+    if (index < revision || timeMs < this.timeMs) {
+      throw new IllegalStateException(
+          "entry " + index + " at " + timeMs + " after " + revision + " at " + this.timeMs);
+    }
+    bookings.archive().requireIntact();
+    this.revision = index;
+    this.timeMs = timeMs;
+    holds.expire(index, timeMs);
+    bookings.purgeDue(timeMs);
+    if (clusterVersion >= ClusterVersion.V2) {
+      events.findArchivable(timeMs).ifPresent(event -> bookings.archivePast(event, timeMs));
+    }
+    if (clusterVersion >= ClusterVersion.V4) {
+      bookings.archiveAbove(maxSettledBookings);
+    }
+  }
+
+  @Override
+  public Bytes apply(long index, long timeMs, Bytes command) {
+    return Bytes.wrap(execute(index, timeMs, command).toByteArray());
+  }
+
+  @Override
+  public boolean isRefusal(Bytes result) {
+    return SeatOutcome.parse(result).hasRefusal();
+  }
+
+  private SeatResult execute(long index, long timeMs, Bytes bytes) {
+    SeatCommand command;
+    try {
+      command =
+          UnknownFieldCheck.requireKnown(
+              "a seat command", SeatCommand.parseFrom(bytes.unsafeArray()));
+    } catch (InvalidProtocolBufferException e) {
+      return SeatResults.refused(SeatResults.malformed("command", "not a seat command"));
+    }
+    return switch (command.getCommandCase()) {
+      case CREATE_VENUE -> venues.create(index, command.getCreateVenue());
+      case CREATE_EVENT -> events.create(index, command.getCreateEvent());
+      case PUBLISH_EVENT -> events.publish(index, command.getPublishEvent());
+      case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
+      case DELETE_HOLD -> holds.delete(index, timeMs, command.getDeleteHold());
+      case EXTEND_HOLD -> holds.extend(index, timeMs, command.getExtendHold());
+      case SHORTEN_HOLD -> holds.shorten(index, timeMs, command.getShortenHold());
+      case COMMIT_BOOKING -> commit.commit(index, timeMs, command.getCommitBooking());
+      case RECORD_CAPTURE -> transitions.recordCapture(index, timeMs, command.getRecordCapture());
+      case RECORD_CAPTURES ->
+          transitions.recordCaptures(index, timeMs, command.getRecordCaptures());
+      case RECORD_VOID -> transitions.recordVoid(index, timeMs, command.getRecordVoid());
+      case RECORD_REFUND -> transitions.recordRefund(index, timeMs, command.getRecordRefund());
+      case RECORD_FAILED_REFUND ->
+          transitions.recordFailedRefund(index, timeMs, command.getRecordFailedRefund());
+      case WRITE_OFF_SETTLEMENT ->
+          transitions.writeOff(index, timeMs, command.getWriteOffSettlement());
+      case CANCEL_BOOKING -> transitions.cancel(index, timeMs, command.getCancelBooking());
+      case FENCE -> transitions.fence(index, timeMs, command.getFence());
+      case RELEASE_UNPAID -> transitions.release(index, timeMs, command.getReleaseUnpaid());
+      case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
+      case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("command", "missing"));
+    };
+  }
+
+  /** Notifies this node's watches of the changes since the last call. Not part of the state. */
+  public void publishChanges() {
+    watches.publish(revision, eventId -> events.get(eventId).seats());
+  }
+
+  @Override
+  public OptionalLong nextDeadlineMs() {
+    return holds.nextExpiryMs();
+  }
+
+  @Override
+  public SeatGroupView view() {
+    return view;
+  }
+
+  /**
+   * See {@code seat_snapshot.proto}. The tables copy their references now; the pieces are
+   * serialized lazily, possibly on another thread. Archived bookings are serialized already.
+   */
+  @Override
+  public Iterator<Bytes> snapshot() {
+    var clock = SeatClock.newBuilder().setRevision(revision).setTimeMillis(timeMs);
+    return Stream.of(
+            encoded(Stream.of(SeatSnapshotPiece.newBuilder().setClock(clock).build())),
+            encoded(venues.snapshot()),
+            encoded(events.snapshot(clusterVersion)),
+            bookings.archive().snapshot(),
+            encoded(holds.snapshot()),
+            encoded(bookings.snapshot()))
+        .reduce(Stream.empty(), Stream::concat)
+        .iterator();
+  }
+
+  private static Stream<Bytes> encoded(Stream<SeatSnapshotPiece> pieces) {
+    return pieces.map(piece -> Bytes.wrap(piece.toByteArray()));
+  }
+
+  @Override
+  public void restore(Iterator<Bytes> pieces) {
+    long before = revision;
+    plans.clear();
+    venues.clear();
+    events.clear();
+    holds.clear();
+    bookings.clear();
+    revision = 0;
+    timeMs = 0;
+    pieces.forEachRemaining(piece -> restore(piece, parse(piece)));
+    bookings.rebuildIndexes();
+    events.markChangedAfter(before);
+  }
+
+  private void restore(Bytes encoded, SeatSnapshotPiece piece) {
+    switch (piece.getPieceCase()) {
+      case CLOCK -> {
+        revision = piece.getClock().getRevision();
+        timeMs = piece.getClock().getTimeMillis();
+      }
+      case VENUE -> venues.restore(piece.getVenue());
+      case PLAN -> events.restore(piece.getPlan());
+      case EVENT -> {
+        isOldSnapshot = !piece.getEvent().hasSeatsOfArchivedBookings();
+        events.restore(piece.getEvent());
+      }
+      case SEATS -> events.restore(piece.getSeats());
+      case HOLD -> holds.restore(piece.getHold());
+      case UNUSED_HOLDS -> holds.restore(piece.getUnusedHolds());
+      case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
+      case BOOKING -> restoreBooking(piece.getBooking());
+      case PIECE_NOT_SET -> throw new IllegalArgumentException("an empty piece of a seat snapshot");
+    }
+  }
+
+  private void restoreBlock(Bytes piece, ArchivedBookings block) {
+    bookings.archive().addPiece(piece, block);
+    if (isOldSnapshot) {
+      block.getBookingsList().stream()
+          .filter(booking -> !booking.getCancelled() && !booking.getReleased())
+          .flatMap(booking -> booking.getSeatsList().stream())
+          .forEach(events.get(block.getEventId()).seats()::restoreArchived);
+    }
+  }
+
+  private void restoreBooking(BookingState state) {
+    var booking = state.getBooking();
+    var archived = bookings.archive().find(BookingTable.keyOf(booking));
+    bookings.restore(state, archived.isPresent());
+    if (archived.isEmpty()) {
+      restoreSeats(booking);
+    } else if (isOldSnapshot
+        && BookingTable.hasSeats(archived.get().booking())
+        && !BookingTable.hasSeats(booking)) {
+      events.get(booking.getEventId()).seats().restoreFree(booking.getSeatIdsList());
+    }
+  }
+
+  private void restoreSeats(BookingRecord booking) {
+    switch (booking.getState()) {
+      case STATE_COMMITTED, STATE_CONFIRMED ->
+          events
+              .get(booking.getEventId())
+              .seats()
+              .restoreHolder(
+                  booking.getSeatIdsList(), SeatGroupView.SeatState.BOOKED, booking.getBookingId());
+      case STATE_CANCELLED, STATE_FENCED, STATE_REJECTED, STATE_RELEASED -> {}
+      case STATE_UNSPECIFIED, UNRECOGNIZED ->
+          throw new IllegalArgumentException("a booking without a state");
+    }
+  }
+
+  private static SeatSnapshotPiece parse(Bytes piece) {
+    try {
+      return UnknownFieldCheck.requireKnown(
+          "a snapshot of seats", SeatSnapshotPiece.parseFrom(piece.unsafeArray()));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("not a piece of a seat snapshot", e);
+    }
+  }
+
+  @Override
+  public Bytes digest() {
+    var digest = new StateDigest().add(revision).add(timeMs);
+    venues.digest(digest);
+    var archive = bookings.archive();
+    if (clusterVersion >= ClusterVersion.V4) {
+      events.digest(digest, (event, seatId) -> "");
+      holds.digest(digest);
+      digest.add(archive.digest());
+    } else {
+      // As older nodes compute it, which requires reading the whole archive.
+      events.digest(digest, (event, seatId) -> archive.holderOf(event, seatId).key().id());
+      holds.digest(digest);
+      archive.snapshot().forEachOrdered(digest::add);
+    }
+    bookings.digest(digest);
+    return digest.finish();
+  }
+
+  private final class View implements SeatGroupView {
+    @Override
+    public long revision() {
+      return revision;
+    }
+
+    @Override
+    public long timeMs() {
+      return timeMs;
+    }
+
+    @Override
+    public Optional<Venue> venue(String venueId) {
+      return venues.find(venueId);
+    }
+
+    @Override
+    public List<Venue> venues() {
+      return venues.all();
+    }
+
+    @Override
+    public Optional<Plan> plan(String venueId) {
+      return venues.plan(venueId);
+    }
+
+    @Override
+    public Optional<Event> event(String eventId) {
+      return events.find(eventId).map(EventTable.LiveEvent::view);
+    }
+
+    @Override
+    public List<Event> events() {
+      return events.all().stream().map(EventTable.LiveEvent::view).toList();
+    }
+
+    @Override
+    public List<Seat> seats(String eventId) {
+      return events.find(eventId).map(event -> event.seats().all()).orElse(List.of());
+    }
+
+    @Override
+    public Optional<Seat> seat(String eventId, String seatId) {
+      return events.find(eventId).flatMap(event -> event.seats().find(seatId));
+    }
+
+    @Override
+    public Optional<SeatMap> seatMap(String eventId) {
+      return events.find(eventId).map(event -> event.seats().map());
+    }
+
+    @Override
+    public Optional<Plan> seatingPlan(String planId) {
+      return plans.find(planId);
+    }
+
+    @Override
+    public Optional<HoldRecord> hold(String eventId, String holdId) {
+      return holds.find(new ResourceKey(eventId, holdId));
+    }
+
+    @Override
+    public Optional<BookingRecord> booking(String eventId, String bookingId) {
+      return bookings.find(new ResourceKey(eventId, bookingId));
+    }
+
+    @Override
+    public Optional<BookingRecord> findSoldBooking(String bookingId) {
+      return bookings.findSold(bookingId);
+    }
+
+    @Override
+    public Quote quote(CommitBooking order) {
+      return commit.quote(revision, timeMs, order);
+    }
+
+    @Override
+    public List<BookingRecord> bookingsOf(String userId) {
+      return bookings.bookingsOf(userId);
+    }
+
+    @Override
+    public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
+      return bookings.pendingSettlements(except, limit);
+    }
+
+    @Override
+    public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
+      return bookings.settlementBacklog();
+    }
+
+    @Override
+    public Map<String, Integer> tableSizes() {
+      return Map.of(
+          "events", events.all().size(),
+          "seats", events.all().stream().mapToInt(event -> event.seats().count()).sum(),
+          "holds", holds.size(),
+          "bookings", bookings.size(),
+          "archived_bookings", bookings.archive().size());
+    }
+
+    @Override
+    public Map<String, Long> tableBytes() {
+      return Map.of(
+          "plans", plans.bytes(),
+          "seats", events.bytes(),
+          "holds", holds.bytes(),
+          "bookings", bookings.bytes(),
+          "archived_bookings", bookings.archive().heapBytes());
+    }
+
+    @Override
+    public long archiveDiskBytes() {
+      return bookings.archive().diskBytes();
+    }
+
+    @Override
+    public List<BookingRecord> bookingsAfter(String eventId, String bookingId, int limit) {
+      return bookings.pageAfter(new ResourceKey(eventId, bookingId), limit);
+    }
+
+    /** Costs one pass over the event's seats, each of which has the revision of its last change. */
+    @Override
+    public Optional<Subscription> watch(
+        String eventId, long afterRevision, Consumer<SeatChanges> consumer) {
+      return events
+          .find(eventId)
+          .map(
+              event -> {
+                var missed = new SeatChanges(revision, event.seats().changedAfter(afterRevision));
+                return watches.subscribe(eventId, afterRevision, missed, consumer);
+              });
+    }
+  }
+}

@@ -1,0 +1,170 @@
+package dev.usher.grpc.limit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dev.usher.api.auth.v1.AuthService;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.chatbot.v1.ChatbotService;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class CallLimiterTest {
+  private static final String LIST = CatalogService.name + "/ListEvents";
+  private static final String LOGIN = AuthService.name + "/CreateSession";
+  private static final String CHAT = ChatbotService.name + "/SendMessage";
+  private static final ClientAddress FLOODER = new ClientAddress("203.0.113.7", true);
+  private static final ClientAddress BUYER = new ClientAddress("198.51.100.1", true);
+  private static final ClientAddress LOCAL = new ClientAddress("127.0.0.1", false);
+
+  private long nanos = 1;
+  private final CallLimiter limits = new CallLimiter(settings(), () -> nanos);
+
+  private static LimitSettings settings() {
+    return LimitSettings.from(
+        ConfigFactory.parseString(
+            """
+            trusted-networks = []
+            requests-per-address = { per-minute = 60, burst = 10 }
+            requests-per-account = { per-minute = 60, burst = 5 }
+            logins-per-address = { per-minute = 6, burst = 2 }
+            payments-per-account = { per-minute = 6, burst = 3 }
+            messages-per-account = { per-minute = 6, burst = 3 }
+            conversations-per-account = { per-minute = 1, burst = 2 }
+            points-per-address = { per-minute = 60, burst = 100 }
+            calls-per-address = 1
+            streams-per-address = 3
+            streams-per-account = 2
+            connections-per-address = 1
+            request-bytes = 100
+            """));
+  }
+
+  @Test
+  void whoCallsTooOftenHasToWaitAndOthersDoNot() {
+    IntStream.range(0, 10).forEach(i -> assertThat(limits.countCall(LIST, FLOODER)).isEmpty());
+
+    var refusal = limits.countCall(LIST, FLOODER).orElseThrow();
+    assertThat(refusal.retryAfter()).isEqualTo(Duration.ofSeconds(1));
+    assertThat(refusal.message())
+        .isEqualTo("Too many requests from your network. Nothing was done; try again in 1 s.");
+    assertThat(limits.countCall(LIST, BUYER)).isEmpty();
+    nanos += refusal.retryAfter().toNanos();
+    assertThat(limits.countCall(LIST, FLOODER)).isEmpty();
+    assertThat(limits.countCall(LIST, FLOODER)).isPresent();
+  }
+
+  @Test
+  void anAddressIsBusyFromABurstUntilItHasCalmedDown() {
+    var floods = new FloodGuard(new LimitSettings.Rate(60, 1_000), () -> nanos, blocked -> {});
+
+    floods.count(FLOODER.network(), FloodGuard.BUSY_POINTS + 1);
+
+    assertThat(floods.isBusy(FLOODER.network())).isTrue();
+    assertThat(floods.isBusy(BUYER.network())).isFalse();
+    nanos += Duration.ofSeconds(1).toNanos();
+    assertThat(floods.isBusy(FLOODER.network())).isFalse();
+  }
+
+  @Test
+  void loginsAreScarcerThanOtherCalls() {
+    assertThat(limits.countCall(LOGIN, FLOODER)).isEmpty();
+    assertThat(limits.countCall(AuthService.name + "/CreateUser", FLOODER)).isEmpty();
+    assertThat(limits.countCall(LOGIN, FLOODER).orElseThrow().retryAfter())
+        .isEqualTo(Duration.ofSeconds(10));
+    assertThat(limits.countCall(LIST, FLOODER)).isEmpty();
+  }
+
+  @Test
+  void anAccountIsLimitedWhereverItCallsFrom() {
+    for (int i = 0; i < 5; i++) {
+      assertThat(limits.countCall(LIST, new ClientAddress("203.0.113." + i, true), "bot"))
+          .isEmpty();
+    }
+    assertThat(limits.countCall(LIST, BUYER, "bot")).isPresent();
+    assertThat(limits.countCall(LIST, BUYER, "alice")).isEmpty();
+  }
+
+  @Test
+  void messagesAndConversationsHaveLimitsOfTheirOwn() {
+    IntStream.range(0, 3)
+        .forEach(i -> assertThat(limits.countCall(CHAT, BUYER, "alice")).isEmpty());
+    assertThat(limits.countCall(CHAT, BUYER, "alice")).isPresent();
+
+    assertThat(limits.countConversation("first", BUYER, "alice")).isEmpty();
+    assertThat(limits.countConversation("second", BUYER, "alice")).isEmpty();
+    assertThat(limits.countConversation("third", BUYER, "alice")).isPresent();
+    assertThat(limits.countConversation("first", BUYER, "alice")).isEmpty();
+  }
+
+  @Test
+  void streamsAreCountedUntilTheyEnd() {
+    var alice = limits.streamCaller(BUYER, Optional.of("alice"));
+    assertThat(limits.openStream(alice)).isTrue();
+    assertThat(limits.openStream(alice)).isTrue();
+    assertThat(limits.openStream(alice)).isFalse();
+    assertThat(limits.openStream(limits.streamCaller(BUYER, Optional.empty()))).isTrue();
+    limits.closeStream(alice);
+    assertThat(limits.openStream(alice)).isTrue();
+  }
+
+  @Test
+  void programsOnThisMachineAreNotLimited() {
+    var caller = limits.streamCaller(LOCAL, Optional.of("alice"));
+    for (int i = 0; i < 100; i++) {
+      assertThat(limits.countCall(LOGIN, LOCAL)).isEmpty();
+      assertThat(limits.countCall(CHAT, LOCAL, "alice")).isEmpty();
+      assertThat(limits.countConversation("c" + i, LOCAL, "alice")).isEmpty();
+      assertThat(limits.openStream(caller)).isTrue();
+    }
+  }
+
+  @Test
+  void allCallersTogetherMaySendSoManyBytes() {
+    assertThat(limits.holdBytes(LOCAL, 60)).isTrue();
+    assertThat(limits.holdBytes(LOCAL, 60)).isFalse();
+    limits.releaseBytes(LOCAL, 60);
+    assertThat(limits.holdBytes(LOCAL, 100)).isTrue();
+  }
+
+  @Test
+  void oneAddressCannotHoldTheBytesOfAll() {
+    assertThat(limits.holdBytes(FLOODER, 25)).isTrue();
+    assertThat(limits.holdBytes(FLOODER, 1)).isFalse();
+    assertThat(limits.holdBytes(BUYER, 25)).isTrue();
+    limits.releaseBytes(FLOODER, 25);
+    assertThat(limits.holdBytes(FLOODER, 25)).isTrue();
+  }
+
+  @Test
+  void anAddressThatIgnoresRefusalsIsBlockedForAFixedTime() {
+    IntStream.range(0, 21).forEach(i -> limits.countCall(LIST, FLOODER));
+    nanos += FloodGuard.BLOCK_TIME.minusSeconds(5).toNanos();
+
+    for (int i = 0; i < 100; i++) {
+      assertThat(limits.countCall(LIST, FLOODER).orElseThrow().retryAfter()).hasSeconds(5);
+    }
+    assertThat(limits.countCall(LIST, BUYER)).isEmpty();
+    nanos += Duration.ofSeconds(5).toNanos();
+    assertThat(limits.countCall(LIST, FLOODER)).isEmpty();
+  }
+
+  @Test
+  void callsAreCountedWhileTheyAreInProgress() {
+    assertThat(limits.startCall(FLOODER)).isEmpty();
+    assertThat(limits.startCall(FLOODER)).isPresent();
+    assertThat(limits.startCall(BUYER)).isEmpty();
+    limits.endCall(FLOODER);
+    assertThat(limits.startCall(FLOODER)).isEmpty();
+  }
+
+  @Test
+  void aCustomerOfAnIpv6ProviderIsOneCaller() {
+    assertThat(new ClientAddress("2001:db8:0:7:1:2:3:4", true).network())
+        .isEqualTo(new ClientAddress("2001:db8:0:7:5:6:7:8", true).network())
+        .isNotEqualTo(new ClientAddress("2001:db8:0:8:1:2:3:4", true).network());
+    assertThat(FLOODER.network()).isEqualTo("203.0.113.7");
+  }
+}

@@ -1,0 +1,193 @@
+package dev.usher.seats.state;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatState;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.SeatResult;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+
+/** Invariants after every entry of random logs (docs/booking.md §1). */
+@Tag("slow")
+class SeatGroupStateProperties {
+  private static final int TRIES = 250;
+
+  @Provide
+  Arbitrary<List<RandomLogEntry>> logs() {
+    return RandomLogEntry.logs();
+  }
+
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void aSeatHasAtMostOneHoldOrBookingAndTheCountersAgree(@ForAll("logs") List<RandomLogEntry> log) {
+    var group = SeatGroupStateFixture.withEvent();
+    for (var step : log) {
+      play(group, step);
+      assertSeatsMatchTheirHolders(group);
+    }
+  }
+
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void capturesAndRefundsAddUp(@ForAll("logs") List<RandomLogEntry> log) {
+    var group = SeatGroupStateFixture.withEvent();
+    for (var step : log) {
+      play(group, step);
+      bookings(group).forEach(SeatGroupStateProperties::assertMoneyAddsUp);
+      assertThat(group.view().pendingSettlements(1000))
+          .containsExactlyInAnyOrderElementsOf(
+              bookings(group).stream().filter(BookingTable::hasPendingSettlement).toList());
+    }
+  }
+
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void aHoldExpiresExactlyAtItsDeadline(@ForAll("logs") List<RandomLogEntry> log) {
+    var group = SeatGroupStateFixture.withEvent();
+    for (var step : log) {
+      play(group, step);
+      var ends = holds(group).stream().mapToLong(HoldRecord::getExpireTimeMillis).min();
+      assertThat(group.model.nextDeadlineMs()).isEqualTo(ends);
+      ends.ifPresent(end -> assertThat(end).isGreaterThan(group.timeMs()));
+    }
+  }
+
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void replicasOfOneLogHaveEqualResultsAndDigests(@ForAll("logs") List<RandomLogEntry> log) {
+    var one = SeatGroupStateFixture.withEvent();
+    var two = SeatGroupStateFixture.withEvent();
+    two.view().watch(EVENT, 0, changes -> {});
+    for (var step : log) {
+      assertThat(play(one, step)).isEqualTo(play(two, step));
+      assertThat(one.model.digest()).isEqualTo(two.model.digest());
+    }
+  }
+
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void aCommandAppliedTwiceInARowIsAppliedOnce(@ForAll("logs") List<RandomLogEntry> log) {
+    var group = SeatGroupStateFixture.withEvent();
+    for (var step : log) {
+      var first = play(group, step);
+      var before = state(group);
+      var second = group.propose(step.command().toBuilder());
+      assertThat(state(group)).isEqualTo(before);
+      // The refusal of a hold contains the revision, so it differs.
+      boolean isHold =
+          switch (step.command().getCommandCase()) {
+            case CREATE_HOLD, EXTEND_HOLD, SHORTEN_HOLD -> true;
+            default -> false;
+          };
+      if (!isHold || first.hasDone()) {
+        assertThat(second).isEqualTo(first);
+      }
+    }
+  }
+
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void aWatchFromAnyRevisionKnowsTheCurrentSeats(
+      @ForAll("logs") List<RandomLogEntry> log, @ForAll int begin) {
+    var group = SeatGroupStateFixture.withEvent();
+    int from = Math.floorMod(begin, log.size());
+    log.subList(0, from).forEach(step -> play(group, step));
+    Map<String, Seat> known = new TreeMap<>();
+    group.view().seats(EVENT).forEach(seat -> known.put(seat.seatId(), seat));
+    long revision = group.index();
+    var rest = log.subList(from, log.size());
+    rest.subList(0, rest.size() / 2).forEach(step -> play(group, step));
+
+    var revisions = new ArrayList<Long>();
+    group
+        .view()
+        .watch(
+            EVENT,
+            revision,
+            changes -> {
+              revisions.add(changes.revision());
+              changes.seats().forEach(seat -> known.put(seat.seatId(), seat));
+            });
+    rest.subList(rest.size() / 2, rest.size()).forEach(step -> play(group, step));
+
+    assertThat(known.values()).containsExactlyInAnyOrderElementsOf(group.view().seats(EVENT));
+    assertThat(revisions).isSorted().doesNotHaveDuplicates();
+  }
+
+  private static SeatResult play(SeatGroupStateFixture group, RandomLogEntry step) {
+    return group.after(step.delay()).propose(step.command().toBuilder());
+  }
+
+  private static List<BookingRecord> bookings(SeatGroupStateFixture group) {
+    return IntStream.range(0, 5)
+        .mapToObj(i -> group.view().booking(EVENT, "b" + i))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static List<HoldRecord> holds(SeatGroupStateFixture group) {
+    return IntStream.range(0, 4)
+        .mapToObj(i -> group.view().hold(EVENT, "h" + i))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private static List<Object> state(SeatGroupStateFixture group) {
+    return List.of(
+        bookings(group),
+        holds(group),
+        group.view().seats(EVENT),
+        group.view().pendingSettlements(1000));
+  }
+
+  private static void assertSeatsMatchTheirHolders(SeatGroupStateFixture group) {
+    Map<String, SeatState> expected = new HashMap<>();
+    for (var hold : holds(group)) {
+      hold.getSeatIdsList().forEach(id -> claim(expected, id, SeatState.HELD));
+    }
+    for (var booking : bookings(group)) {
+      if (booking.getState() == State.STATE_COMMITTED
+          || booking.getState() == State.STATE_CONFIRMED) {
+        booking.getSeatIdsList().forEach(id -> claim(expected, id, SeatState.BOOKED));
+      }
+    }
+    for (var seat : group.view().seats(EVENT)) {
+      assertThat(seat.state()).isEqualTo(expected.getOrDefault(seat.seatId(), SeatState.FREE));
+    }
+    assertThat(group.free()).isEqualTo(10 - expected.size());
+  }
+
+  private static void claim(Map<String, SeatState> claims, String seatId, SeatState state) {
+    assertThat(claims.put(seatId, state)).as("claims on %s (G1)", seatId).isNull();
+  }
+
+  private static void assertMoneyAddsUp(BookingRecord booking) {
+    long captured = booking.getCapturedMinor();
+    long refunded = booking.getRefundedMinor();
+    assertThat(captured).isIn(0L, booking.getTotalMinor());
+    assertThat(refunded).isBetween(0L, captured);
+    assertThat(booking.getCapturePending()).isEqualTo(booking.getState() == State.STATE_COMMITTED);
+    boolean kept = booking.getState() == State.STATE_CONFIRMED;
+    // G9: captured money is the price of a confirmed booking, was refunded, or is to be refunded.
+    assertThat(booking.getRefundPending()).isEqualTo(!kept && captured > refunded);
+    if (booking.getVoidPending()) {
+      assertThat(captured).as("a void is pending only when nothing was captured").isZero();
+    }
+    // G3: for a confirmed booking the full price was captured.
+    if (kept) {
+      assertThat(captured)
+          .isEqualTo(booking.getSeatIdsCount() * SeatGroupStateFixture.STALLS_PRICE);
+      assertThat(refunded).isZero();
+    }
+  }
+}
