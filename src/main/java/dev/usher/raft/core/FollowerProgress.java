@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>match &lt; next
  *   <li>match never decreases, whatever late responses say. The exception is a follower that has
- *       lost entries to a damaged disk: it is believed after it rejects {@link #MAX_DENIALS} times
- *       what it had acknowledged, and gets the entries again. Committed entries stay committed.
+ *       lost entries to a damaged disk: after it has rejected acknowledged entries {@link
+ *       #MAX_CONTRADICTIONS} times in a row, it gets them again. Committed entries stay committed.
  * </ul>
  */
 final class FollowerProgress {
@@ -25,21 +25,24 @@ final class FollowerProgress {
     SNAPSHOT
   }
 
-  private static final int MAX_DENIALS = 3;
+  private static final int MAX_CONTRADICTIONS = 3;
 
   final NodeId peer;
-  private final long[] inFlightLastIndexes;
-  private final long[] inFlightBytes;
-  private final long maxBytes;
-  private int inFlightHead;
-  private int inFlight;
-  private long bytesInFlight;
-
+  private final InFlightWindow inFlight;
   private Mode mode = Mode.PROBE;
+
+  /** The follower's log is known to equal the leader's up to this index. */
   private long match;
+
+  /** Index of the next entry to send. */
   private long next;
+
+  /** In PROBE mode: a request is unanswered, so only heartbeats are sent. */
   private boolean probeSent;
-  private int denials;
+
+  /** Consecutive rejections of entries that the follower had acknowledged. */
+  private int contradictions;
+
   private Snapshotter.@Nullable ChunkSender sender;
 
   /** When the follower last responded, on the timeout clock. */
@@ -54,9 +57,7 @@ final class FollowerProgress {
   FollowerProgress(NodeId peer, long next, int maxMessages, long maxBytes, long nowMs) {
     this.peer = peer;
     this.next = next;
-    this.maxBytes = maxBytes;
-    inFlightLastIndexes = new long[maxMessages];
-    inFlightBytes = new long[maxMessages];
+    inFlight = new InFlightWindow(maxMessages, maxBytes);
     heardMs = nowMs;
   }
 
@@ -73,30 +74,15 @@ final class FollowerProgress {
   }
 
   boolean isIdle() {
-    return inFlight == 0;
+    return inFlight.isEmpty();
   }
 
   boolean canSend() {
     return switch (mode) {
       case PROBE -> !probeSent;
       case SNAPSHOT -> false;
-      case REPLICATE ->
-          inFlight < inFlightLastIndexes.length && (inFlight == 0 || bytesInFlight < maxBytes);
+      case REPLICATE -> !inFlight.isFull();
     };
-  }
-
-  /** A request with entries up to {@code lastIndex} was sent. */
-  void sent(long lastIndex, long bytes) {
-    if (mode == Mode.PROBE) {
-      probeSent = true;
-      return;
-    }
-    int slot = (inFlightHead + inFlight) % inFlightLastIndexes.length;
-    inFlightLastIndexes[slot] = lastIndex;
-    inFlightBytes[slot] = bytes;
-    inFlight++;
-    bytesInFlight += bytes;
-    next = lastIndex + 1;
   }
 
   /** The snapshot transfer in SNAPSHOT mode, otherwise null. */
@@ -104,84 +90,130 @@ final class FollowerProgress {
     return sender;
   }
 
-  void startSnapshot(Snapshotter.ChunkSender newSender) {
-    mode = Mode.SNAPSHOT;
+  void becomeSnapshot(Snapshotter.ChunkSender newSender) {
+    become(Mode.SNAPSHOT, newSender.snapshot().lastIndex() + 1);
     sender = newSender;
-    inFlight = 0;
-    bytesInFlight = 0;
-    next = newSender.snapshot().lastIndex() + 1;
+  }
+
+  private void become(Mode newMode, long newNext) {
+    mode = newMode;
+    next = newNext;
+    probeSent = false;
+    sender = null;
+    inFlight.clear();
+  }
+
+  /** A request with entries up to {@code lastIndex} was sent. */
+  void onSent(long lastIndex, long bytes) {
+    if (mode == Mode.PROBE) {
+      probeSent = true;
+      return;
+    }
+    inFlight.add(lastIndex, bytes);
+    next = lastIndex + 1;
   }
 
   /**
    * The follower's log equals the leader's up to {@code index}. Ends a snapshot transfer when the
-   * snapshot is installed, or when the leader's log has what the follower needs next.
+   * snapshot is installed, or when the leader's log has the entries that the follower needs next.
    *
    * @param baseIndex the leader's log begins after it
    * @return whether match advanced
    */
-  boolean succeeded(long index, long baseIndex) {
+  boolean onAcknowledged(long index, long baseIndex) {
     boolean advanced = index > match;
-    denials = 0;
+    contradictions = 0;
     match = Math.max(match, index);
-    Snapshotter.ChunkSender transfer = sender;
-    if (transfer != null && match < Math.min(transfer.snapshot().lastIndex(), baseIndex)) {
+    if (sender != null && match < Math.min(sender.snapshot().lastIndex(), baseIndex)) {
       return advanced;
     }
-    sender = null;
     if (mode != Mode.REPLICATE) {
-      mode = Mode.REPLICATE;
-      next = match + 1;
-      probeSent = false;
+      become(Mode.REPLICATE, match + 1);
     }
     next = Math.max(next, match + 1);
-    while (inFlight > 0 && inFlightLastIndexes[inFlightHead] <= match) {
-      bytesInFlight -= inFlightBytes[inFlightHead];
-      inFlightHead = (inFlightHead + 1) % inFlightLastIndexes.length;
-      inFlight--;
-    }
+    inFlight.freeUpTo(match);
     return advanced;
   }
 
   /**
    * The follower rejected a request, since it does not have the entry at {@code prevIndex}.
    *
-   * @param agreeAt the last index at which the logs can agree
+   * @param matchHint the last index at which the logs can match
    * @return whether to send another probe now; false if the response was late or says nothing new
    */
-  boolean rejected(long prevIndex, long agreeAt) {
+  boolean onRejected(long prevIndex, long matchHint) {
     if (mode == Mode.SNAPSHOT) {
       return false;
     }
-    if (prevIndex == match && agreeAt < match) {
-      return countDenial(agreeAt);
+    if (prevIndex == match && matchHint < match) {
+      return onContradiction(matchHint);
     }
-    boolean late = mode == Mode.PROBE ? prevIndex != next - 1 : prevIndex <= match;
-    if (late) {
+    boolean isLate = mode == Mode.PROBE ? prevIndex != next - 1 : prevIndex <= match;
+    if (isLate) {
       return false;
     }
-    long before = next;
-    next = Math.max(match, Math.min(agreeAt, prevIndex - 1)) + 1;
-    boolean wasReplicating = mode == Mode.REPLICATE;
-    mode = Mode.PROBE;
-    inFlight = 0;
-    bytesInFlight = 0;
-    // Without this, a follower that denies what it acknowledged would be probed in a tight loop.
-    probeSent = !wasReplicating && next == before;
-    return !probeSent;
+    long newNext = Math.max(match, Math.min(matchHint, prevIndex - 1)) + 1;
+    // Repeating the same probe immediately would be a tight loop.
+    boolean isSameProbe = mode == Mode.PROBE && newNext == next;
+    become(Mode.PROBE, newNext);
+    probeSent = isSameProbe;
+    return !isSameProbe;
   }
 
-  /** The follower denies what it acknowledged: a very late response, or a damaged disk. */
-  private boolean countDenial(long agreeAt) {
-    if (++denials < MAX_DENIALS) {
+  /** The follower rejects an entry that it acknowledged: a very late response, or disk damage. */
+  private boolean onContradiction(long matchHint) {
+    if (++contradictions < MAX_CONTRADICTIONS) {
       return false;
     }
-    denials = 0;
-    match = agreeAt;
-    next = match + 1;
-    mode = Mode.PROBE;
-    inFlight = 0;
-    bytesInFlight = 0;
-    probeSent = false;
+    contradictions = 0;
+    match = matchHint;
+    become(Mode.PROBE, match + 1);
     return true;
+  }
+
+  /** The unacknowledged requests with entries, oldest first, in a ring buffer. */
+  private static final class InFlightWindow {
+    private final long[] lastIndexes;
+    private final long[] sizes;
+    private final long maxBytes;
+    private int head;
+    private int count;
+    private long bytes;
+
+    InFlightWindow(int maxMessages, long maxBytes) {
+      this.lastIndexes = new long[maxMessages];
+      this.sizes = new long[maxMessages];
+      this.maxBytes = maxBytes;
+    }
+
+    boolean isEmpty() {
+      return count == 0;
+    }
+
+    /** An empty window accepts a request of any size. */
+    boolean isFull() {
+      return count == lastIndexes.length || (count > 0 && bytes >= maxBytes);
+    }
+
+    void add(long lastIndex, long size) {
+      int slot = (head + count) % lastIndexes.length;
+      lastIndexes[slot] = lastIndex;
+      sizes[slot] = size;
+      count++;
+      bytes += size;
+    }
+
+    void freeUpTo(long index) {
+      while (count > 0 && lastIndexes[head] <= index) {
+        bytes -= sizes[head];
+        head = (head + 1) % lastIndexes.length;
+        count--;
+      }
+    }
+
+    void clear() {
+      count = 0;
+      bytes = 0;
+    }
   }
 }

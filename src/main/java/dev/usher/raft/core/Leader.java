@@ -174,7 +174,7 @@ final class Leader extends RoleState {
         "a follower matches only what the leader has (match, last index)",
         response.matchIndex(),
         state.log.lastIndex());
-    boolean advanced = follower.succeeded(response.matchIndex(), state.log.baseIndex());
+    boolean advanced = follower.onAcknowledged(response.matchIndex(), state.log.baseIndex());
     replicator.replicate(follower);
     if (advanced) {
       advanceCommit();
@@ -188,11 +188,11 @@ final class Leader extends RoleState {
 
   private void appendRejected(NodeId from, Message.AppendRejected response) {
     FollowerProgress follower = heard(from, response.readRound());
-    long agreeAt =
+    long matchHint =
         response.hintIndex() < state.log.baseIndex()
             ? response.hintIndex()
             : state.log.lastIndexWithTermAtMost(response.hintIndex(), response.hintTerm());
-    if (follower.rejected(response.rejectedPrevIndex(), agreeAt)) {
+    if (follower.onRejected(response.rejectedPrevIndex(), matchHint)) {
       replicator.replicate(follower);
     }
     reads.acknowledged();

@@ -83,7 +83,7 @@ final class Replicator {
       long from = follower.next();
       long to = log.endOfBatch(from, settings.maxAppendEntries(), settings.maxAppendBytes());
       send(follower, log.slice(from, to));
-      follower.sent(to, log.bytes(from, to));
+      follower.onSent(to, log.bytes(from, to));
     }
   }
 
@@ -137,7 +137,7 @@ final class Replicator {
    */
   private void startSnapshotIfCompacted(FollowerProgress follower) {
     if (follower.sender() == null && follower.next() <= state.log.baseIndex()) {
-      follower.startSnapshot(new Snapshotter.ChunkSender(state, follower.peer));
+      follower.becomeSnapshot(new Snapshotter.ChunkSender(state, follower.peer));
     }
   }
 
