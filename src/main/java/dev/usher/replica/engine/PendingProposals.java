@@ -174,6 +174,14 @@ final class PendingProposals {
     }
   }
 
+  /** Ends all proposals that were appended, because this node is no longer the leader. */
+  void failAll() {
+    byIndex
+        .values()
+        .forEach(proposal -> reply(proposal.reply(), new ProposalAttemptResult.Unknown()));
+    byIndex.clear();
+  }
+
   void reply(Consumer<ProposalAttemptResult> reply, ProposalAttemptResult result) {
     callbacks.execute(() -> reply.accept(result));
   }

@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -107,11 +108,11 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   /** Exports this node's state; empty before the first entry and while a snapshot is installed. */
   record Export(Consumer<Optional<StateExport>> reply) implements Command {}
 
-  /** An input that goes to the core as it is. */
+  /** An input that is passed to the core unchanged. */
   public record EngineInput(Input input) implements Command {}
 
   /**
-   * What a group works with.
+   * Dependencies of a group.
    *
    * @param random for election timeouts
    * @param progress of the state machine; may lag behind
@@ -154,7 +155,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private int clusterVersion = ClusterVersion.V1;
   private long clocksCheckedMs;
 
-  /** What the core knows of this node. */
+  /** This node's condition as last reported to the core. */
   private NodeCondition reported = NodeCondition.UNKNOWN;
 
   private RaftActor(
@@ -172,9 +173,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (recovered.damagedUntil().isPresent()
         && core.configuration().voters().equals(Set.of(node.settings().self()))) {
       LOG.error(
-          "log cannot be repaired: group={}; no other voter has what is lost. Save what is left"
-              + " with 'usher snapshot save --offline --data DIR', then start anew with 'usher"
-              + " snapshot restore'",
+          "log cannot be repaired: group={}; no other voter has the lost entries. Save the"
+              + " remaining data with 'usher snapshot save --offline --data DIR', then restore it"
+              + " with 'usher snapshot restore'",
           group);
     }
     this.timeAdvancedMs = now.monotonicMs();
@@ -226,7 +227,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       return this;
     } catch (Invariant.ViolationException e) {
       LOG.error("group stopped: group={}", group, e);
-      pendingProposals.failOtherTerms(-1);
+      pendingProposals.failAll();
       pendingRequests.failAll();
       onLeaderChanged.accept(GroupReplica.KnownLeader.UNKNOWN);
       node.environment().onFatal().accept(e);
@@ -264,7 +265,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
   }
 
-  /** Tells the engine when this node's condition has changed. */
+  /** Reports a change of this node's condition to the core. */
   private void reportCondition() {
     NodeCondition condition = condition();
     if (condition.isDiskFull() != reported.isDiskFull()
@@ -274,50 +275,56 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
   }
 
-  /** Advances log time when a deadline has passed. */
   private void tick() {
     reportCondition();
-    RaftCore.ClockReading now = step(new Input.Tick());
-    StateMachineActor.AppliedProgress applied = progress.get();
-    if (applied.clusterVersion() != clusterVersion) {
-      clusterVersion = applied.clusterVersion();
+    long nowMs = step(new Input.Tick()).monotonicMs();
+    publishClusterVersion();
+    historyGuard.identify().ifPresent(this::step);
+    if (core.status().role() == RaftStatus.Role.LEADER) {
+      leaderTick(nowMs);
+    }
+  }
+
+  /** Passes on the cluster version when the state machine has applied a new one. */
+  private void publishClusterVersion() {
+    int applied = progress.get().clusterVersion();
+    if (applied != clusterVersion) {
+      clusterVersion = applied;
       node.peers().nodes().clusterVersionRaised(clusterVersion);
       LOG.info("cluster version: group={} version={}", group, clusterVersion);
     }
-    historyGuard.identify().ifPresent(this::step);
-    if (core.status().role() != RaftStatus.Role.LEADER) {
-      return;
-    }
-    OptionalLong nextDeadlineMs = applied.nextDeadlineMs();
-    if (nextDeadlineMs.isPresent()
-        && nextDeadlineMs.getAsLong() <= core.logTimeMs()
-        && now.monotonicMs() - timeAdvancedMs >= TIME_ADVANCE_INTERVAL_MS) {
-      timeAdvancedMs = now.monotonicMs();
+  }
+
+  private void leaderTick(long nowMs) {
+    if (isDeadlineDue() && nowMs - timeAdvancedMs >= TIME_ADVANCE_INTERVAL_MS) {
+      timeAdvancedMs = nowMs;
       step(new Input.Propose(nextId++, EnvelopeCodec.TIME_ADVANCE));
     }
-    if (now.monotonicMs() - versionCheckedMs >= VERSION_CHECK_INTERVAL_MS) {
-      versionCheckedMs = now.monotonicMs();
-      raiseClusterVersion(false);
+    if (nowMs - versionCheckedMs >= VERSION_CHECK_INTERVAL_MS) {
+      versionCheckedMs = nowMs;
+      proposeClusterVersion(supportedVersions());
     }
-    if (now.monotonicMs() - clocksCheckedMs >= CLOCK_CHECK_INTERVAL_MS) {
-      clocksCheckedMs = now.monotonicMs();
+    if (nowMs - clocksCheckedMs >= CLOCK_CHECK_INTERVAL_MS) {
+      clocksCheckedMs = nowMs;
       core.clockErrorsMs().forEach(this::checkClock);
     }
   }
 
-  /**
-   * Proposes the latest version that all members support, if the group has an earlier one.
-   *
-   * @param isNewGroup the log is empty, so members that are not connected have no state of an older
-   *     version: they are not waited for
-   */
-  private void raiseClusterVersion(boolean isNewGroup) {
-    int version =
-        core.configuration().members().keySet().stream()
-            .mapToInt(node.peers().transport()::clusterVersion)
-            .filter(supported -> supported > 0 || !isNewGroup)
-            .min()
-            .orElse(0);
+  /** Whether the state machine waits for an entry with a later log time, as to expire a hold. */
+  private boolean isDeadlineDue() {
+    OptionalLong deadlineMs = progress.get().nextDeadlineMs();
+    return deadlineMs.isPresent() && deadlineMs.getAsLong() <= core.logTimeMs();
+  }
+
+  /** The latest cluster version of each member; 0 for one that is not connected. */
+  private IntStream supportedVersions() {
+    return core.configuration().members().keySet().stream()
+        .mapToInt(node.peers().transport()::clusterVersion);
+  }
+
+  /** Proposes the lowest of these versions, if the group has an earlier one. */
+  private void proposeClusterVersion(IntStream supported) {
+    int version = supported.min().orElse(0);
     if (version > progress.get().clusterVersion()) {
       getContext()
           .getSelf()
@@ -347,7 +354,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       return;
     }
     if (isResponse(peer.message())) {
-      // A node that went back to an older version says nothing any more.
+      // A downgraded node sends no condition, so its last one must be reset.
       step(
           new Input.ConditionReported(
               peer.from(), peer.message().term(), peer.condition().orElse(NodeCondition.UNKNOWN)));
@@ -391,7 +398,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     step(new Input.SnapshotInstalled(installed.snapshot()));
   }
 
-  /** Deletes them only when the log names the new one: a crash before needs the one before. */
+  /** Keeps old snapshots until the compaction is durable: crash recovery needs them. */
   private void removeOldSnapshots(long persistedSequence) {
     Output.Persist compaction = lastCompaction;
     if (compaction != null && compaction.sequence() <= persistedSequence) {
@@ -477,16 +484,20 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
         changed.leader().map(NodeId::value).orElse("unknown"));
     boolean isLeader = changed.role() == RaftStatus.Role.LEADER;
     if (isLeader && core.status().lastIndex() == 1) {
-      // Only this leader's no-op: the version comes before the first command.
-      raiseClusterVersion(true);
+      // A new group: the version precedes its first command. Members that are not connected have
+      // no state of an older version, so they are not waited for.
+      proposeClusterVersion(supportedVersions().filter(version -> version > 0));
     }
-    pendingProposals.failOtherTerms(isLeader ? changed.term() : -1);
+    if (isLeader) {
+      pendingProposals.failOtherTerms(changed.term());
+    } else {
+      pendingProposals.failAll();
+    }
     onLeaderChanged.accept(
         new GroupReplica.KnownLeader(changed.term(), isLeader, changed.leader()));
-    if (isLeader) {
-      pendingRequests.completeTransfers(TransferResult.ABORTED);
-    } else if (changed.leader().isPresent()) {
-      pendingRequests.completeTransfers(TransferResult.DONE);
+    if (changed.leader().isPresent()) {
+      // A transfer has failed if the election made this node the leader again.
+      pendingRequests.completeTransfers(isLeader ? TransferResult.ABORTED : TransferResult.DONE);
     }
   }
 
