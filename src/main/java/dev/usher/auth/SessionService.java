@@ -24,10 +24,10 @@ import dev.usher.directory.proto.DeleteSession;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RenewSessions;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.Batcher;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,18 +36,22 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Logs users in and out and authenticates tokens. Safe for any thread. */
 final class SessionService {
   private static final int MAX_TOKEN_LENGTH = 256;
+  private static final int MAX_LOOKUPS_PER_READ = 4_096;
 
   private final AccountDirectoryClient directory;
   private final CredentialCheck check;
   private final SecureRandom random;
   private final InstantSource clock;
   private final AuthActor.AuthSettings settings;
-  private final SharedRead sharedRead = new SharedRead();
+
+  /** Linearizable lookups share reads, so the number of reads does not grow with the load. */
+  private final Batcher<SessionLookup, Optional<Caller>> sharedRead =
+      new Batcher<>(MAX_LOOKUPS_PER_READ, this::findCallers);
+
   private final Renewal renewal = new Renewal();
 
   SessionService(
@@ -125,7 +129,7 @@ final class SessionService {
     var digest = CredentialFormat.digest(token);
     var found =
         request.linearizable()
-            ? sharedRead.caller(digest, request.timeout())
+            ? sharedRead.submit(new SessionLookup(digest, request.timeout()))
             : directory
                 .replica()
                 .readStale(view -> findCaller(view, digest))
@@ -134,7 +138,7 @@ final class SessionService {
                         local.isPresent()
                             ? CompletableFuture.completedFuture(local)
                             // A new session may not have reached this replica yet.
-                            : sharedRead.caller(digest, request.timeout()));
+                            : sharedRead.submit(new SessionLookup(digest, request.timeout())));
     return found
         .thenApply(
             caller -> {
@@ -178,60 +182,13 @@ final class SessionService {
         .exceptionally(AuthErrors::of);
   }
 
-  /**
-   * Finds callers linearizably, with one read at a time. Those that arrive during a read share the
-   * next one, so the number of reads does not grow with the number of callers.
-   */
-  private final class SharedRead {
-    private record Waiting(
-        Bytes digest, Duration timeout, CompletableFuture<Optional<Caller>> found) {}
+  private record SessionLookup(Bytes digest, Duration timeout) {}
 
-    private List<Waiting> waiting = new ArrayList<>();
-    private boolean inFlight;
-
-    CompletionStage<Optional<Caller>> caller(Bytes digest, Duration timeout) {
-      var caller = new Waiting(digest, timeout, new CompletableFuture<>());
-      synchronized (this) {
-        waiting.add(caller);
-      }
-      readNext();
-      return caller.found();
-    }
-
-    private void readNext() {
-      List<Waiting> batch;
-      synchronized (this) {
-        if (inFlight || waiting.isEmpty()) {
-          return;
-        }
-        batch = waiting;
-        waiting = new ArrayList<>();
-        inFlight = true;
-      }
-      var timeout =
-          batch.stream().map(Waiting::timeout).max(Comparator.naturalOrder()).orElseThrow();
-      directory
-          .read(view -> batch.stream().map(one -> findCaller(view, one.digest())).toList(), timeout)
-          .whenComplete((callers, failure) -> complete(batch, callers, failure));
-    }
-
-    private void complete(
-        List<Waiting> batch,
-        @Nullable List<Optional<Caller>> callers,
-        @Nullable Throwable failure) {
-      synchronized (this) {
-        inFlight = false;
-      }
-      readNext();
-      for (int i = 0; i < batch.size(); i++) {
-        var found = batch.get(i).found();
-        if (callers == null) {
-          found.completeExceptionally(failure);
-        } else {
-          found.complete(callers.get(i));
-        }
-      }
-    }
+  private CompletionStage<List<Optional<Caller>>> findCallers(List<SessionLookup> lookups) {
+    var timeout =
+        lookups.stream().map(SessionLookup::timeout).max(Comparator.naturalOrder()).orElseThrow();
+    return directory.read(
+        view -> lookups.stream().map(one -> findCaller(view, one.digest())).toList(), timeout);
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.usher.replica;
 
-import dev.usher.trace.TraceContext;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Combines requests into few log entries. A request is sent at once if no batch is in flight;
- * otherwise it waits for the next batch. Safe for any thread.
+ * Combines concurrent requests into one log entry or one read. A request is sent at once if no
+ * batch is in flight; otherwise it waits for the next batch. Safe for any thread.
  *
  * @param <T> a request
  * @param <R> its result
@@ -43,10 +42,6 @@ public final class Batcher<T, R> {
    *     requests wait
    */
   public CompletionStage<R> submit(T request) {
-    return TraceContext.waitFor("raft propose", "batch", () -> enqueue(request));
-  }
-
-  private CompletionStage<R> enqueue(T request) {
     var pending = new Pending<>(request, new CompletableFuture<R>());
     synchronized (this) {
       if (queue.size() >= MAX_QUEUED) {

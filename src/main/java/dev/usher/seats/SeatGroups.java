@@ -10,6 +10,7 @@ import dev.usher.seats.proto.RecordCaptures;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.trace.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -88,9 +89,9 @@ public final class SeatGroups {
   public CompletionStage<SeatOutcome> propose(
       String requestKey, SeatCommand command, Duration timeout) {
     if (command.hasRecordCapture()) {
-      return captures
-          .get(indexOf(targetId(command)))
-          .submit(new CaptureRequest(command.getRecordCapture(), timeout))
+      var batcher = captures.get(indexOf(targetId(command)));
+      var capture = new CaptureRequest(command.getRecordCapture(), timeout);
+      return TraceContext.waitFor("raft propose", "batch", () -> batcher.submit(capture))
           .exceptionally(failure -> new SeatOutcome.Unknown());
     }
     return propose(groupOf(targetId(command)), requestKey, command, timeout);
