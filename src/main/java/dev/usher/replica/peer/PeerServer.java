@@ -56,8 +56,11 @@ public final class PeerServer {
   /** Limit for one frame; a larger frame ends its stream. Peers send slightly less at most. */
   private static final int MAX_FRAME_BYTES = 40 << 20;
 
-  /** Acknowledgements only keep the link up, so there is no need for one per frame. */
-  private static final long ACKNOWLEDGE_INTERVAL_MS = 25;
+  /**
+   * Keep-alives are always acknowledged. Other frames are acknowledged only this often, to keep the
+   * link up while keep-alives wait behind large frames.
+   */
+  private static final long ACKNOWLEDGE_INTERVAL_MS = 250;
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -357,7 +360,9 @@ public final class PeerServer {
       }
       received++;
       long nowMs = clock.now().monotonicMs();
-      if (acknowledged == 0 || nowMs - acknowledgedAtMs >= ACKNOWLEDGE_INTERVAL_MS) {
+      if (request.hasKeepAlive()
+          || acknowledged == 0
+          || nowMs - acknowledgedAtMs >= ACKNOWLEDGE_INTERVAL_MS) {
         acknowledgedAtMs = nowMs;
         acknowledge();
       }

@@ -144,6 +144,14 @@ class PeerServerTest {
   }
 
   @Test
+  void everyKeepAliveIsAcknowledged() throws Exception {
+    List<ExchangeResponse> responses =
+        get(exchange(hello(), keepAlive(), keepAlive(), keepAlive()));
+
+    assertThat(responses).extracting(ExchangeResponse::getReceived).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
   void aPeerLearnsThatTheLogNamesAnotherDirectoryForIt() {
     assertThat(get(exchange(hello(), keepAlive())).getLast().getOtherDisk()).isFalse();
 
