@@ -20,6 +20,7 @@ import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
@@ -52,6 +53,10 @@ public final class ActionExecutor {
 
   private static final Comparator<Event> BY_START =
       Comparator.comparingLong(Event::startTimeMs).thenComparing(Event::eventId);
+
+  /** The assistant knows only this many of a buyer's bookings, the newest ones. */
+  private static final int MAX_BOOKINGS = 500;
+
   private static final Comparator<OwnBooking> NEWEST_FIRST =
       Comparator.<OwnBooking>comparingLong(own -> own.booking().getCreateTimeMillis())
           .reversed()
@@ -172,11 +177,11 @@ public final class ActionExecutor {
   private CompletionStage<List<OwnBooking>> readBookings(String userId, Duration timeout) {
     return readAllGroups(
             view ->
-                view.bookingsOf(userId).stream()
+                view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS)).stream()
                     .map(booking -> new OwnBooking(booking, view.event(booking.getEventId())))
                     .toList(),
             timeout)
-        .thenApply(all -> all.stream().sorted(NEWEST_FIRST).toList());
+        .thenApply(all -> all.stream().sorted(NEWEST_FIRST).limit(MAX_BOOKINGS).toList());
   }
 
   private <T> CompletionStage<List<T>> readAllGroups(

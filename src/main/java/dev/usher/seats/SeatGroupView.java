@@ -61,8 +61,8 @@ public interface SeatGroupView {
    */
   Quote quote(CommitBooking commit);
 
-  /** A user's bookings in this group, oldest first, without rejected and fenced ones. */
-  List<BookingRecord> bookingsOf(String userId);
+  /** A page of a user's bookings in this group. */
+  List<BookingRecord> bookingsOf(UserBookingsQuery query);
 
   /** Bookings with a pending capture, void or refund, oldest first. */
   default List<BookingRecord> pendingSettlements(int limit) {

@@ -7,6 +7,7 @@ import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -211,7 +212,7 @@ final class ChatFixture {
     return replica
         .readStale(
             view ->
-                view.bookingsOf(userId).stream()
+                view.bookingsOf(UserBookingsQuery.oldest(userId, 1_000)).stream()
                     .filter(booking -> booking.getState() == BookingRecord.State.STATE_CONFIRMED)
                     .map(b -> b.getEventId() + ":" + String.join(",", b.getSeatIdsList()))
                     .sorted()

@@ -18,23 +18,22 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 
 /** Creates, cancels and reads bookings. */
 public final class BookingRpcHandler {
   private static final int DEFAULT_PAGE_SIZE = 50;
   private static final int MAX_PAGE_SIZE = 500;
 
-  /** Oldest first: new bookings come at the end, so page tokens stay valid. */
-  private static final Comparator<BookingRecord> BY_CREATION =
-      Comparator.comparingLong(BookingRecord::getCreateTimeMillis)
-          .thenComparing(BookingRecord::getBookingId);
+  /** See {@link #position}. */
+  private static final Pattern POSITION = Pattern.compile("([0-7][0-9a-f]{15})(.+)");
 
   private final BookingCoordinator bookings;
   private final SeatGroups seats;
@@ -184,33 +183,32 @@ public final class BookingRpcHandler {
     var scope = "ListBookings " + call.userId() + " " + eventId;
     var pages = new Paginator(scope, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    // One more than the page shows whether another page follows.
+    var first = UserBookingsQuery.oldest(call.userId(), window.size() + 1);
+    var query = window.after().isEmpty() ? first : after(first, window.after(), violations);
     violations.check();
-    return ownBookings(eventId, call).thenApply(all -> response(all, pages, window));
+    var found =
+        eventId.equals(ResourceNames.ANY)
+            ? seats.readAll(view -> view.bookingsOf(query), query.order(), call.timeout())
+            : seats
+                .groupOf(eventId)
+                .read(view -> view.bookingsOf(query.atEvent(eventId)), call.timeout());
+    return found.thenApply(next -> response(next, pages, window));
   }
 
-  private CompletionStage<List<BookingRecord>> ownBookings(String eventId, CallContext call) {
-    var userId = call.userId();
-    return eventId.equals(ResourceNames.ANY)
-        ? seats.readAll(view -> view.bookingsOf(userId), BY_CREATION, call.timeout())
-        : seats
-            .groupOf(eventId)
-            .read(view -> view.bookingsOf(userId), call.timeout())
-            .thenApply(
-                all ->
-                    all.stream()
-                        .filter(booking -> booking.getEventId().equals(eventId))
-                        .sorted(BY_CREATION)
-                        .toList());
+  private static UserBookingsQuery after(
+      UserBookingsQuery query, String position, Violations violations) {
+    var parts = POSITION.matcher(position);
+    if (!parts.matches()) {
+      violations.add("page_token", "is invalid; start again without one");
+      return query;
+    }
+    return query.after(Long.parseLong(parts.group(1), 16), parts.group(2));
   }
 
   private static ListBookingsResponse response(
-      List<BookingRecord> all, Paginator pages, Paginator.Window window) {
-    var page =
-        pages.page(
-            all,
-            window,
-            booking -> position(booking).compareTo(window.after()) > 0,
-            BookingRpcHandler::position);
+      List<BookingRecord> next, Paginator pages, Paginator.Window window) {
+    var page = pages.page(next, window, booking -> true, BookingRpcHandler::position);
     var response = ListBookingsResponse.newBuilder().setNextPageToken(page.nextToken());
     page.items().stream()
         .flatMap(booking -> BookingProtoMapper.booking(booking).stream())
@@ -218,7 +216,7 @@ public final class BookingRpcHandler {
     return response.build();
   }
 
-  /** Sorts like the list: the time has a fixed width. */
+  /** The creation time as 16 hex digits, then the id. */
   private static String position(BookingRecord booking) {
     return String.format("%016x", booking.getCreateTimeMillis()) + booking.getBookingId();
   }

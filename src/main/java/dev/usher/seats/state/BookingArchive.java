@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.ArchivedBooking;
 import dev.usher.seats.proto.ArchivedBookings;
@@ -14,16 +15,20 @@ import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.HashIndex;
 import dev.usher.seats.storage.ScratchFile;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -41,6 +46,9 @@ import java.util.stream.StreamSupport;
 final class BookingArchive {
   /** Limits the work for one log entry. */
   static final int MAX_BLOCK_BOOKINGS = 32;
+
+  /** Multiplier of Fibonacci hashing, which moves similar hashes far apart. */
+  private static final int HASH_SPREAD = 0x9E3779B9;
 
   /**
    * A booking whose seats were sold.
@@ -67,12 +75,19 @@ final class BookingArchive {
   private final ScratchFile blocks;
   private final ScratchFile indexPages;
   private final HashIndex byId;
+
+  /** By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. */
   private final HashIndex byUser;
+
   private final HashIndex byEvent;
   private final HashIndex bySeat;
   private final TreeSet<String> eventIds = new TreeSet<>();
   private Bytes digest = Bytes.EMPTY;
   private int count;
+
+  // Of the creation times of all bookings, in days since 1970.
+  private int firstDay = Integer.MAX_VALUE;
+  private int lastDay;
 
   BookingArchive(EventTable events, ScratchFile.Factory files) {
     this.events = events;
@@ -103,7 +118,10 @@ final class BookingArchive {
     byEvent.add(event.id().hashCode(), address);
     for (var booking : block.getBookingsList()) {
       byId.add(booking.getBookingId().hashCode(), address);
-      byUser.add(booking.getUserId().hashCode(), address);
+      int day = dayOf(booking.getCreateTimeMillis());
+      byUser.add(userHash(booking.getUserId()) + day, address);
+      firstDay = Math.min(firstDay, day);
+      lastDay = Math.max(lastDay, day);
       if (!event.isArchived()) {
         booking.getSeatsList().forEach(seat -> bySeat.add(seatHash(event.id(), seat), address));
       }
@@ -115,7 +133,16 @@ final class BookingArchive {
 
   /** Similar event ids are far apart, and the seats of one event share few pages of the index. */
   private static int seatHash(String eventId, int position) {
-    return eventId.hashCode() * 0x9E3779B9 + position;
+    return eventId.hashCode() * HASH_SPREAD + position;
+  }
+
+  /** Halved, so that adding a day does not overflow. */
+  private static int userHash(ByteString userId) {
+    return userId.hashCode() * HASH_SPREAD / 2;
+  }
+
+  private static int dayOf(long timeMs) {
+    return Math.clamp(TimeUnit.MILLISECONDS.toDays(timeMs), 0, Integer.MAX_VALUE / 2);
   }
 
   void flush() {
@@ -138,17 +165,51 @@ final class BookingArchive {
     return read(byId.find(encoded.hashCode()), booking -> booking.getBookingId().equals(encoded));
   }
 
-  Stream<Sold> ofUser(String userId) {
-    var encoded = Codec.encodeId(userId);
-    return read(byUser.find(encoded.hashCode()), booking -> booking.getUserId().equals(encoded));
+  /**
+   * Includes every archived booking of the query's page. Reads the user's bookings of one event, or
+   * day by day until the page is full, so the cost does not grow with the user's history.
+   */
+  Stream<Sold> candidates(UserBookingsQuery query) {
+    if (!query.eventId().isEmpty()) {
+      return ofUser(query.userId(), query.eventId());
+    }
+    var user = Codec.encodeId(query.userId());
+    var days = blocksOf(user, dayOf(query.afterTimeMs()));
+    var found = new ArrayList<Sold>();
+    for (var blocksOfDay :
+        (query.order() == UserBookingsQuery.Order.OLDEST_FIRST ? days : days.reversed())
+            .entrySet()) {
+      int day = blocksOfDay.getKey() - userHash(user);
+      read(
+              blocksOfDay.getValue(),
+              booking ->
+                  booking.getUserId().equals(user) && dayOf(booking.getCreateTimeMillis()) == day)
+          .filter(sold -> query.matches(sold.booking()))
+          .forEach(found::add);
+      if (found.size() >= query.limit()) {
+        break;
+      }
+    }
+    return found.stream();
+  }
+
+  /** Addresses of the blocks that may have bookings of a user, by their hash in the index. */
+  private NavigableMap<Integer, int[]> blocksOf(ByteString userId, int fromDay) {
+    int from = Math.max(fromDay, firstDay);
+    return from > lastDay
+        ? Collections.emptyNavigableMap()
+        : byUser.findRange(userHash(userId) + from, userHash(userId) + lastDay);
   }
 
   Stream<Sold> ofUser(String userId, String eventId) {
     var encoded = Codec.encodeId(userId);
     int[] ofEvent = byEvent.find(eventId.hashCode());
     int[] ofBoth =
-        Arrays.stream(byUser.find(encoded.hashCode()))
+        blocksOf(encoded, firstDay).values().stream()
+            .flatMapToInt(Arrays::stream)
             .filter(address -> Arrays.binarySearch(ofEvent, address) >= 0)
+            .sorted()
+            .distinct()
             .toArray();
     return read(ofBoth, booking -> booking.getUserId().equals(encoded))
         .filter(sold -> sold.booking().getEventId().equals(eventId));

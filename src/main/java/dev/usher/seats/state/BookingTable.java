@@ -7,6 +7,7 @@ import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.BookingState;
@@ -198,12 +199,13 @@ final class BookingTable {
     return Optional.ofNullable(rows.get(key)).flatMap(row -> row.open().refusal());
   }
 
-  /** A user's sold bookings, oldest first. */
-  List<BookingRecord> bookingsOf(String userId) {
+  List<BookingRecord> bookingsOf(UserBookingsQuery query) {
     return Stream.concat(
-            archive.ofUser(userId).map(this::current), keysOf(userId).map(key -> row(key).sold()))
-        .sorted(Comparator.comparingLong(Sold::soldRevision))
-        .map(Sold::booking)
+            archive.candidates(query).map(this::current).map(Sold::booking),
+            keysOf(query.userId()).map(this::get))
+        .filter(query::matches)
+        .sorted(query.order())
+        .limit(query.limit())
         .toList();
   }
 

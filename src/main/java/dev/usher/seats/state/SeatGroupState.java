@@ -9,6 +9,7 @@ import dev.usher.replica.statemachine.UnknownFieldCheck;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.ArchivedBookings;
 import dev.usher.seats.proto.BookingRecord;
@@ -371,8 +372,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
-    public List<BookingRecord> bookingsOf(String userId) {
-      return bookings.bookingsOf(userId);
+    public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
+      return bookings.bookingsOf(query);
     }
 
     @Override

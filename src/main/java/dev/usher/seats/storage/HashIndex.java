@@ -4,6 +4,7 @@ import dev.usher.raft.Bytes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,7 @@ public final class HashIndex {
 
   private static final int MAX_PAGE_ENTRIES = PAGE_BYTES / Long.BYTES;
   private static final int PAGE_HEAP_BYTES = 88;
+  private static final int[] NO_ADDRESSES = {};
   private static final int MIN_BATCH_ENTRIES = 64;
   static final int MAX_BATCH_ENTRIES = 1 << 20;
 
@@ -140,18 +142,26 @@ public final class HashIndex {
 
   /** The addresses of a hash, in ascending order. */
   public int[] find(int hash) {
+    return findRange(hash, hash).getOrDefault(hash, NO_ADDRESSES);
+  }
+
+  /** The addresses of each hash in a closed range, in ascending order. */
+  public NavigableMap<Integer, int[]> findRange(int firstHash, int lastHash) {
     flush();
-    long first = entry(hash, 0);
-    long last = entry(hash, Integer.MAX_VALUE);
-    var addresses = IntStream.builder();
+    long first = entry(firstHash, 0);
+    long last = entry(lastHash, Integer.MAX_VALUE);
+    var found = new TreeMap<Integer, IntStream.Builder>();
     for (var page : pages.subMap(pages.floorKey(first), true, last, true).values()) {
       for (long entry : read(page)) {
-        if (entry >> Integer.SIZE == hash) {
-          addresses.add((int) entry);
+        if (entry >= first && entry <= last) {
+          int hash = (int) (entry >> Integer.SIZE);
+          found.computeIfAbsent(hash, any -> IntStream.builder()).add((int) entry);
         }
       }
     }
-    return addresses.build().toArray();
+    var addresses = new TreeMap<Integer, int[]>();
+    found.forEach((hash, ofHash) -> addresses.put(hash, ofHash.build().toArray()));
+    return addresses;
   }
 
   public long heapBytes() {

@@ -239,6 +239,24 @@ class BookingServiceTest {
   }
 
   @Test
+  void bookingsAreListedPageByPage() {
+    for (int i = 1; i <= 3; i++) {
+      book("paged-" + i, plays.seat(i));
+    }
+    var request = ListBookingsRequest.newBuilder().setParent(plays.event()).setPageSize(2);
+
+    var first = call("ListBookings", request.build(), ListBookingsResponse.getDefaultInstance());
+    request.setPageToken(first.getNextPageToken());
+    var second = call("ListBookings", request.build(), ListBookingsResponse.getDefaultInstance());
+
+    var all = bookings(plays.event());
+    assertThat(all).hasSize(3);
+    assertThat(first.getBookingsList()).extracting(Booking::getName).isEqualTo(all.subList(0, 2));
+    assertThat(second.getBookingsList()).extracting(Booking::getName).containsExactly(all.get(2));
+    assertThat(second.getNextPageToken()).isEmpty();
+  }
+
+  @Test
   void aBookingOfSomebodyElseDoesNotExist() {
     var booked = book("mine", plays.seat(1));
     var request = GetBookingRequest.newBuilder().setName(booked.getName()).build();

@@ -6,6 +6,7 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
@@ -138,8 +139,8 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
-    public List<BookingRecord> bookingsOf(String userId) {
-      return empty ? List.of() : now.bookingsOf(userId);
+    public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
+      return empty ? List.of() : now.bookingsOf(query);
     }
 
     @Override

@@ -17,6 +17,7 @@ import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatRefusalReason;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
@@ -89,7 +90,10 @@ class BookingArchiveTest {
     return List.of(
         Stream.of("user-0", "user-1", "user-2")
             .map(
-                user -> view.bookingsOf(user).stream().map(BookingArchiveTest::comparable).toList())
+                user ->
+                    view.bookingsOf(UserBookingsQuery.oldest(user, 1_000)).stream()
+                        .map(BookingArchiveTest::comparable)
+                        .toList())
             .toList(),
         IntStream.range(0, 5)
             .mapToObj(i -> view.findSoldBooking("b" + i).map(BookingArchiveTest::comparable))
@@ -216,15 +220,15 @@ class BookingArchiveTest {
         SeatGroupStateFixture.withEvent(
             SeatCommand.newBuilder().setCreateEvent(eventOf(EVENT).setPlan(plan)));
     IntStream.range(0, 100).forEach(i -> hall.confirmed("b" + i, "ann", "a" + i));
-    var ids = hall.view().bookingsOf("ann");
+    var ids = hall.view().bookingsOf(UserBookingsQuery.oldest("ann", 1_000));
 
     hall.advanceTime(Duration.ofDays(61));
     assertThat(archivedBookings(hall)).isEqualTo(BookingArchive.MAX_BLOCK_BOOKINGS);
-    assertThat(hall.view().bookingsOf("ann")).isEqualTo(ids);
+    assertThat(hall.view().bookingsOf(UserBookingsQuery.oldest("ann", 1_000))).isEqualTo(ids);
 
     hall.archive();
     assertThat(archivedBookings(hall)).isEqualTo(100);
-    assertThat(hall.view().bookingsOf("ann")).isEqualTo(ids);
+    assertThat(hall.view().bookingsOf(UserBookingsQuery.oldest("ann", 1_000))).isEqualTo(ids);
   }
 
   @Test
@@ -288,7 +292,8 @@ class BookingArchiveTest {
 
     assertThat(changed.getRedemptionsList()).hasSize(1);
     for (var each : List.of(group, group.restored(group.model.snapshot()))) {
-      assertThat(each.view().bookingsOf("ann")).containsExactly(changed, each.booking("b2"));
+      assertThat(each.view().bookingsOf(UserBookingsQuery.oldest("ann", 1_000)))
+          .containsExactly(changed, each.booking("b2"));
       assertThat(each.view().bookingsAfter("", "", 9)).containsExactly(changed, each.booking("b2"));
       assertThat(each.view().findSoldBooking("b1")).contains(changed);
       assertThat(each.model.digest()).isEqualTo(group.model.digest());

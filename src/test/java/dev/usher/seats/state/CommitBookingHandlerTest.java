@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.usher.seats.SeatRefusalReason;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
@@ -231,14 +232,15 @@ class CommitBookingHandlerTest {
   @Test
   void aUsersBookingsAreInOrderAndWithoutTheRefusedOnes() {
     group.committed("b9", "ann", "a-1");
+    group.advanceTime(Duration.ofMillis(1));
     group.committed("b1", "ann", "a-2");
     group.committed("b5", "bob", "a-3");
     group.propose(commit("b2", "ann", 2500, "a-3"));
 
-    assertThat(group.view().bookingsOf("ann"))
+    assertThat(group.view().bookingsOf(UserBookingsQuery.oldest("ann", 1_000)))
         .extracting(BookingRecord::getBookingId)
         .containsExactly("b9", "b1");
-    assertThat(group.view().bookingsOf("nobody")).isEmpty();
+    assertThat(group.view().bookingsOf(UserBookingsQuery.oldest("nobody", 1_000))).isEmpty();
     assertThat(group.booking("b9").getCurrency()).isEqualTo(EUR);
   }
 }

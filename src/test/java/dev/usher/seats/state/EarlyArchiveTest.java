@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.RecordFailedRefund;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.FaultyFiles;
@@ -114,7 +115,7 @@ class EarlyArchiveTest {
 
   private static List<Object> read(SeatGroupView view) {
     return List.of(
-        USERS.stream().map(view::bookingsOf).toList(),
+        USERS.stream().map(user -> view.bookingsOf(UserBookingsQuery.oldest(user, 1_000))).toList(),
         EVENTS.stream().map(view::seats).toList(),
         view.bookingsAfter("", "", 1_000),
         view.bookingsAfter(EVENTS.getFirst(), "b2", 3),

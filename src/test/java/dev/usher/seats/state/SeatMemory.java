@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import dev.usher.raft.Bytes;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -66,7 +67,8 @@ record SeatMemory(long perSeat, long perBooking) {
       }
     }
     long sold = usedHeap();
-    if (model.view().bookingsOf("u-0123456789000001").size() != 2) {
+    if (model.view().bookingsOf(UserBookingsQuery.oldest("u-0123456789000001", 1_000)).size()
+        != 2) {
       throw new IllegalStateException("not booked");
     }
     return new SeatMemory((created - before) / events / SEATS, (sold - created) / bookings);

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import java.util.ArrayList;
@@ -51,7 +52,8 @@ class SeatSnapshotCodecProperties {
     }
     assertThat(restored.view().pendingSettlements(100))
         .isEqualTo(group.view().pendingSettlements(100));
-    assertThat(restored.view().bookingsOf("user-1")).isEqualTo(group.view().bookingsOf("user-1"));
+    assertThat(restored.view().bookingsOf(UserBookingsQuery.oldest("user-1", 1_000)))
+        .isEqualTo(group.view().bookingsOf(UserBookingsQuery.oldest("user-1", 1_000)));
     assertThat(drain(restored.model.snapshot())).isEqualTo(drain(group.model.snapshot()));
     assertThat(group.restored(later).model.digest()).isEqualTo(digest);
   }
