@@ -33,14 +33,15 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   public sealed interface Command {}
 
   /**
-   * Requests the booking; may be sent by several callers.
+   * Requests the booking; may be sent by several callers. The reply is the final result, or the
+   * interim result of the current step if the buyer must authenticate or the timeout passes.
    *
-   * @param timeout by when this caller gets a reply; the saga continues after it
+   * @param timeout until this caller gets a reply; the saga continues afterwards
    */
   record Book(BookingRequest request, Duration timeout, ActorRef<Result> replyTo)
       implements Command {}
 
-  /** Continues a saga of the journal, unless this one is running. */
+  /** Resumes a saga that was saved in the journal. Ignored if this one is already running. */
   record Resume(BookingIntent intent) implements Command {}
 
   /** The provider reported a change of the payment. */
@@ -56,7 +57,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
 
   private record Stop() implements Command {}
 
-  /** What a caller has ordered, and the state of the booking that it waits for. */
+  /** A caller's order, and the booking state that it waits for. */
   private record Caller(BookingOrder order, BookingRecord.State waitFor) {
     boolean isAnsweredAt(SagaStep step) {
       return step.isLast()
@@ -72,7 +73,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
    * @param maxActiveDuration after which a saga is suspended until recovery resumes it, unless it
    *     waits for its buyer
    * @param authenticationPollInterval between queries for the buyer's authentication; the
-   *     provider's webhook events lead to a query at once
+   *     provider's webhook events trigger a query immediately
    * @param authenticationTimeout how long a buyer may take to authenticate
    */
   public record SagaSettings(
@@ -100,6 +101,8 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   private final Map<ActorRef<Result>, Caller> callers = new LinkedHashMap<>();
 
   private @Nullable SagaStep current;
+
+  /** Whether the current step waits for its pause to end. */
   private boolean pausing;
 
   /** Whether the journal has this saga. */
@@ -123,11 +126,11 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   }
 
   /**
-   * @param onEnd called with this actor when no step follows. What was sent to it before is still
-   *     answered, with the saga's result
+   * @param onEnd called with this actor after the last step. Requests that were sent to it earlier
+   *     still get the result
    */
   static Behavior<Command> create(SagaFlow flow, Consumer<ActorRef<Command>> onEnd) {
-    // Of the call that starts the saga.
+    // The trace of the call that starts the saga.
     var trace = TraceContext.current();
     return Behaviors.setup(
         context ->
@@ -207,7 +210,8 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
       return;
     }
     replyIfDue(step);
-    pausing = !step.pause().isZero() && !(paymentChanged && awaitsBuyer());
+    boolean mayHaveAuthenticated = awaitsBuyer() && paymentChanged;
+    pausing = !step.pause().isZero() && !mayHaveAuthenticated;
     if (pausing) {
       getContext().scheduleOnce(step.pause(), getContext().getSelf(), new ExecuteStep(step));
     } else {
@@ -215,7 +219,7 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
     }
   }
 
-  /** Also after a failure, which the callers notice by their timeouts. */
+  /** Also runs after a failure; the callers then time out. */
   private Behavior<Command> onStopped() {
     onEnd.accept(getContext().getSelf());
     return this;

@@ -2,7 +2,8 @@
  * Client of the public gRPC API with failover between nodes. Start with {@link
  * dev.usher.cli.client.UsherClient}.
  *
- * <p>Depends on the generated messages and gRPC only. Commands, tools and end-to-end tests use it.
+ * <p>Depends on the generated messages, gRPC, {@code tls} and {@code retry}. Commands, tools and
+ * end-to-end tests use it.
  */
 @NullMarked
 package dev.usher.cli.client;
