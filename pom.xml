@@ -369,6 +369,9 @@
             <configuration>
               <version>[21,)</version>
               <discoverToolchains>true</discoverToolchains>
+              <!-- Also select Maven's own JDK as a toolchain. Otherwise `exec` runs the java on PATH, which may be older. -->
+              <useJdk>Never</useJdk>
+              <comparator>current,env,lts,version,vendor</comparator>
             </configuration>
           </execution>
         </executions>
