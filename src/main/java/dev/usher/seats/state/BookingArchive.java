@@ -166,8 +166,8 @@ final class BookingArchive {
   }
 
   /**
-   * Includes every archived booking of the query's page. Reads the user's bookings of one event, or
-   * day by day until the page is full, so the cost does not grow with the user's history.
+   * Includes every archived booking of the query's page. Reads the user's blocks of one event, or
+   * day by day until the page is full. Of the user's other days, only the index entries are read.
    */
   Stream<Sold> candidates(UserBookingsQuery query) {
     if (!query.eventId().isEmpty()) {
