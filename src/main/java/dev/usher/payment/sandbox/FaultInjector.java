@@ -2,6 +2,7 @@ package dev.usher.payment.sandbox;
 
 import dev.usher.payment.sandbox.FaultInjector.ActiveFaults.ActiveFault;
 import dev.usher.payment.sandbox.SandboxApi.Response;
+import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -10,10 +11,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -78,46 +80,46 @@ final class FaultInjector {
     this.rate = new RequestRate(nowMs);
   }
 
-  interface FaultableRequest {
-    CompletionStage<Response> handle();
-
-    /** Fails the request with this error, which is recorded like any other response. */
-    CompletionStage<Response> fail(StripeApiError error);
-  }
-
-  /** Handles a request, with the active fault for its operation if there is one. */
-  CompletionStage<Response> apply(Optional<SandboxOperation> operation, FaultableRequest request) {
-    return operation
-        .flatMap(faults::consume)
-        .map(fault -> inject(fault, operation.orElseThrow(), request))
-        .orElseGet(request::handle);
-  }
-
-  private CompletionStage<Response> inject(
-      ActiveFault active, SandboxOperation operation, FaultableRequest request) {
+  /**
+   * Handles a request, with the active fault for its operation if there is one.
+   *
+   * @param fail answers the request with an error that is recorded like any other response
+   */
+  Response apply(
+      SandboxOperation operation,
+      Supplier<Response> handle,
+      Function<StripeApiError, Response> fail)
+      throws InterruptedException {
+    var active = faults.consume(operation).orElse(null);
+    if (active == null) {
+      return handle.get();
+    }
     var name = active.fault().label();
     var timeout = Response.of(StripeApiError.fault(504, name));
     return switch (active.fault()) {
-      case TIMEOUT_BEFORE -> delay.apply(active.duration()).thenApply(elapsed -> timeout);
-      case TIMEOUT_AFTER ->
-          request
-              .handle()
-              .thenCompose(done -> delay.apply(active.duration()))
-              .thenApply(elapsed -> timeout);
-      case SLOW ->
-          request
-              .handle()
-              .thenCompose(done -> delay.apply(active.duration()).thenApply(elapsed -> done));
-      case ERROR_500_ONCE -> done(Response.of(StripeApiError.fault(500, name)));
-      case ERROR_500_KEPT -> request.fail(StripeApiError.fault(500, name));
-      case DOWN -> done(Response.of(StripeApiError.fault(503, name)));
+      case TIMEOUT_BEFORE -> delayed(timeout, active);
+      case TIMEOUT_AFTER -> {
+        var unused = handle.get();
+        yield delayed(timeout, active);
+      }
+      case SLOW -> delayed(handle.get(), active);
+      case ERROR_500_ONCE -> Response.of(StripeApiError.fault(500, name));
+      case ERROR_500_KEPT -> fail.apply(StripeApiError.fault(500, name));
+      case DOWN -> Response.of(StripeApiError.fault(503, name));
       case RATE_LIMIT ->
           rate.allows(operation, perSecond(active.duration()))
-              ? request.handle()
-              : done(Response.of(StripeApiError.tooManyRequests()));
+              ? handle.get()
+              : Response.of(StripeApiError.tooManyRequests());
       case REFUND_FAILS, SEARCH_STALE, WEBHOOK_LATE, WEBHOOK_TWICE, WEBHOOK_REORDERED ->
-          request.handle();
+          handle.get();
     };
+  }
+
+  private Response delayed(Response response, ActiveFault fault) throws InterruptedException {
+    var elapsed = new CountDownLatch(1);
+    delay.apply(fault.duration()).thenRun(elapsed::countDown);
+    elapsed.await();
+    return response;
   }
 
   private static int perSecond(Duration interval) {
@@ -174,13 +176,12 @@ final class FaultInjector {
     }
     var fault = SandboxFault.of(name).orElseThrow(FaultInjector::unknownFault);
     int times =
-        params.find("times").isPresent()
-            ? (int) params.requireNumber("times", 0, MAX_TIMES)
-            : fault.defaultTimes();
+        params.findNumber("times", 0, MAX_TIMES).map(Long::intValue).orElse(fault.defaultTimes);
     var time =
-        params.find("millis").isPresent()
-            ? Duration.ofMillis(params.requireNumber("millis", 0, MAX_MILLIS))
-            : fault.defaultDuration();
+        params
+            .findNumber("millis", 0, MAX_MILLIS)
+            .map(Duration::ofMillis)
+            .orElse(fault.defaultDuration);
     if (times == 0) {
       faults.clear(fault);
     } else {
@@ -202,29 +203,25 @@ final class FaultInjector {
     return SandboxOperation.named(label.strip())
         .orElseThrow(
             () ->
-                new FormParams.BadRequestException(
-                    StripeApiError.parameter(
+                StripeApiError.parameter(
                         "on",
                         "Must be a list of "
                             + Arrays.stream(SandboxOperation.values())
                                 .map(SandboxOperation::label)
                                 .collect(Collectors.joining(", "))
-                            + ".")));
+                            + ".")
+                    .toException());
   }
 
-  private static FormParams.BadRequestException unknownFault() {
-    return new FormParams.BadRequestException(
-        StripeApiError.parameter(
+  private static ApiException unknownFault() {
+    return StripeApiError.parameter(
             "name",
             "Must be one of "
                 + Arrays.stream(SandboxFault.values())
                     .map(SandboxFault::label)
                     .collect(Collectors.joining(", "))
-                + ", none."));
-  }
-
-  private static CompletionStage<Response> done(Response response) {
-    return CompletableFuture.completedFuture(response);
+                + ", none.")
+        .toException();
   }
 
   enum SandboxFault {
@@ -269,15 +266,6 @@ final class FaultInjector {
 
     public String label() {
       return label;
-    }
-
-    int defaultTimes() {
-      return defaultTimes;
-    }
-
-    /** How long responses or events are delayed. */
-    Duration defaultDuration() {
-      return defaultDuration;
     }
 
     /** Whether it changes the response to any kind of request. */

@@ -25,8 +25,7 @@ final class FormParams {
     var values = new TreeMap<String, List<String>>();
     var parts = encoded.isEmpty() ? new String[0] : encoded.split("&", MAX_PARAMS + 1);
     if (parts.length > MAX_PARAMS) {
-      throw new BadRequestException(
-          StripeApiError.parameter("", "More than " + MAX_PARAMS + " parameters."));
+      throw StripeApiError.parameter("", "More than " + MAX_PARAMS + " parameters.").toException();
     }
     for (var part : parts) {
       int equals = part.indexOf('=');
@@ -47,14 +46,9 @@ final class FormParams {
         .filter(value -> !value.isEmpty())
         .orElseThrow(
             () ->
-                new BadRequestException(
-                    new StripeApiError(
-                        400,
-                        "invalid_request_error",
-                        "parameter_missing",
-                        null,
-                        "Missing required param: " + name + ".",
-                        name)));
+                StripeApiError.invalidRequest(
+                        400, "parameter_missing", "Missing required param: " + name + ".", name)
+                    .toException());
   }
 
   /** False if the parameter is missing. */
@@ -62,8 +56,7 @@ final class FormParams {
     return switch (find(name).orElse("false")) {
       case "true" -> true;
       case "false" -> false;
-      default ->
-          throw new BadRequestException(StripeApiError.parameter(name, "Must be true or false."));
+      default -> throw StripeApiError.parameter(name, "Must be true or false.").toException();
     };
   }
 
@@ -77,8 +70,13 @@ final class FormParams {
     } catch (NumberFormatException e) {
       // The error below does not repeat the text: it may be a card number.
     }
-    throw new BadRequestException(
-        StripeApiError.parameter(name, "Must be a whole number from " + min + " to " + max + "."));
+    throw StripeApiError.parameter(name, "Must be a whole number from " + min + " to " + max + ".")
+        .toException();
+  }
+
+  /** Empty if the parameter is missing. */
+  Optional<Long> findNumber(String name, long min, long max) {
+    return find(name).map(text -> requireNumber(name, min, max));
   }
 
   /** The parameters {@code metadata[key]=value}, with Stripe's limits. */
@@ -94,8 +92,8 @@ final class FormParams {
         found.entrySet().stream()
             .anyMatch(e -> e.getKey().length() > 40 || e.getValue().length() > 500);
     if (found.size() > 50 || tooLong) {
-      throw new BadRequestException(
-          StripeApiError.parameter("metadata", "At most 50 keys of 40 characters, values of 500."));
+      throw StripeApiError.parameter("metadata", "At most 50 keys of 40 characters, values of 500.")
+          .toException();
     }
     return found;
   }
@@ -126,24 +124,8 @@ final class FormParams {
     try {
       return URLDecoder.decode(text, StandardCharsets.UTF_8);
     } catch (IllegalArgumentException e) {
-      throw new BadRequestException(
-          StripeApiError.parameter("", "A parameter is not percent-encoded correctly."));
-    }
-  }
-
-  /** The request is invalid. It is not recorded, so its idempotency key can be used again. */
-  static final class BadRequestException extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    private final transient StripeApiError error;
-
-    BadRequestException(StripeApiError error) {
-      super(error.code(), null, false, false);
-      this.error = error;
-    }
-
-    StripeApiError error() {
-      return error;
+      throw StripeApiError.parameter("", "A parameter is not percent-encoded correctly.")
+          .toException();
     }
   }
 }

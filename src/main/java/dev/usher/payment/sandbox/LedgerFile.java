@@ -3,6 +3,8 @@ package dev.usher.payment.sandbox;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.usher.payment.sandbox.PaymentSandbox.SandboxException;
+import dev.usher.payment.sandbox.SandboxLedger.LedgerEntry;
 import dev.usher.payment.sandbox.SandboxSettings.WebhookEndpoint;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -29,8 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The append-only file {@code ledger.jsonl}. Each line is a batch of entries that was written with
- * one fsync: eight hex digits of its CRC-32C, a space, and a JSON array of {@link
- * SandboxLedger.LedgerEntry}.
+ * one fsync: eight hex digits of its CRC-32C, a space, and a JSON array of {@link LedgerEntry}.
  *
  * <p>The next batch is written only after the fsync, so a crash can damage only the last line. It
  * was not answered yet and is truncated. If an earlier line is damaged, the sandbox refuses to
@@ -39,8 +40,7 @@ import org.slf4j.LoggerFactory;
 final class LedgerFile implements SandboxLedger.LedgerStorage {
   private static final Logger LOG = LoggerFactory.getLogger(LedgerFile.class);
   private static final ObjectMapper MAPPER = JsonMapper.builder().build();
-  private static final TypeReference<List<SandboxLedger.LedgerEntry>> BATCH =
-      new TypeReference<>() {};
+  private static final TypeReference<List<LedgerEntry>> BATCH = new TypeReference<>() {};
   private static final String FILE_NAME = "ledger.jsonl";
   private static final int CRC_DIGITS = 8;
   private static final int COPY_BATCH_SIZE = 256;
@@ -59,9 +59,9 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
   /**
    * Opens or creates the ledger in a directory and reads all entries in order.
    *
-   * @throws PaymentSandbox.SandboxException if it is in use, damaged or cannot be read
+   * @throws SandboxException if it is in use, damaged or cannot be read
    */
-  static LedgerFile open(Path dir, Consumer<SandboxLedger.LedgerEntry> entries) {
+  static LedgerFile open(Path dir, Consumer<LedgerEntry> entries) {
     var file = dir.resolve(FILE_NAME);
     try {
       Files.createDirectories(dir);
@@ -71,7 +71,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
       var lock = lock(channel);
       if (lock == null) {
         channel.close();
-        throw new PaymentSandbox.SandboxException("another payment sandbox is using " + file);
+        throw new SandboxException("another payment sandbox is using " + file);
       }
       var ledger = new LedgerFile(file, channel, lock);
       try {
@@ -83,8 +83,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
         throw e;
       }
     } catch (IOException e) {
-      throw new PaymentSandbox.SandboxException(
-          "cannot open the payment ledger " + file + ": " + e, e);
+      throw new SandboxException("cannot open the payment ledger " + file + ": " + e, e);
     }
   }
 
@@ -102,7 +101,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
     }
   }
 
-  private void recover(Consumer<SandboxLedger.LedgerEntry> entries) throws IOException {
+  private void recover(Consumer<LedgerEntry> entries) throws IOException {
     long intactEnd = 0;
     long position = 0;
     boolean damaged = false;
@@ -112,7 +111,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
         if (!isIntact(line)) {
           damaged = true;
         } else if (damaged) {
-          throw new PaymentSandbox.SandboxException(
+          throw new SandboxException(
               "the payment ledger "
                   + file
                   + " is damaged at byte "
@@ -144,7 +143,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
         break;
       }
       if (line.size() > MAX_LINE_BYTES) {
-        throw new PaymentSandbox.SandboxException(
+        throw new SandboxException(
             "the payment ledger " + file + " has a line longer than " + MAX_LINE_BYTES + " bytes");
       }
     }
@@ -161,7 +160,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
     return expected.equals(checksum(json));
   }
 
-  private List<SandboxLedger.LedgerEntry> parse(byte[] line) throws IOException {
+  private List<LedgerEntry> parse(byte[] line) throws IOException {
     return MAPPER.readValue(line, CRC_DIGITS + 1, line.length - CRC_DIGITS - 2, BATCH);
   }
 
@@ -179,7 +178,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
    * Replaces the file with one that has these entries. After a crash either the old or the new file
    * is there, complete.
    */
-  static void replace(Path dir, Stream<SandboxLedger.LedgerEntry> entries) {
+  static void replace(Path dir, Stream<LedgerEntry> entries) {
     var file = dir.resolve(FILE_NAME);
     var fresh = dir.resolve(FILE_NAME + ".new");
     try {
@@ -189,7 +188,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
               StandardOpenOption.CREATE,
               StandardOpenOption.WRITE,
               StandardOpenOption.TRUNCATE_EXISTING)) {
-        var batch = new ArrayList<SandboxLedger.LedgerEntry>(COPY_BATCH_SIZE);
+        var batch = new ArrayList<LedgerEntry>(COPY_BATCH_SIZE);
         for (var each = entries.iterator(); each.hasNext(); ) {
           batch.add(each.next());
           if (batch.size() == COPY_BATCH_SIZE || !each.hasNext()) {
@@ -202,19 +201,17 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
       syncDirectory(dir);
     } catch (IOException e) {
-      throw new PaymentSandbox.SandboxException(
-          "cannot compact the payment ledger " + file + ": " + e, e);
+      throw new SandboxException("cannot compact the payment ledger " + file + ": " + e, e);
     }
   }
 
   @Override
-  public void append(List<SandboxLedger.LedgerEntry> batch) throws IOException {
+  public void append(List<LedgerEntry> batch) throws IOException {
     write(channel, batch);
     channel.force(false);
   }
 
-  private static void write(FileChannel channel, List<SandboxLedger.LedgerEntry> batch)
-      throws IOException {
+  private static void write(FileChannel channel, List<LedgerEntry> batch) throws IOException {
     byte[] json = MAPPER.writerFor(BATCH).writeValueAsBytes(batch);
     var line = ByteBuffer.allocate(CRC_DIGITS + json.length + 2);
     line.put(checksum(json).getBytes(StandardCharsets.US_ASCII));
@@ -235,8 +232,6 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
    * for each object and for each idempotency key that has not expired.
    */
   record RecoveredLedger(LedgerState state, LedgerFile file) {
-    private static final Logger LOG = LoggerFactory.getLogger(RecoveredLedger.class);
-
     static final long COMPACTION_THRESHOLD_BYTES = 64L << 20;
 
     /**
@@ -257,8 +252,7 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
         LOG.info("ledger=compacted old-bytes={} bytes={}", before, compacted.file().size());
         return compacted;
       } catch (IOException e) {
-        throw new PaymentSandbox.SandboxException(
-            "cannot compact the payment ledger in " + dir + ": " + e, e);
+        throw new SandboxException("cannot compact the payment ledger in " + dir + ": " + e, e);
       }
     }
 

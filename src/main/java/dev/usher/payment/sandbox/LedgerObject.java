@@ -23,7 +23,7 @@ sealed interface LedgerObject {
   /**
    * A card without its number.
    *
-   * @param expMonth 1 to 12; 0 in ledgers of older releases, like the year
+   * @param expMonth 1 to 12
    * @param customerId the customer to whom it is attached
    * @param used whether it was used without a customer, or detached from one: it cannot be used
    *     again

@@ -1,7 +1,5 @@
 package dev.usher.payment.sandbox;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.usher.payment.sandbox.LedgerObject.Customer;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
@@ -9,11 +7,11 @@ import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
 import dev.usher.payment.sandbox.LedgerObject.Refund;
 import dev.usher.payment.sandbox.LedgerObject.StoredPaymentMethod;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
+import dev.usher.payment.sandbox.SandboxLedger.LedgerEntry;
 import dev.usher.payment.sandbox.SandboxSettings.WebhookEndpoint;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ledger in memory, with indexes: the result of applying all entries. Takes about 1.5 KB for a
- * captured payment. Used by one thread.
+ * captured payment. Not thread-safe.
  */
 final class LedgerState {
   /** As at Stripe. */
@@ -59,9 +58,10 @@ final class LedgerState {
   private final Map<String, List<Integer>> byBooking = new HashMap<>();
   private final Map<String, List<Integer>> byUser = new HashMap<>();
   private final Set<Integer> authorized = new LinkedHashSet<>();
-  private final RefundIndex refunds = new RefundIndex();
+  private final SequencedMap<String, Refund> refunds = new LinkedHashMap<>();
+  private final Map<String, List<String>> refundIdsByIntent = new HashMap<>();
   private final WebhookOutbox outbox;
-  private final LinkedHashMap<String, SandboxLedger.LedgerEntry> keys = new LinkedHashMap<>();
+  private final LinkedHashMap<String, LedgerEntry> keys = new LinkedHashMap<>();
 
   /** The state of a sandbox without webhooks. */
   LedgerState() {
@@ -72,13 +72,13 @@ final class LedgerState {
     this.outbox = new WebhookOutbox(endpoints);
   }
 
-  void apply(SandboxLedger.LedgerEntry entry) {
+  void apply(LedgerEntry entry) {
     for (var object : entry.superseded() ? List.<LedgerObject>of() : entry.objects()) {
       switch (object) {
         case StoredPaymentMethod method -> methods.put(method.id(), method);
         case Customer customer -> customers.put(customer.id(), customer);
         case PaymentIntent intent -> put(intent, entry.atMs());
-        case Refund refund -> refunds.put(refund);
+        case Refund refund -> put(refund);
         case WebhookEvent event -> outbox.put(event);
         case EventDelivered delivery -> outbox.delivered(delivery);
       }
@@ -112,9 +112,15 @@ final class LedgerState {
     }
   }
 
-  private static void index(Map<String, List<Integer>> index, String value, int position) {
-    if (!value.isEmpty()) {
-      index.computeIfAbsent(value, v -> new ArrayList<>(2)).add(position);
+  private void put(Refund refund) {
+    if (refunds.put(refund.id(), refund) == null) {
+      index(refundIdsByIntent, refund.intentId(), refund.id());
+    }
+  }
+
+  private static <T> void index(Map<String, List<T>> index, String key, T value) {
+    if (!key.isEmpty()) {
+      index.computeIfAbsent(key, unused -> new ArrayList<>(2)).add(value);
     }
   }
 
@@ -126,7 +132,7 @@ final class LedgerState {
   }
 
   /** The entry of an idempotency key that has not expired. */
-  Optional<SandboxLedger.LedgerEntry> findByKey(String key, long nowMs) {
+  Optional<LedgerEntry> findByKey(String key, long nowMs) {
     removeExpiredKeys(nowMs);
     return Optional.ofNullable(keys.get(key));
   }
@@ -147,8 +153,19 @@ final class LedgerState {
     return intents.size() + methods.size() + customers.size() + refunds.size();
   }
 
-  RefundIndex refunds() {
-    return refunds;
+  Optional<Refund> refund(String id) {
+    return Optional.ofNullable(refunds.get(id));
+  }
+
+  /** Newest first. */
+  Stream<Refund> refunds() {
+    return refunds.reversed().values().stream();
+  }
+
+  /** The refunds of one payment, newest first. */
+  Stream<Refund> refundsOf(String intentId) {
+    return refundIdsByIntent.getOrDefault(intentId, List.of()).reversed().stream()
+        .flatMap(id -> refund(id).stream());
   }
 
   WebhookOutbox outbox() {
@@ -156,19 +173,18 @@ final class LedgerState {
   }
 
   /** The fewest entries from which this state can be restored. */
-  Stream<SandboxLedger.LedgerEntry> compacted(long nowMs) {
+  Stream<LedgerEntry> compacted(long nowMs) {
     removeExpiredKeys(nowMs);
     var objects =
         Stream.of(
                 methods.values().stream(),
                 customers.values().stream(),
                 intents.stream(),
-                refunds.oldestFirst(),
+                refunds.values().stream(),
                 outbox.objects())
             .flatMap(each -> each)
-            .map(object -> new SandboxLedger.LedgerEntry(0, null, null, List.of(object), null));
-    return Stream.concat(
-        objects, keys.values().stream().map(SandboxLedger.LedgerEntry::responseOnly));
+            .map(object -> new LedgerEntry(0, null, null, List.of(object), null, false));
+    return Stream.concat(objects, keys.values().stream().map(LedgerEntry::responseOnly));
   }
 
   /**
@@ -232,7 +248,6 @@ final class LedgerState {
     var refunded = new TreeMap<String, Long>();
     var openTotal = new TreeMap<String, Long>();
     var counts = new EnumMap<PaymentIntentStatus, Integer>(PaymentIntentStatus.class);
-    int refundCount = 0;
     for (var intent : intents) {
       counts.merge(intent.status(), 1, Integer::sum);
       captured.merge(intent.currency(), intent.capturedMinor(), Long::sum);
@@ -240,13 +255,12 @@ final class LedgerState {
       if (intent.status() == PaymentIntentStatus.REQUIRES_CAPTURE) {
         openTotal.merge(intent.currency(), intent.amountMinor(), Long::sum);
       }
-      refundCount += refunds.of(intent.id()).size();
     }
     return new Summary(
         intents.size(),
         new Sum(counts.getOrDefault(PaymentIntentStatus.REQUIRES_CAPTURE, 0), openTotal),
         new Sum(counts.getOrDefault(PaymentIntentStatus.SUCCEEDED, 0), captured),
-        new Sum(refundCount, refunded),
+        new Sum(refunds.size(), refunded),
         counts.getOrDefault(PaymentIntentStatus.CANCELED, 0),
         counts.getOrDefault(PaymentIntentStatus.REQUIRES_PAYMENT_METHOD, 0));
   }
@@ -260,48 +274,6 @@ final class LedgerState {
    * @param open authorized, neither captured nor voided
    */
   record Summary(int payments, Sum open, Sum captured, Sum refunded, int voided, int declined) {}
-
-  /** All refunds, by id, by payment and in order. */
-  static final class RefundIndex {
-    private final List<Refund> inOrder = new ArrayList<>();
-    private final Map<String, Integer> positions = new HashMap<>();
-    private final Map<String, List<Refund>> byIntent = new HashMap<>();
-
-    void put(Refund refund) {
-      var known = positions.get(refund.id());
-      if (known != null) {
-        inOrder.set(known, refund);
-        requireNonNull(byIntent.get(refund.intentId()))
-            .replaceAll(each -> each.id().equals(refund.id()) ? refund : each);
-        return;
-      }
-      positions.put(refund.id(), inOrder.size());
-      inOrder.add(refund);
-      byIntent.computeIfAbsent(refund.intentId(), id -> new ArrayList<>(1)).add(refund);
-    }
-
-    int size() {
-      return inOrder.size();
-    }
-
-    Optional<Refund> find(String id) {
-      return Optional.ofNullable(positions.get(id)).map(inOrder::get);
-    }
-
-    /** Oldest first. */
-    List<Refund> of(String intentId) {
-      return Collections.unmodifiableList(byIntent.getOrDefault(intentId, List.of()));
-    }
-
-    Stream<Refund> oldestFirst() {
-      return inOrder.stream();
-    }
-
-    /** Newest first. */
-    List<Refund> all() {
-      return inOrder.reversed();
-    }
-  }
 
   /**
    * The supported part of Stripe's search language: {@code metadata['key']:'value'}, {@code
@@ -345,11 +317,11 @@ final class LedgerState {
         clauses.region(end, text.length());
       }
       if (more || end != text.length()) {
-        throw new FormParams.BadRequestException(
-            StripeApiError.parameter(
+        throw StripeApiError.parameter(
                 "query",
                 "Supported clauses are metadata['key']:'value', status:'value' and created<1,"
-                    + " joined by AND."));
+                    + " joined by AND.")
+            .toException();
       }
       return new SearchQuery(
           Map.copyOf(metadata), Set.copyOf(present), status, created[0], created[1]);

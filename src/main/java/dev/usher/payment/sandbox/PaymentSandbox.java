@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * on disk, a page for 3-D Secure, webhooks and fault injection. Every answered change survives a
  * crash.
  *
- * <p>Limits: 64 KiB per request body, 4,096 connections, {@value SandboxLedger#MAX_QUEUED} queued
- * requests (then 429) and {@value PostRequestHandler#MAX_OBJECTS} objects in the ledger (then 507).
+ * <p>Limits: 64 KiB per request body, 4,096 connections and {@value PostRequestHandler#MAX_OBJECTS}
+ * objects in the ledger (then 507).
  */
 public final class PaymentSandbox implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PaymentSandbox.class);
@@ -35,14 +35,14 @@ public final class PaymentSandbox implements AutoCloseable {
   private final SandboxSettings settings;
   private final SandboxLedger ledger;
   private final SandboxServer server;
-  private final WebhookSender.WebhookPoller webhooks;
+  private final WebhookSender webhooks;
   private final AtomicBoolean closed = new AtomicBoolean();
 
   private PaymentSandbox(
       SandboxSettings settings,
       SandboxLedger ledger,
       SandboxServer server,
-      WebhookSender.WebhookPoller webhooks) {
+      WebhookSender webhooks) {
     this.settings = settings;
     this.ledger = ledger;
     this.server = server;
@@ -93,7 +93,7 @@ public final class PaymentSandbox implements AutoCloseable {
             settings.webhooks(),
             LedgerFile.RecoveredLedger.COMPACTION_THRESHOLD_BYTES,
             clock.millis());
-    var ledger = new SandboxLedger(recovered.state(), recovered.file(), clock::millis).start();
+    var ledger = new SandboxLedger(recovered.state(), recovered.file(), clock::millis);
     var random = new SecureRandom();
     Function<String, String> newId = prefix -> newId(prefix, random);
     var faults = new FaultInjector.ActiveFaults();
@@ -108,10 +108,8 @@ public final class PaymentSandbox implements AutoCloseable {
             new GetRequestHandler(ledger, json, faults, clock::millis),
             json,
             settings);
-    var webhooks =
-        new WebhookSender.WebhookPoller(
-            new WebhookSender(ledger, settings.webhooks(), json, faults, clock::millis),
-            !settings.webhooks().isEmpty());
+    var webhooks = new WebhookSender(ledger, settings.webhooks(), json, faults, clock::millis);
+    webhooks.start();
     var sandbox =
         new PaymentSandbox(settings, ledger, SandboxServer.start(listener, api), webhooks);
     LOG.info("sandbox=started address={} ledger={}", sandbox.baseUrl(), settings.dataDir());
@@ -119,8 +117,10 @@ public final class PaymentSandbox implements AutoCloseable {
   }
 
   private static CompletionStage<Boolean> delay(Duration time) {
-    return new CompletableFuture<Boolean>()
-        .completeOnTimeout(true, time.toMillis(), TimeUnit.MILLISECONDS);
+    return CompletableFuture.supplyAsync(
+        () -> true,
+        CompletableFuture.delayedExecutor(
+            time.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread));
   }
 
   private static ServerSocket listen(SandboxSettings settings) {

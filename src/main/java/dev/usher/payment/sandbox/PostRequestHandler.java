@@ -1,6 +1,5 @@
 package dev.usher.payment.sandbox;
 
-import dev.usher.payment.sandbox.FormParams.BadRequestException;
 import dev.usher.payment.sandbox.LedgerObject.Customer;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
@@ -57,8 +56,7 @@ final class PostRequestHandler {
   Decision createMethod(LedgerState ledger, FormParams params, long nowMs) {
     requireCapacity(ledger);
     if (!params.require("type").equals("card")) {
-      throw new BadRequestException(
-          StripeApiError.parameter("type", "The sandbox supports only card."));
+      throw StripeApiError.parameter("type", "The sandbox supports only card.").toException();
     }
     var number = params.require("card[number]").replace(" ", "").replace("-", "");
     if (!number.matches("[0-9]{12,19}") || !TestCards.hasValidCheckDigit(number)) {
@@ -142,15 +140,14 @@ final class PostRequestHandler {
           case "manual" -> false;
           case "automatic", "automatic_async" -> true;
           default ->
-              throw new BadRequestException(
-                  StripeApiError.parameter(
-                      "capture_method", "Must be automatic, automatic_async or manual."));
+              throw StripeApiError.parameter(
+                      "capture_method", "Must be automatic, automatic_async or manual.")
+                  .toException();
         };
     var methodId = params.find("payment_method").orElse(null);
     var customerId = params.find("customer").orElse(null);
     if (customerId != null && ledger.customer(customerId).isEmpty()) {
-      throw new BadRequestException(
-          StripeApiError.missing(400, "customer", customerId, "customer"));
+      throw StripeApiError.missing(400, "customer", customerId, "customer").toException();
     }
     if (methodId != null) {
       requireUsableMethod(ledger, methodId, customerId);
@@ -191,10 +188,10 @@ final class PostRequestHandler {
     var previous = intent.lastError() == null ? intent.methodId() : null;
     var methodId = params.find("payment_method").orElse(previous);
     if (methodId == null) {
-      throw new BadRequestException(
-          StripeApiError.state(
+      throw StripeApiError.state(
               "payment_intent_unexpected_state",
-              "You cannot confirm this PaymentIntent because it's missing a payment method."));
+              "You cannot confirm this PaymentIntent because it's missing a payment method.")
+          .toException();
     }
     boolean samePayment =
         intent.status() == PaymentIntentStatus.REQUIRES_ACTION
@@ -283,8 +280,8 @@ final class PostRequestHandler {
             .intent(id)
             .orElseThrow(
                 () ->
-                    new BadRequestException(
-                        StripeApiError.missing(400, "payment_intent", id, "payment_intent")));
+                    StripeApiError.missing(400, "payment_intent", id, "payment_intent")
+                        .toException());
     if (intent.status() != PaymentIntentStatus.SUCCEEDED) {
       return Decision.refuse(unexpectedState(intent, "refunded"));
     }
@@ -311,11 +308,14 @@ final class PostRequestHandler {
   /** The buyer's bank returns the latest refund of a payment. */
   Decision failRefund(LedgerState ledger, FormParams params) {
     var id = intentIdOfRefund(params);
-    var valid = ledger.refunds().of(id).stream().filter(refund -> !refund.failed()).toList();
-    if (valid.isEmpty()) {
-      throw new BadRequestException(StripeApiError.missing(400, "refund", id, "payment_intent"));
-    }
-    var refund = valid.getLast().returned();
+    var refund =
+        ledger
+            .refundsOf(id)
+            .filter(each -> !each.failed())
+            .findFirst()
+            .orElseThrow(
+                () -> StripeApiError.missing(400, "refund", id, "payment_intent").toException())
+            .returned();
     return Decision.accept(refund, requireIntent(ledger, id).refunded(-refund.amountMinor()));
   }
 
@@ -324,14 +324,12 @@ final class PostRequestHandler {
     var rules =
         StripeCurrency.of(currency)
             .orElseThrow(
-                () ->
-                    new BadRequestException(
-                        StripeApiError.parameter("currency", "Invalid currency.")));
+                () -> StripeApiError.parameter("currency", "Invalid currency.").toException());
     long amount = params.requireNumber(name, 1, MAX_AMOUNT);
     if (amount % rules.step() != 0) {
-      throw new BadRequestException(
-          StripeApiError.parameter(
-              name, "Must be a multiple of " + rules.step() + " in this currency."));
+      throw StripeApiError.parameter(
+              name, "Must be a multiple of " + rules.step() + " in this currency.")
+          .toException();
     }
     return amount;
   }
@@ -347,14 +345,11 @@ final class PostRequestHandler {
 
   private static void requireCapacity(LedgerState ledger) {
     if (ledger.size() >= MAX_OBJECTS) {
-      throw new BadRequestException(
-          new StripeApiError(
+      throw StripeApiError.api(
               507,
-              "api_error",
               "ledger_full",
-              null,
-              "The ledger holds " + MAX_OBJECTS + " objects: start with a new data directory.",
-              null));
+              "The ledger holds " + MAX_OBJECTS + " objects: start with a new data directory.")
+          .toException();
     }
   }
 
@@ -362,9 +357,7 @@ final class PostRequestHandler {
     return ledger
         .intent(id)
         .orElseThrow(
-            () ->
-                new BadRequestException(
-                    StripeApiError.missing(404, "payment_intent", id, "intent")));
+            () -> StripeApiError.missing(404, "payment_intent", id, "intent").toException());
   }
 
   /**
@@ -375,8 +368,8 @@ final class PostRequestHandler {
         .method(id)
         .orElseThrow(
             () ->
-                new BadRequestException(
-                    StripeApiError.missing(status, "PaymentMethod", id, "payment_method")));
+                StripeApiError.missing(status, "PaymentMethod", id, "payment_method")
+                    .toException());
   }
 
   /** A payment method with which this customer may start a payment. */
@@ -384,15 +377,15 @@ final class PostRequestHandler {
       LedgerState ledger, String id, @Nullable String customerId) {
     var method = requireMethod(ledger, 400, id);
     if (method.used()) {
-      throw new BadRequestException(StripeApiError.methodAlreadyUsed());
+      throw StripeApiError.methodAlreadyUsed().toException();
     }
     if (method.customerId() != null && !method.customerId().equals(customerId)) {
-      throw new BadRequestException(
-          StripeApiError.parameter(
+      throw StripeApiError.parameter(
               "customer",
               "The PaymentMethod "
                   + id
-                  + " belongs to a Customer. Include the Customer in the `customer` parameter."));
+                  + " belongs to a Customer. Include the Customer in the `customer` parameter.")
+          .toException();
     }
     return method;
   }

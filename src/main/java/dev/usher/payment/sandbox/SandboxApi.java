@@ -1,7 +1,8 @@
 package dev.usher.payment.sandbox;
 
-import dev.usher.payment.sandbox.FormParams.BadRequestException;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
+import dev.usher.payment.sandbox.SandboxLedger.Change;
+import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -9,10 +10,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
+import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -35,6 +33,9 @@ final class SandboxApi {
   static final String REFUNDS = "/v1/refunds";
 
   private static final int MAX_KEY_LENGTH = 255;
+
+  /** A path such as {@code /v1/payment_intents/pi_1/capture}. */
+  private static final Pattern OBJECT_ACTION = Pattern.compile("^(/v1/\\w+)/([^/]*)/(\\w+)$");
 
   /**
    * A request.
@@ -78,16 +79,6 @@ final class SandboxApi {
 
     static Response of(StripeApiError error) {
       return json(error.status(), StripeJsonWriter.error(error, null).toString());
-    }
-
-    /** The response to a request that failed with an exception. */
-    static Response of(Throwable failure) {
-      var cause =
-          failure instanceof CompletionException e && e.getCause() != null ? e.getCause() : failure;
-      return of(
-          cause instanceof BadRequestException badRequest
-              ? badRequest.error()
-              : StripeApiError.ledgerFailed());
     }
 
     static Response json(int status, String body) {
@@ -147,29 +138,29 @@ final class SandboxApi {
     this.cardForm = new CardForm(settings.allowedOrigins(), publishableKey);
   }
 
-  /** The stage fails with a {@link BadRequestException} when the request is invalid. */
-  CompletionStage<Response> handle(Request request) {
-    return faults.apply(
-        FaultInjector.SandboxOperation.of(request.method(), request.path()),
-        new FaultInjector.FaultableRequest() {
-          @Override
-          public CompletionStage<Response> handle() {
-            return route(request);
-          }
-
-          @Override
-          public CompletionStage<Response> fail(StripeApiError error) {
-            return isAuthorized(request) && request.isPost()
-                ? write(
-                    request,
-                    FormParams.parse(request.form()),
-                    (state, now) -> Decision.refuse(error))
-                : done(Response.of(error));
-          }
-        });
+  /** Blocks until the response may be sent. */
+  Response handle(Request request) throws InterruptedException {
+    var operation = FaultInjector.SandboxOperation.of(request.method(), request.path());
+    return operation.isEmpty()
+        ? respond(request)
+        : faults.apply(operation.get(), () -> respond(request), error -> fail(request, error));
   }
 
-  private CompletionStage<Response> route(Request request) {
+  private Response respond(Request request) {
+    try {
+      return route(request);
+    } catch (ApiException e) {
+      return Response.of(e.error());
+    }
+  }
+
+  private Response fail(Request request, StripeApiError error) {
+    return isAuthorized(request) && request.isPost()
+        ? write(request, FormParams.parse(request.form()), (state, now) -> Decision.refuse(error))
+        : Response.of(error);
+  }
+
+  private Response route(Request request) {
     if (request.isGet() && request.path().equals("/health")) {
       return ledger.read(state -> Response.json(200, "{\"status\":\"ok\"}"));
     }
@@ -177,27 +168,28 @@ final class SandboxApi {
       return page.handle(request);
     }
     if (request.isGet() && request.path().equals(CardForm.PATH)) {
-      return done(cardForm.handle(request));
+      return cardForm.handle(request);
     }
     var file = StaticFiles.find(request.path());
     if (request.isGet() && file.isPresent()) {
-      return done(file.get());
+      return file.get();
     }
     if (!isAuthorized(request)) {
-      return done(Response.of(StripeApiError.unauthorized()));
+      return Response.of(StripeApiError.unauthorized());
     }
     var params = FormParams.parse(request.form());
     return switch (request.toString()) {
       case "GET /usher/summary" ->
-          ledger
-              .read(LedgerState::summary)
-              .thenApply(summary -> Response.json(200, StripeJsonWriter.toText(summary)));
-      case "GET /usher/faults" -> done(faults.list());
-      case "POST /usher/faults" -> done(faults.configure(params));
+          Response.json(200, StripeJsonWriter.toText(ledger.read(LedgerState::summary)));
+      case "GET /usher/faults" -> faults.list();
+      case "POST /usher/faults" -> faults.configure(params);
       default ->
-          request.isGet()
-              ? queries.handle(request.path(), params).orElseGet(() -> unknownUrl(request))
-              : request.isPost() ? post(request, params) : unknownUrl(request);
+          switch (request.method()) {
+            case "GET" ->
+                queries.handle(request.path(), params).orElseThrow(() -> unknownUrl(request));
+            case "POST" -> post(request, params);
+            default -> throw unknownUrl(request);
+          };
     };
   }
 
@@ -210,99 +202,61 @@ final class SandboxApi {
             && request.path().equals(METHODS));
   }
 
-  private CompletionStage<Response> post(Request request, FormParams params) {
-    return switch (request.path()) {
-      case METHODS ->
-          write(request, params, (state, now) -> commands.createMethod(state, params, now));
-      case CUSTOMERS ->
-          write(request, params, (state, now) -> commands.createCustomer(state, params, now));
-      case INTENTS ->
-          write(request, params, (state, now) -> commands.createIntent(state, params, now));
-      case REFUNDS -> refund(request, params);
-      default -> postToObject(request, params);
-    };
-  }
-
-  private CompletionStage<Response> refund(Request request, FormParams params) {
-    var response = write(request, params, (state, now) -> commands.refund(state, params, now));
-    faults
-        .refundFailure()
-        .ifPresent(
-            later ->
-                later.thenCompose(
-                    elapsed ->
-                        ledger.write(
-                            new SandboxLedger.WriteRequest(
-                                null,
-                                "",
-                                withEvents((state, now) -> commands.failRefund(state, params))))));
+  private Response post(Request request, FormParams params) {
+    var response = write(request, params, change(request, params));
+    if (request.path().equals(REFUNDS)) {
+      Runnable fail =
+          () -> ledger.write(withEvents((state, now) -> commands.failRefund(state, params)));
+      faults.refundFailure().ifPresent(later -> later.thenRun(fail));
+    }
     return response;
   }
 
-  private CompletionStage<Response> postToObject(Request request, FormParams params) {
-    var path = request.path().split("/", -1);
-    if (path.length != 5 || !path[1].equals("v1")) {
-      return unknownUrl(request);
-    }
-    var id = path[3];
-    return switch (path[2] + " " + path[4]) {
-      case "payment_methods detach" ->
-          write(request, params, (state, now) -> commands.detach(state, id));
-      case "payment_intents confirm" ->
-          write(request, params, (state, now) -> commands.confirm(state, id, params));
-      case "payment_intents capture" ->
-          write(request, params, (state, now) -> commands.capture(state, id, params));
-      case "payment_intents cancel" ->
-          write(request, params, (state, now) -> commands.cancel(state, id));
-      default -> unknownUrl(request);
+  private Change change(Request request, FormParams params) {
+    var action = OBJECT_ACTION.matcher(request.path());
+    var id = action.matches() ? action.group(2) : "";
+    return switch (action.replaceFirst("$1/ID/$3")) {
+      case METHODS -> (state, now) -> commands.createMethod(state, params, now);
+      case METHODS + "/ID/detach" -> (state, now) -> commands.detach(state, id);
+      case CUSTOMERS -> (state, now) -> commands.createCustomer(state, params, now);
+      case INTENTS -> (state, now) -> commands.createIntent(state, params, now);
+      case INTENTS + "/ID/confirm" -> (state, now) -> commands.confirm(state, id, params);
+      case INTENTS + "/ID/capture" -> (state, now) -> commands.capture(state, id, params);
+      case INTENTS + "/ID/cancel" -> (state, now) -> commands.cancel(state, id);
+      case REFUNDS -> (state, now) -> commands.refund(state, params, now);
+      default -> throw unknownUrl(request);
     };
   }
 
-  private CompletionStage<Response> write(
-      Request request, FormParams params, BiFunction<LedgerState, Long, Decision> decide) {
+  private Response write(Request request, FormParams params, Change change) {
     var key = request.key().orElse(null);
     if (key != null && (key.isEmpty() || key.length() > MAX_KEY_LENGTH)) {
-      throw new BadRequestException(
-          StripeApiError.parameter(
-              "", "An Idempotency-Key has 1 to " + MAX_KEY_LENGTH + " characters."));
+      throw StripeApiError.parameter(
+              "", "An Idempotency-Key has 1 to " + MAX_KEY_LENGTH + " characters.")
+          .toException();
     }
-    return ledger
-        .write(
-            new SandboxLedger.WriteRequest(
-                key, fingerprint.of(request.path(), params), withEvents(decide)))
-        .thenApply(
-            result -> {
-              var error = result.entry().error();
-              var response =
-                  Response.json(
-                      error == null ? 200 : error.status(),
-                      json.responseBody(result.entry(), params).toString());
-              return result.replayed()
-                  ? response.withHeader("Idempotent-Replayed", "true")
-                  : response;
-            });
+    var result =
+        key == null
+            ? ledger.write(withEvents(change))
+            : ledger.write(key, fingerprint.of(request.path(), params), withEvents(change));
+    var error = result.entry().error();
+    var response =
+        Response.json(
+            error == null ? 200 : error.status(),
+            json.responseBody(result.entry(), params).toString());
+    return result.replayed() ? response.withHeader("Idempotent-Replayed", "true") : response;
   }
 
-  private CompletionStage<SandboxLedger.WriteResult> authenticate(
-      String intentId, boolean approved) {
-    return ledger.write(
-        new SandboxLedger.WriteRequest(
-            null,
-            "",
-            withEvents((state, now) -> commands.authenticate(state, intentId, approved))));
+  private void authenticate(String intentId, boolean approved) {
+    ledger.write(withEvents((state, now) -> commands.authenticate(state, intentId, approved)));
   }
 
-  private BiFunction<LedgerState, Long, Decision> withEvents(
-      BiFunction<LedgerState, Long, Decision> decide) {
-    return (state, now) -> events.addEvents(decide.apply(state, now), state, now);
+  private Change withEvents(Change change) {
+    return (state, now) -> events.addEvents(change.decide(state, now), state, now);
   }
 
-  private static CompletionStage<Response> unknownUrl(Request request) {
-    return done(Response.of(StripeApiError.unknownUrl(request.method(), request.path())));
-  }
-
-  private static CompletionStage<Response> done(Response response) {
-    return CompletableFuture.completedFuture(response);
+  private static ApiException unknownUrl(Request request) {
+    return StripeApiError.unknownUrl(request.method(), request.path()).toException();
   }
 
   private static byte[] sha256(String text) {

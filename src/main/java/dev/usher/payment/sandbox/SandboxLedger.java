@@ -1,29 +1,30 @@
 package dev.usher.payment.sandbox;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.usher.payment.sandbox.PostRequestHandler.Decision;
+import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Executes all requests on one thread, which owns the {@link LedgerState}. It takes up to {@value
- * #MAX_BATCH} queued requests, decides on them in order, writes their entries with one fsync and
- * then answers them. Reads also wait for the fsync, so they never show a change that could be lost.
- * After a failed write all requests are refused, since the disk's content is unknown.
+ * Runs requests on the {@link LedgerState}, one at a time. Each caller blocks until everything that
+ * it has written or seen is on disk; callers that wait together share one fsync. After a failed
+ * write all requests are refused, since the disk's content is unknown.
  */
 final class SandboxLedger implements AutoCloseable {
   interface LedgerStorage extends AutoCloseable {
@@ -57,153 +58,9 @@ final class SandboxLedger implements AutoCloseable {
       objects = List.copyOf(objects);
     }
 
-    LedgerEntry(
-        long atMs,
-        @Nullable String key,
-        @Nullable String fingerprint,
-        List<LedgerObject> objects,
-        @Nullable StripeApiError error) {
-      this(atMs, key, fingerprint, objects, error, false);
-    }
-
     /** This entry for a compacted ledger, which has the objects in entries of their own. */
     LedgerEntry responseOnly() {
       return new LedgerEntry(atMs, key, fingerprint, objects, error, true);
-    }
-  }
-
-  static final int MAX_QUEUED = 8_192;
-  static final int MAX_BATCH = 256;
-
-  private static final Logger LOG = LoggerFactory.getLogger(SandboxLedger.class);
-
-  private final LedgerState state;
-  private final LedgerStorage storage;
-  private final LongSupplier nowMs;
-  private final BlockingQueue<Job> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
-  private final Set<String> keysInUse = ConcurrentHashMap.newKeySet();
-  private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
-  private final AtomicBoolean closing = new AtomicBoolean();
-  private final Thread thread;
-
-  /** Used only by the thread. */
-  private boolean stopping;
-
-  /**
-   * @param nowMs milliseconds since 1970
-   */
-  SandboxLedger(LedgerState state, LedgerStorage storage, LongSupplier nowMs) {
-    this.state = state;
-    this.storage = storage;
-    this.nowMs = nowMs;
-    this.thread = Thread.ofPlatform().name("usher-sandbox-ledger").unstarted(this::run);
-  }
-
-  SandboxLedger start() {
-    thread.start();
-    return this;
-  }
-
-  /**
-   * A request that may change the ledger.
-   *
-   * @param key the Idempotency-Key, or null
-   * @param decide may throw a {@link FormParams.BadRequestException}: then nothing is recorded
-   */
-  record WriteRequest(
-      @Nullable String key,
-      String fingerprint,
-      BiFunction<LedgerState, Long, PostRequestHandler.Decision> decide) {}
-
-  /** Completes when the entry is durable. Never fails; errors are in the entry. */
-  CompletionStage<WriteResult> write(WriteRequest write) {
-    var key = write.key();
-    if (key != null && !keysInUse.add(key)) {
-      return CompletableFuture.completedFuture(WriteResult.unrecorded(StripeApiError.keyInUse()));
-    }
-    var job = new WriteJob(write);
-    enqueue(job);
-    return job.response;
-  }
-
-  /** Runs a query on the ledger's thread; its result must be immutable. */
-  <R> CompletionStage<R> read(Function<LedgerState, R> query) {
-    var job = new ReadJob<>(query);
-    enqueue(job);
-    return job.response;
-  }
-
-  /** Completes when the thread has ended, with the failure if there was one. */
-  CompletionStage<Optional<Throwable>> ended() {
-    return ended.copy();
-  }
-
-  private void enqueue(Job job) {
-    if (ended.isDone()) {
-      job.fail(StripeApiError.ledgerFailed());
-    } else if (!queue.offer(job)) {
-      job.fail(StripeApiError.tooManyRequests());
-    } else if (ended.isDone()) {
-      failQueued();
-    }
-  }
-
-  private void run() {
-    var batch = new ArrayList<Job>(MAX_BATCH);
-    Optional<Throwable> reason =
-        Optional.of(new IllegalStateException("the ledger's thread ended unexpectedly"));
-    try {
-      while (!stopping) {
-        batch.clear();
-        batch.add(queue.take());
-        queue.drainTo(batch, MAX_BATCH - 1);
-        process(batch);
-      }
-      batch.clear();
-      reason = Optional.empty();
-    } catch (IOException | InterruptedException | RuntimeException e) {
-      LOG.error("ledger=failed reason={}", e.toString(), e);
-      reason = Optional.of(e);
-    } finally {
-      end(batch, reason);
-    }
-  }
-
-  private void process(List<Job> batch) throws IOException {
-    long now = nowMs.getAsLong();
-    var entries = new ArrayList<LedgerEntry>(batch.size());
-    for (var job : batch) {
-      var entry = job.decide(now);
-      if (entry != null) {
-        state.apply(entry);
-        entries.add(entry);
-      }
-    }
-    if (!entries.isEmpty()) {
-      storage.append(entries);
-    }
-    batch.forEach(Job::complete);
-  }
-
-  private void end(List<Job> batch, Optional<Throwable> reason) {
-    ended.complete(reason);
-    batch.forEach(job -> job.fail(StripeApiError.ledgerFailed()));
-    failQueued();
-  }
-
-  private void failQueued() {
-    for (var job = queue.poll(); job != null; job = queue.poll()) {
-      job.fail(StripeApiError.ledgerFailed());
-    }
-  }
-
-  @Override
-  public void close() throws IOException {
-    if (closing.compareAndSet(false, true)) {
-      enqueue(new StopJob());
-      Optional<Throwable> reason = ended.join();
-      LOG.info("ledger=closed clean={}", reason.isEmpty());
-      storage.close();
     }
   }
 
@@ -212,115 +69,151 @@ final class SandboxLedger implements AutoCloseable {
    *
    * @param replayed whether the entry belongs to an earlier request with the same key
    */
-  record WriteResult(LedgerEntry entry, boolean replayed) {
-    static WriteResult unrecorded(StripeApiError error) {
-      return new WriteResult(new LedgerEntry(0, null, null, List.of(), error), false);
+  record WriteResult(LedgerEntry entry, boolean replayed) {}
+
+  /** Decides what a request changes. If it throws an {@link ApiException}, nothing is recorded. */
+  interface Change {
+    Decision decide(LedgerState state, long nowMs);
+  }
+
+  /** Entries for one fsync. */
+  private static final int MAX_BATCH = 256;
+
+  private static final Logger LOG = LoggerFactory.getLogger(SandboxLedger.class);
+
+  private final LedgerState state;
+  private final LedgerStorage storage;
+  private final LongSupplier nowMs;
+  private final Set<String> keysInUse = ConcurrentHashMap.newKeySet();
+  private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
+  private final ExecutorService writer =
+      Executors.newSingleThreadExecutor(Thread.ofPlatform().name("usher-sandbox-ledger").factory());
+
+  /** Applied, but not yet taken by the writer: at most one entry for each blocked caller. */
+  private final List<LedgerEntry> unwritten = new ArrayList<>();
+
+  /** Completes when all applied entries are on disk. */
+  private CompletableFuture<Void> durable = CompletableFuture.completedFuture(null);
+
+  private boolean closed;
+
+  /**
+   * @param nowMs milliseconds since 1970
+   */
+  SandboxLedger(LedgerState state, LedgerStorage storage, LongSupplier nowMs) {
+    this.state = state;
+    this.storage = storage;
+    this.nowMs = nowMs;
+  }
+
+  /** Runs a query; its result must be immutable. */
+  <R> R read(Function<LedgerState, R> query) {
+    return transact(() -> query.apply(state));
+  }
+
+  /** Records a change that has no idempotency key. */
+  WriteResult write(Change change) {
+    return transact(() -> append(null, "", change));
+  }
+
+  /**
+   * Records a change, or returns the result of an earlier one with the same key.
+   *
+   * @param fingerprint of the request's parameters
+   * @throws ApiException if the key is in use, or was used with other parameters
+   */
+  WriteResult write(String key, String fingerprint, Change change) {
+    if (!keysInUse.add(key)) {
+      throw StripeApiError.keyInUse().toException();
+    }
+    try {
+      return transact(
+          () ->
+              state
+                  .findByKey(key, nowMs.getAsLong())
+                  .map(earlier -> replay(earlier, fingerprint))
+                  .orElseGet(() -> append(key, fingerprint, change)));
+    } finally {
+      keysInUse.remove(key);
     }
   }
 
-  private interface Job {
-    /** Returns the entry to write, or null if there is none. */
-    @Nullable LedgerEntry decide(long now);
-
-    void complete();
-
-    void fail(StripeApiError error);
-  }
-
-  private final class WriteJob implements Job {
-    private final WriteRequest write;
-    private final CompletableFuture<WriteResult> response = new CompletableFuture<>();
-    private WriteResult decided = WriteResult.unrecorded(StripeApiError.ledgerFailed());
-
-    WriteJob(WriteRequest write) {
-      this.write = write;
-    }
-
-    @Override
-    public @Nullable LedgerEntry decide(long now) {
-      var key = write.key();
-      var before = key == null ? Optional.<LedgerEntry>empty() : state.findByKey(key, now);
-      if (before.isPresent()) {
-        decided =
-            write.fingerprint().equals(before.get().fingerprint())
-                ? new WriteResult(before.get(), true)
-                : WriteResult.unrecorded(StripeApiError.keyReused());
-        return null;
+  private <R> R transact(Supplier<R> action) {
+    try {
+      synchronized (this) {
+        if (closed || ended.isDone()) {
+          throw StripeApiError.ledgerFailed().toException();
+        }
+        return action.get();
       }
-      try {
-        var decision = write.decide().apply(state, now);
-        var entry =
-            new LedgerEntry(now, key, write.fingerprint(), decision.objects(), decision.error());
-        decided = new WriteResult(entry, false);
-        return entry;
-      } catch (FormParams.BadRequestException e) {
-        decided = WriteResult.unrecorded(e.error());
-        return null;
-      }
-    }
-
-    @Override
-    public void complete() {
-      if (write.key() != null) {
-        keysInUse.remove(write.key());
-      }
-      response.complete(decided);
-    }
-
-    @Override
-    public void fail(StripeApiError error) {
-      decided = WriteResult.unrecorded(error);
-      complete();
+    } finally {
+      awaitDurable();
     }
   }
 
-  private final class StopJob implements Job {
-    @Override
-    public @Nullable LedgerEntry decide(long now) {
-      stopping = true;
-      return null;
+  private static WriteResult replay(LedgerEntry earlier, String fingerprint) {
+    if (!fingerprint.equals(earlier.fingerprint())) {
+      throw StripeApiError.keyReused().toException();
     }
+    return new WriteResult(earlier, true);
+  }
 
-    @Override
-    public void complete() {}
+  private WriteResult append(@Nullable String key, String fingerprint, Change change) {
+    long now = nowMs.getAsLong();
+    var decision = change.decide(state, now);
+    var entry = new LedgerEntry(now, key, fingerprint, decision.objects(), decision.error(), false);
+    state.apply(entry);
+    if (unwritten.isEmpty()) {
+      durable = durable.thenRunAsync(this::flush, writer);
+    }
+    unwritten.add(entry);
+    return new WriteResult(entry, false);
+  }
 
-    /** The queue is full: interrupts the thread instead. */
-    @Override
-    public void fail(StripeApiError error) {
-      thread.interrupt();
+  private void flush() {
+    List<LedgerEntry> entries;
+    synchronized (this) {
+      entries = List.copyOf(unwritten);
+      unwritten.clear();
+    }
+    try {
+      for (int from = 0; from < entries.size(); from += MAX_BATCH) {
+        storage.append(entries.subList(from, Math.min(entries.size(), from + MAX_BATCH)));
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.error("ledger=failed reason={}", e.toString(), e);
+      ended.complete(Optional.of(e));
+      throw new CompletionException(e);
     }
   }
 
-  private final class ReadJob<R> implements Job {
-    private final Function<LedgerState, R> query;
-    private final CompletableFuture<R> response = new CompletableFuture<>();
-    private @Nullable Runnable completion;
+  private synchronized CompletableFuture<Void> durable() {
+    return durable;
+  }
 
-    ReadJob(Function<LedgerState, R> query) {
-      this.query = query;
+  private void awaitDurable() {
+    try {
+      durable().join();
+    } catch (CompletionException logged) {
+      throw StripeApiError.ledgerFailed().toException();
     }
+  }
 
-    @Override
-    public @Nullable LedgerEntry decide(long now) {
-      try {
-        R result = query.apply(state);
-        completion = () -> response.complete(result);
-      } catch (RuntimeException e) {
-        completion = () -> response.completeExceptionally(e);
-      }
-      return null;
-    }
+  /** Completes when the ledger is closed, or with the failure of a write. */
+  CompletionStage<Optional<Throwable>> ended() {
+    return ended.copy();
+  }
 
-    @Override
-    public void complete() {
-      if (completion != null) {
-        completion.run();
-      }
+  /** Writes what is pending. Later requests are refused. */
+  @Override
+  public void close() throws IOException {
+    synchronized (this) {
+      closed = true;
     }
-
-    @Override
-    public void fail(StripeApiError error) {
-      response.completeExceptionally(new FormParams.BadRequestException(error));
-    }
+    durable().exceptionally(logged -> null).join();
+    writer.shutdown();
+    storage.close();
+    ended.complete(Optional.empty());
+    LOG.info("ledger=closed clean={}", ended.join().isEmpty());
   }
 }

@@ -2,15 +2,15 @@ package dev.usher.payment.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.payment.sandbox.FormParams.BadRequestException;
 import dev.usher.payment.sandbox.SandboxApi.Request;
 import dev.usher.payment.sandbox.SandboxApi.Response;
+import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -127,9 +127,14 @@ final class SandboxServer implements AutoCloseable {
 
   private Response handle(ClassicHttpRequest http) throws IOException {
     try {
-      return api.handle(toRequest(http)).toCompletableFuture().exceptionally(Response::of).get();
-    } catch (ExecutionException | RuntimeException e) {
-      return Response.of(e);
+      return api.handle(toRequest(http));
+    } catch (ApiException e) {
+      return Response.of(e.error());
+    } catch (RuntimeException e) {
+      // The exception's message may quote the request.
+      LOG.error(
+          "request=failed reason={} at={}", e.getClass().getName(), List.of(e.getStackTrace()));
+      return Response.of(StripeApiError.api(500, "internal_error", "The request failed."));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the sandbox is closed", e);
@@ -154,7 +159,7 @@ final class SandboxServer implements AutoCloseable {
     }
     byte[] body = http.getEntity().getContent().readNBytes(MAX_BODY_BYTES + 1);
     if (body.length > MAX_BODY_BYTES) {
-      throw new BadRequestException(StripeApiError.bodyTooLong());
+      throw StripeApiError.bodyTooLong().toException();
     }
     return new String(body, UTF_8);
   }

@@ -19,18 +19,46 @@ record StripeApiError(
     String message,
     @Nullable String param) {
 
+  /** Ends a request with an error. It is not recorded, so its idempotency key can be used again. */
+  static final class ApiException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final transient StripeApiError error;
+
+    private ApiException(StripeApiError error) {
+      super(error.code(), null, false, false);
+      this.error = error;
+    }
+
+    StripeApiError error() {
+      return error;
+    }
+  }
+
+  ApiException toException() {
+    return new ApiException(this);
+  }
+
+  static StripeApiError invalidRequest(
+      int status, String code, String message, @Nullable String param) {
+    return new StripeApiError(status, "invalid_request_error", code, null, message, param);
+  }
+
+  static StripeApiError api(int status, String code, String message) {
+    return new StripeApiError(status, "api_error", code, null, message, null);
+  }
+
   static StripeApiError card(
       String code, @Nullable String declineCode, String message, @Nullable String param) {
     return new StripeApiError(402, "card_error", code, declineCode, message, param);
   }
 
   static StripeApiError parameter(String param, String message) {
-    return new StripeApiError(
-        400, "invalid_request_error", "parameter_invalid", null, message, param);
+    return invalidRequest(400, "parameter_invalid", message, param);
   }
 
   static StripeApiError state(String code, String message) {
-    return new StripeApiError(400, "invalid_request_error", code, null, message, null);
+    return invalidRequest(400, code, message, null);
   }
 
   /** The payment method's earlier use does not allow the request. */
@@ -49,13 +77,7 @@ record StripeApiError(
    * @param status 404 if the id is in the path, 400 if it is a parameter
    */
   static StripeApiError missing(int status, String kind, String id, String param) {
-    return new StripeApiError(
-        status,
-        "invalid_request_error",
-        "resource_missing",
-        null,
-        "No such " + kind + ": '" + id + "'",
-        param);
+    return invalidRequest(status, "resource_missing", "No such " + kind + ": '" + id + "'", param);
   }
 
   /** The card needs 3-D Secure, but the request does not allow it. */
@@ -77,28 +99,20 @@ record StripeApiError(
 
   /** The response of an injected fault. */
   static StripeApiError fault(int status, String name) {
-    return new StripeApiError(
-        status, "api_error", "sandbox_fault", null, "The fault " + name + " is active.", null);
+    return api(status, "sandbox_fault", "The fault " + name + " is active.");
   }
 
   static StripeApiError unauthorized() {
-    return new StripeApiError(
+    return invalidRequest(
         401,
-        "invalid_request_error",
         "api_key_invalid",
-        null,
         "The Authorization header must be `Bearer` and the sandbox's secret key.",
         null);
   }
 
   static StripeApiError unknownUrl(String method, String path) {
-    return new StripeApiError(
-        404,
-        "invalid_request_error",
-        "url_unknown",
-        null,
-        "Unrecognized request URL (" + method + ": " + path + ").",
-        null);
+    return invalidRequest(
+        404, "url_unknown", "Unrecognized request URL (" + method + ": " + path + ").", null);
   }
 
   static StripeApiError keyReused() {
@@ -123,27 +137,14 @@ record StripeApiError(
   }
 
   static StripeApiError tooManyRequests() {
-    return new StripeApiError(
-        429,
-        "api_error",
-        "rate_limit",
-        null,
-        "Too many requests are queued. Try again shortly.",
-        null);
+    return api(429, "rate_limit", "Too many requests. Try again shortly.");
   }
 
   static StripeApiError bodyTooLong() {
-    return new StripeApiError(
-        413,
-        "invalid_request_error",
-        "body_too_long",
-        null,
-        "The body is longer than 64 KiB.",
-        null);
+    return invalidRequest(413, "body_too_long", "The body is longer than 64 KiB.", null);
   }
 
   static StripeApiError ledgerFailed() {
-    return new StripeApiError(
-        500, "api_error", "ledger_failed", null, "The ledger cannot be written.", null);
+    return api(500, "ledger_failed", "The ledger cannot be written.");
   }
 }

@@ -1,7 +1,6 @@
 package dev.usher.payment.sandbox;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,9 +11,9 @@ import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
 import dev.usher.payment.sandbox.LedgerObject.Refund;
 import dev.usher.payment.sandbox.LedgerObject.StoredPaymentMethod;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
+import dev.usher.payment.sandbox.SandboxLedger.LedgerEntry;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +43,7 @@ final class StripeJsonWriter {
     }
   }
 
-  ObjectNode responseBody(SandboxLedger.LedgerEntry entry, FormParams params) {
+  ObjectNode responseBody(LedgerEntry entry, FormParams params) {
     var error = entry.error();
     if (error == null) {
       return write(entry.objects().getFirst(), params.expands("latest_charge"));
@@ -104,23 +103,17 @@ final class StripeJsonWriter {
     return node;
   }
 
-  /**
-   * @param next token of a search's next page; a list continues after its last object
-   */
-  static <T> ObjectNode list(
-      String kind,
-      String url,
-      List<T> items,
-      Optional<String> next,
-      boolean hasMore,
-      Function<T, JsonNode> each) {
+  /** A page of a list or, if the URL is that of a search, of its result. */
+  ObjectNode page(
+      String url, List<? extends LedgerObject> objects, boolean hasMore, boolean expandCharge) {
+    boolean search = url.endsWith("/search");
     var node = node();
-    node.put("object", kind).put("url", url).put("has_more", hasMore);
-    if (kind.equals("search_result")) {
-      node.put("next_page", next.orElse(null));
+    node.put("object", search ? "search_result" : "list").put("url", url).put("has_more", hasMore);
+    if (search) {
+      node.put("next_page", hasMore ? objects.getLast().id() : null);
     }
     var data = node.putArray("data");
-    items.forEach(item -> data.add(each.apply(item)));
+    objects.forEach(object -> data.add(write(object, expandCharge)));
     return node;
   }
 

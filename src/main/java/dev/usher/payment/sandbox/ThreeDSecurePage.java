@@ -8,9 +8,7 @@ import dev.usher.payment.stripe.StripeCurrency;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
 
 /**
  * Stands in for the card issuer's 3-D Secure page: two buttons approve or fail the authentication.
@@ -29,52 +27,44 @@ final class ThreeDSecurePage {
       """;
 
   private final SandboxLedger ledger;
-  private final BiFunction<String, Boolean, CompletionStage<SandboxLedger.WriteResult>>
-      authenticate;
+  private final BiConsumer<String, Boolean> authenticate;
 
   /**
    * @param authenticate takes the payment's id and whether the buyer approved
    */
-  ThreeDSecurePage(
-      SandboxLedger ledger,
-      BiFunction<String, Boolean, CompletionStage<SandboxLedger.WriteResult>> authenticate) {
+  ThreeDSecurePage(SandboxLedger ledger, BiConsumer<String, Boolean> authenticate) {
     this.ledger = ledger;
     this.authenticate = authenticate;
   }
 
-  CompletionStage<Response> handle(Request request) {
+  Response handle(Request request) {
     var id = request.path().substring(PATH.length());
-    if (!request.isPost()) {
-      return ledger.read(state -> state.intent(id)).thenApply(ThreeDSecurePage::show);
+    if (request.isPost() && ledger.read(state -> state.intent(id)).isPresent()) {
+      authenticate.accept(id, isApproved(request));
     }
+    return ledger
+        .read(state -> state.intent(id))
+        .map(intent -> request.isPost() ? redirect(intent) : show(intent))
+        .orElseGet(() -> Response.page(404, html("There is no such payment.", "")));
+  }
+
+  private static boolean isApproved(Request request) {
     var answer = FormParams.parse(request.form()).find("answer").orElse("");
     boolean approved = answer.equals("approve");
     if (!approved && !answer.equals("fail")) {
-      throw new FormParams.BadRequestException(
-          StripeApiError.parameter("answer", "Must be approve or fail."));
+      throw StripeApiError.parameter("answer", "Must be approve or fail.").toException();
     }
-    return authenticate
-        .apply(id, approved)
-        .thenCompose(done -> ledger.read(state -> state.intent(id)))
-        .thenApply(ThreeDSecurePage::redirect);
+    return approved;
   }
 
-  private static Response show(Optional<PaymentIntent> found) {
-    if (found.isEmpty()) {
-      return Response.page(404, html("There is no such payment.", ""));
-    }
-    var intent = found.get();
+  private static Response show(PaymentIntent intent) {
     return intent.status() == PaymentIntentStatus.REQUIRES_ACTION
         ? Response.page(200, html("Pay " + amount(intent) + "?", BUTTONS))
         : Response.page(
             409, html("This payment needs no authentication. " + statusText(intent), ""));
   }
 
-  private static Response redirect(Optional<PaymentIntent> found) {
-    if (found.isEmpty()) {
-      return Response.page(404, html("There is no such payment.", ""));
-    }
-    var intent = found.get();
+  private static Response redirect(PaymentIntent intent) {
     var back = intent.returnUrl();
     if (back == null || !isWeb(back)) {
       return Response.page(200, html(statusText(intent), ""));

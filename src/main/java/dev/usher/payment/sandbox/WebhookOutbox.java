@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Events that were not delivered yet: at most {@value #MAX_PENDING_EVENTS} for each endpoint, then
- * the oldest is dropped. Used by one thread.
+ * the oldest is dropped. Not thread-safe.
  */
 final class WebhookOutbox {
   static final int MAX_PENDING_EVENTS = 10_000;

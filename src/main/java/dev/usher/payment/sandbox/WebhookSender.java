@@ -2,8 +2,10 @@ package dev.usher.payment.sandbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.payment.sandbox.FaultInjector.SandboxFault;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
+import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import dev.usher.payment.stripe.StripeWebhookHandler;
 import dev.usher.retry.Backoff;
 import java.io.IOException;
@@ -43,6 +45,7 @@ final class WebhookSender implements AutoCloseable {
   static final Duration MAX_EVENT_AGE = Duration.ofDays(3);
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookSender.class);
+  private static final long POLL_INTERVAL_MS = 50;
   private static final int MAX_EVENTS_PER_POLL = 256;
   private static final int MAX_IN_FLIGHT = 128;
   private static final int MAX_CONNECTIONS_PER_SERVER = 4;
@@ -71,6 +74,9 @@ final class WebhookSender implements AutoCloseable {
                       .build())
               .build());
   private final Map<String, DeliverySchedule> schedules;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("usher-sandbox-webhooks").daemon().factory());
   private boolean holdNext = true;
 
   WebhookSender(
@@ -95,13 +101,27 @@ final class WebhookSender implements AutoCloseable {
     this.nowMs = nowMs;
   }
 
+  /** Starts to poll the outbox, if there are endpoints. */
+  void start() {
+    if (!endpoints.isEmpty()) {
+      var unused =
+          timer.scheduleWithFixedDelay(
+              this::poll, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Catches exceptions, because one would end the timer. */
+  private void poll() {
+    try {
+      sendDue();
+    } catch (RuntimeException e) {
+      LOG.warn("webhooks=not-sent reason={}", e.toString());
+    }
+  }
+
   /** Sends the events that are due. Waits for the ledger, but not for the endpoints. */
-  synchronized void sendDue() {
-    var pending =
-        ledger
-            .read(state -> state.outbox().pending(MAX_EVENTS_PER_POLL))
-            .toCompletableFuture()
-            .join();
+  private synchronized void sendDue() {
+    var pending = ledger.read(state -> state.outbox().pending(MAX_EVENTS_PER_POLL));
     long now = nowMs.getAsLong();
     schedules.forEach(
         (endpoint, schedule) ->
@@ -117,12 +137,12 @@ final class WebhookSender implements AutoCloseable {
     long due = event.createdMs();
     due +=
         faults
-            .consume(FaultInjector.SandboxFault.WEBHOOK_LATE)
+            .consume(SandboxFault.WEBHOOK_LATE)
             .map(fault -> fault.duration().toMillis())
             .orElse(0L);
-    int copies = faults.consume(FaultInjector.SandboxFault.WEBHOOK_TWICE).isPresent() ? 2 : 1;
+    int copies = faults.consume(SandboxFault.WEBHOOK_TWICE).isPresent() ? 2 : 1;
     if (holdNext) {
-      var held = faults.consume(FaultInjector.SandboxFault.WEBHOOK_REORDERED);
+      var held = faults.consume(SandboxFault.WEBHOOK_REORDERED);
       due += held.map(fault -> fault.duration().toMillis()).orElse(0L);
       holdNext = held.isEmpty();
     } else {
@@ -139,10 +159,12 @@ final class WebhookSender implements AutoCloseable {
     }
     if (finishAttempt(event, endpoint, delivered)) {
       var done = PostRequestHandler.Decision.accept(new EventDelivered(event.id(), endpoint));
-      ledger
-          .write(new SandboxLedger.WriteRequest(null, "", (state, time) -> done))
-          .toCompletableFuture()
-          .join();
+      try {
+        ledger.write((state, time) -> done);
+      } catch (ApiException closed) {
+        // The event is sent again after the restart.
+        return;
+      }
       removeInFlight(endpoint, event.id());
     }
   }
@@ -204,49 +226,8 @@ final class WebhookSender implements AutoCloseable {
 
   @Override
   public void close() {
+    timer.shutdownNow();
     client.close(CloseMode.IMMEDIATE);
-  }
-
-  /** Calls {@link #sendDue} at a fixed interval. */
-  static final class WebhookPoller implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(WebhookPoller.class);
-    private static final long POLL_INTERVAL_MS = 50;
-
-    private final WebhookSender sender;
-    private final ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(
-            task -> {
-              var thread = new Thread(task, "usher-sandbox-webhooks");
-              thread.setDaemon(true);
-              return thread;
-            });
-
-    /**
-     * @param enabled false if there are no endpoints
-     */
-    WebhookPoller(WebhookSender sender, boolean enabled) {
-      this.sender = sender;
-      if (enabled) {
-        var unused =
-            timer.scheduleWithFixedDelay(
-                this::poll, POLL_INTERVAL_MS, POLL_INTERVAL_MS, TimeUnit.MILLISECONDS);
-      }
-    }
-
-    /** Catches exceptions, because one would end the timer. */
-    private void poll() {
-      try {
-        sender.sendDue();
-      } catch (RuntimeException e) {
-        LOG.warn("webhooks=not-sent reason={}", e.toString());
-      }
-    }
-
-    @Override
-    public void close() {
-      timer.shutdownNow();
-      sender.close();
-    }
   }
 
   /**

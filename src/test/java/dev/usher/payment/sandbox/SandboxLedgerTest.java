@@ -2,6 +2,7 @@ package dev.usher.payment.sandbox;
 
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.payment.sandbox.LedgerObject.StoredPaymentMethod;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
@@ -9,16 +10,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** The ledger with a disk whose writes the test completes. */
 class SandboxLedgerTest {
   private final HeldJournal disk = new HeldJournal();
-  private final SandboxLedger ledger =
-      new SandboxLedger(new LedgerState(), disk, () -> 1_000).start();
+  private final SandboxLedger ledger = new SandboxLedger(new LedgerState(), disk, () -> 1_000);
+
+  /** Gets a permit whenever a request has reached the ledger's state. */
+  private final Semaphore decided = new Semaphore(0);
 
   /** Writes block until the test completes {@link #works}. */
   private static final class HeldJournal implements SandboxLedger.LedgerStorage {
@@ -32,7 +36,7 @@ class SandboxLedgerTest {
       if (!await(works)) {
         throw new IOException("no space left on device");
       }
-      batches.add(batch);
+      batches.add(List.copyOf(batch));
     }
 
     @Override
@@ -45,84 +49,97 @@ class SandboxLedgerTest {
     ledger.close();
   }
 
-  private CompletionStage<SandboxLedger.WriteResult> put(String key, String id) {
+  private SandboxLedger.WriteResult put(String key, String id) {
     var method =
         new StoredPaymentMethod(
             id, 1_000, "visa", "4242", 12, 2099, TestCards.CardOutcome.APPROVED, null, false);
     return ledger.write(
-        new SandboxLedger.WriteRequest(key, "print", (state, now) -> Decision.accept(method)));
+        key,
+        "fingerprint",
+        (state, now) -> {
+          decided.release();
+          return Decision.accept(method);
+        });
   }
 
-  private static String code(SandboxLedger.WriteResult answer) {
-    var error = answer.entry().error();
-    return error == null ? "" : error.code();
+  /** Starts a request on its own thread, and returns when it has reached the ledger's state. */
+  private <T> CompletableFuture<T> begin(Supplier<T> request) throws InterruptedException {
+    var result = CompletableFuture.supplyAsync(request, Thread::startVirtualThread);
+    decided.acquire();
+    return result;
+  }
+
+  private CompletableFuture<Boolean> beginRead(String id) throws InterruptedException {
+    return begin(
+        () ->
+            ledger.read(
+                state -> {
+                  decided.release();
+                  return state.method(id).isPresent();
+                }));
+  }
+
+  private static void assertRefused(CompletableFuture<?> request, String code) {
+    assertThatThrownBy(() -> await(request)).cause().hasMessage(code);
   }
 
   @Test
-  void nothingIsAnsweredOrReadBeforeItIsOnDisk() throws InterruptedException {
-    var written = put("k", "pm_1");
+  void requestsAreAnsweredWhenTheirEntriesAreOnDisk() throws InterruptedException {
+    var written = begin(() -> put("k", "pm_1"));
     disk.reached.await();
-    var read = ledger.read(state -> state.method("pm_1").isPresent());
+    var read = beginRead("pm_1");
 
-    assertThat(written.toCompletableFuture()).isNotDone();
-    assertThat(read.toCompletableFuture()).isNotDone();
+    assertThat(written).isNotDone();
+    assertThat(read).isNotDone();
     disk.works.complete(true);
-    assertThat(code(await(written))).isEmpty();
+    assertThat(await(written).entry().error()).isNull();
     assertThat(await(read)).isTrue();
   }
 
   @Test
   void theKeyOfAPendingRequestIsInUse() throws InterruptedException {
-    var first = put("k", "pm_1");
-    disk.reached.await();
+    var first = begin(() -> put("k", "pm_1"));
 
-    assertThat(code(await(put("k", "pm_2")))).isEqualTo("idempotency_key_in_use");
+    assertThatThrownBy(() -> put("k", "pm_2")).hasMessage("idempotency_key_in_use");
     disk.works.complete(true);
-    var answer = await(first);
-    assertThat(await(put("k", "pm_3")))
-        .isEqualTo(new SandboxLedger.WriteResult(answer.entry(), true));
+    var entry = await(first).entry();
+    assertThat(put("k", "pm_3")).isEqualTo(new SandboxLedger.WriteResult(entry, true));
   }
 
   @Test
-  void queuedRequestsBecomeDurableTogether() throws InterruptedException {
-    var answers = new ArrayList<CompletionStage<SandboxLedger.WriteResult>>();
-    answers.add(put("first", "pm_0"));
+  void waitingRequestsShareAnFsyncUpToALimit() throws InterruptedException {
+    var answers = new ArrayList<>(List.of(begin(() -> put("first", "pm_0"))));
     disk.reached.await();
-    for (int i = 1; i <= 100; i++) {
-      answers.add(put("k" + i, "pm_" + i));
+    for (int i = 1; i <= 300; i++) {
+      var id = "pm_" + i;
+      answers.add(begin(() -> put(id, id)));
     }
     disk.works.complete(true);
     answers.forEach(SandboxFixture::await);
 
-    assertThat(disk.batches).extracting(List::size).containsExactly(1, 100);
+    assertThat(disk.batches).extracting(List::size).containsExactly(1, 256, 44);
   }
 
   @Test
-  void requestsBeyondTheLimitAreRefused() throws InterruptedException {
-    put("first", "pm_0");
+  void afterAFailedWriteNothingIsAnsweredOrShown() throws InterruptedException {
+    var lost = begin(() -> put("k", "pm_1"));
     disk.reached.await();
-    var last = put("k", "pm_1");
-    for (int i = 1; i < SandboxLedger.MAX_QUEUED; i++) {
-      last = put("k" + i, "pm_1");
-    }
-    var tooMany = put("one-more", "pm_1");
-
-    assertThat(code(await(tooMany))).isEqualTo("rate_limit");
-    disk.works.complete(true);
-    assertThat(code(await(last))).isEmpty();
-    assertThat(code(await(put("one-more", "pm_1")))).isEmpty();
-  }
-
-  @Test
-  void afterAFailedWriteAllRequestsAreRefused() throws InterruptedException {
-    var lost = put("k", "pm_1");
-    disk.reached.await();
-    var waiting = put("w", "pm_2");
+    var waiting = begin(() -> put("w", "pm_2"));
+    var read = beginRead("pm_1");
     disk.works.complete(false);
 
-    assertThat(code(await(lost))).isEqualTo("ledger_failed");
-    assertThat(code(await(waiting))).isEqualTo("ledger_failed");
-    assertThat(code(await(put("later", "pm_3")))).isEqualTo("ledger_failed");
+    assertRefused(lost, "ledger_failed");
+    assertRefused(waiting, "ledger_failed");
+    assertRefused(read, "ledger_failed");
+    assertThatThrownBy(() -> put("later", "pm_3")).hasMessage("ledger_failed");
     assertThat(await(ledger.ended())).get().isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void aClosedLedgerRefusesRequests() throws IOException {
+    ledger.close();
+
+    assertThatThrownBy(() -> put("k", "pm_1")).hasMessage("ledger_failed");
+    assertThat(await(ledger.ended())).isEmpty();
   }
 }
