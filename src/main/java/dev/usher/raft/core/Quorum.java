@@ -5,6 +5,7 @@ import dev.usher.raft.NodeId;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -20,7 +21,16 @@ final class Quorum {
   }
 
   static boolean hasWon(Configuration configuration, Set<NodeId> votes) {
-    return reached(configuration, voter -> votes.contains(voter) ? 1 : 0) == 1;
+    return holdsForMajority(configuration, votes::contains);
+  }
+
+  static boolean holdsForMajority(Configuration configuration, Predicate<NodeId> condition) {
+    return holdsForMajority(configuration.voters(), condition)
+        && (!configuration.isJoint() || holdsForMajority(configuration.outgoing(), condition));
+  }
+
+  private static boolean holdsForMajority(Set<NodeId> voters, Predicate<NodeId> condition) {
+    return voters.stream().filter(condition).count() >= size(voters.size());
   }
 
   /** The greatest value that a majority has reached, given each voter's value; 0 or more. */

@@ -169,7 +169,7 @@ final class Replicator {
 
   /** True if the disks of a majority have space, according to their nodes' reports. */
   boolean hasQuorumWithSpace() {
-    return Quorum.reached(configuration, voter -> state.isDiskFull(voter) ? 0 : 1) == 1;
+    return Quorum.holdsForMajority(configuration, voter -> !state.isDiskFull(voter));
   }
 
   // ---- what a majority has reached ----

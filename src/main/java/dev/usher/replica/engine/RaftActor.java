@@ -17,6 +17,8 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.TransferResult;
 import dev.usher.replica.peer.Frame;
+import dev.usher.replica.peer.KnownNodes;
+import dev.usher.replica.peer.PeerTransport;
 import dev.usher.replica.peer.ProposalAttemptResult;
 import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.statemachine.StateExport;
@@ -139,6 +141,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
 
   private final GroupId group;
   private final NodeContext node;
+  private final KnownNodes knownNodes;
+  private final PeerTransport transport;
   private final ActorRef<StateMachineActor.Command> stateMachine;
   private final Supplier<StateMachineActor.AppliedProgress> progress;
   private final Consumer<GroupReplica.KnownLeader> onLeaderChanged;
@@ -163,6 +167,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     super(context);
     this.group = dependencies.group();
     this.node = dependencies.node();
+    this.knownNodes = node.peers().nodes();
+    this.transport = node.peers().transport();
     this.stateMachine = dependencies.stateMachine();
     this.progress = dependencies.progress();
     this.onLeaderChanged = dependencies.onLeaderChanged();
@@ -199,10 +205,10 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
             4 * node.settings().maxInFlightProposals(),
             4 * node.settings().maxInFlightBytes(),
             environment.callbacks());
-    node.peers().nodes().configurationChanged(group, core.configuration());
+    knownNodes.configurationChanged(group, core.configuration());
     Duration tick = Duration.ofMillis(Math.max(1, node.settings().heartbeatMs() / 5));
     ActorRef<Command> self = context.getSelf();
-    this.stopTicks = node.peers().transport().eventLoop().schedule(tick, () -> self.tell(Tick.NOW));
+    this.stopTicks = transport.eventLoop().schedule(tick, () -> self.tell(Tick.NOW));
   }
 
   static Behavior<Command> create(Dependencies dependencies, RecoveredState recovered) {
@@ -290,7 +296,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     int applied = progress.get().clusterVersion();
     if (applied != clusterVersion) {
       clusterVersion = applied;
-      node.peers().nodes().clusterVersionRaised(clusterVersion);
+      knownNodes.clusterVersionRaised(clusterVersion);
       LOG.info("cluster version: group={} version={}", group, clusterVersion);
     }
   }
@@ -318,8 +324,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
 
   /** The latest cluster version of each member; 0 for one that is not connected. */
   private IntStream supportedVersions() {
-    return core.configuration().members().keySet().stream()
-        .mapToInt(node.peers().transport()::clusterVersion);
+    return core.configuration().members().keySet().stream().mapToInt(transport::clusterVersion);
   }
 
   /** Proposes the lowest of these versions, if the group has an earlier one. */
@@ -439,7 +444,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       case Output.TransferAborted aborted ->
           pendingRequests.completeTransfers(TransferResult.ABORTED);
       case Output.ConfigurationChanged changed ->
-          node.peers().nodes().configurationChanged(group, changed.configuration());
+          knownNodes.configurationChanged(group, changed.configuration());
       case Output.MembershipChangeResult result -> pendingRequests.completeChange(result);
       case Output.StartSnapshot start ->
           stateMachine.tell(new StateMachineActor.TakeSnapshot(start, snapshots));
@@ -460,19 +465,17 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   }
 
   private void send(Output.Send send) {
-    node.peers()
-        .transport()
-        .send(
-            send.to(),
-            new Frame.RaftMessage(
-                group,
-                send.message(),
-                isResponse(send.message()) ? Optional.of(condition()) : Optional.empty()));
+    transport.send(
+        send.to(),
+        new Frame.RaftMessage(
+            group,
+            send.message(),
+            isResponse(send.message()) ? Optional.of(condition()) : Optional.empty()));
   }
 
   /** Runs after the frames of this step are sent, so that followers write while this disk does. */
   private void tellLogWriter(LogWriterActor.Command command) {
-    node.peers().transport().eventLoop().execute(() -> node.logWriter().actor().tell(command));
+    transport.eventLoop().execute(() -> node.logWriter().actor().tell(command));
   }
 
   private void stateChanged(Output.StateChanged changed) {
