@@ -56,6 +56,15 @@ public record Paginator(String scope, int defaultSize, int maxSize) {
     return slice(all, from, window.size(), position);
   }
 
+  /**
+   * A page of items that were read from the window's start.
+   *
+   * @param next has one more item than the page if another page follows
+   */
+  public <T> Page<T> pageOfNext(List<T> next, Window window, Function<T, String> position) {
+    return slice(next, 0, window.size(), position);
+  }
+
   /** A page of a list that is the same for every page; {@code position} identifies an item. */
   public <T> Page<T> pageOfFixedList(List<T> all, Window window, Function<T, String> position) {
     int from = 0;

@@ -208,7 +208,7 @@ public final class BookingRpcHandler {
 
   private static ListBookingsResponse response(
       List<BookingRecord> next, Paginator pages, Paginator.Window window) {
-    var page = pages.page(next, window, booking -> true, BookingRpcHandler::position);
+    var page = pages.pageOfNext(next, window, BookingRpcHandler::position);
     var response = ListBookingsResponse.newBuilder().setNextPageToken(page.nextToken());
     page.items().stream()
         .flatMap(booking -> BookingProtoMapper.booking(booking).stream())

@@ -32,6 +32,7 @@ import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.TestAuthActor;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -254,6 +255,25 @@ class BookingServiceTest {
     assertThat(first.getBookingsList()).extracting(Booking::getName).isEqualTo(all.subList(0, 2));
     assertThat(second.getBookingsList()).extracting(Booking::getName).containsExactly(all.get(2));
     assertThat(second.getNextPageToken()).isEmpty();
+  }
+
+  @Test
+  void aPageTokenWithAnAlteredPositionIsRefused() {
+    book("altered-1", plays.seat(1));
+    book("altered-2", plays.seat(2));
+    var request = ListBookingsRequest.newBuilder().setParent(plays.event()).setPageSize(1);
+    var first = call("ListBookings", request.build(), ListBookingsResponse.getDefaultInstance());
+    byte[] token = Base64.getUrlDecoder().decode(first.getNextPageToken());
+    // The position follows a digest of eight bytes. Its time is now too large for a long.
+    token[8] = 'f';
+
+    var error =
+        refused(
+            "ListBookings",
+            request.setPageToken(Base64.getUrlEncoder().encodeToString(token)).build());
+
+    assertThat(error.code()).isEqualTo(Code.INVALID_ARGUMENT);
+    assertThat(error.fields()).containsExactly("page_token");
   }
 
   @Test
