@@ -498,8 +498,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <!--
-          Error Prone and NullAway cost more than javac. They check in the execution "lint" of `mvn verify`, which
-          writes no classes; all others compile without them.
+          Error Prone and NullAway cost as much as javac. They check in the execution "lint" of `mvn verify`, which
+          writes no classes, or in the profile "first-build"; all other executions compile without them.
         -->
         <configuration>
           <!-- With the JVM options of javac.options: as in a node, code is optimized in small units. -->
@@ -512,9 +512,8 @@
             <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>--should-stop=ifNoError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true</arg>
+            <arg>-Xplugin:ErrorProne @src/build/error-prone.options</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
@@ -623,6 +622,9 @@
                 <compileSourceRoot>src/main/java</compileSourceRoot>
                 <compileSourceRoot>src/test/java</compileSourceRoot>
               </compileSourceRoots>
+              <compilerArgs combine.children="append">
+                <arg>--should-stop=ifNoError=FLOW</arg>
+              </compilerArgs>
             </configuration>
           </execution>
         </executions>
@@ -920,6 +922,50 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- A first build compiles every file, so it checks them in the same pass. "lint" would read them all again. -->
+      <id>first-build</id>
+      <activation>
+        <file>
+          <missing>target/protos</missing>
+        </file>
+        <property>
+          <name>!usher.lint.phase</name>
+        </property>
+      </activation>
+      <properties>
+        <usher.lint.phase>none</usher.lint.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compile-and-lint</id>
+                <phase>generate-resources</phase>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <compileSourceRoot>src/main/java</compileSourceRoot>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+              <execution>
+                <id>compile-and-lint-tests</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- a test that is named runs, slow or not -->
       <id>named-test</id>
