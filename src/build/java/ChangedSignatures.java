@@ -15,7 +15,7 @@ import java.util.spi.ToolProvider;
  * compiler execution compiles everything.
  *
  * <p>Other classes see the members that are not private, with the values of constants: what {@code
- * javap} prints.
+ * javap} prints. Only JUnit sees a new test class, and the test methods of any.
  */
 public final class ChangedSignatures {
   private final Path sources;
@@ -70,9 +70,7 @@ public final class ChangedSignatures {
       if (Files.exists(before) && Files.mismatch(before, now) < 0) {
         continue;
       }
-      if (!first
-          && isVisible(name)
-          && !(Files.exists(before) && signatures(before).equals(signatures(now)))) {
+      if (!first && isVisible(name) && signaturesDiffer(before, now)) {
         changed.add(name);
       }
       Files.createDirectories(before.getParent());
@@ -97,12 +95,23 @@ public final class ChangedSignatures {
     return !name.getFileName().toString().matches(".*\\$\\d.*");
   }
 
-  private static String signatures(Path classFile) {
+  private static boolean signaturesDiffer(Path before, Path now) {
+    return Files.exists(before) ? !signatures(before).equals(signatures(now)) : !isTest(now);
+  }
+
+  private static boolean isTest(Path classFile) {
+    return classFile.getFileName().toString().matches("\\w+(Test|IT)\\.class");
+  }
+
+  private static List<String> signatures(Path classFile) {
     var out = new StringWriter();
     var javap = ToolProvider.findFirst("javap").orElseThrow();
     javap.run(
         new PrintWriter(out), new PrintWriter(out), "-package", "-constants", classFile.toString());
-    return out.toString();
+    return out.toString()
+        .lines()
+        .filter(line -> !(isTest(classFile) && line.startsWith("  void ")))
+        .toList();
   }
 
   private static List<Path> classFiles(Path folder) throws IOException {
