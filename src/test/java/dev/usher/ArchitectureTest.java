@@ -187,10 +187,10 @@ class ArchitectureTest {
 
   @BeforeAll
   static void importClasses() {
-    var tests = Pattern.compile(".*/(test|test-classes)/.*");
+    var testsAndGenerated = Pattern.compile(".*/(test|test-classes|usher/api|usher/.*/proto)/.*");
     production =
         new ClassFileImporter()
-            .withImportOption((Location location) -> !location.matches(tests))
+            .withImportOption((Location location) -> !location.matches(testsAndGenerated))
             .importPackages(ROOT);
   }
 
