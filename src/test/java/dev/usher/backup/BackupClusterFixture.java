@@ -19,6 +19,7 @@ import dev.usher.replica.engine.GroupSpec;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.state.SeatStateMachine;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,6 +101,13 @@ final class BackupClusterFixture implements AutoCloseable {
 
   ReplicaNode any() {
     return running.values().iterator().next();
+  }
+
+  /** Waits until {@link #any} reaches all other nodes. A majority works before that. */
+  void awaitLinks() {
+    var others = running.keySet().stream().skip(1).toList();
+    assertThat(Poll.untilTrue(TIMEOUT, () -> others.stream().allMatch(any()::isConnected)))
+        .isTrue();
   }
 
   List<ReplicaNode> all() {

@@ -89,6 +89,7 @@ class SnapshotRestoreTest {
     assertThat(begunWith).as("one digest for each group, on all nodes").hasSize(2);
 
     try (var fresh = new BackupClusterFixture(KIT, "new", directory, NEW)) {
+      fresh.awaitLinks();
       for (SavedSnapshot group : SavedSnapshot.readAll(backup)) {
         var digests = get(fresh.any().digests(group.group(), TIMEOUT));
         assertThat(digests.verdicts().values())

@@ -19,11 +19,30 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>A replica computes its digest only while it applies that entry. So the index lies a little
  * ahead of the leader's log: the requests arrive first, then empty commands fill the log up to the
- * index.
+ * index. If a request still arrives too late, all are repeated once, with an index further ahead.
  */
 final class DigestCollector {
   /** More than the entries that clients usually add before the requests have arrived. */
   private static final int ENTRIES_AHEAD = 32;
+
+  private static final int ENTRIES_AHEAD_ON_RETRY = 512;
+
+  /** The requests to all members at one index. All are complete. */
+  private record Round(long index, SortedMap<NodeId, CompletableFuture<Optional<Bytes>>> requests) {
+    /** False if a member is unreachable: a second round could wait for its timeout again. */
+    boolean isWorthRepeating() {
+      return requests.values().stream().noneMatch(CompletableFuture::isCompletedExceptionally)
+          && requests.values().stream().anyMatch(request -> request.join().isEmpty());
+    }
+
+    ClusterControl.GroupDigests digests(GroupId group) {
+      SortedMap<NodeId, Optional<Bytes>> digests = new TreeMap<>();
+      requests.forEach(
+          (node, request) ->
+              digests.put(node, request.exceptionally(failed -> Optional.empty()).join()));
+      return new ClusterControl.GroupDigests(group, index, digests);
+    }
+  }
 
   private final KnownNodes nodes;
   private final ReplicaManager replicas;
@@ -34,15 +53,22 @@ final class DigestCollector {
   }
 
   CompletableFuture<ClusterControl.GroupDigests> collect(HostedGroup<?> group, Duration timeout) {
+    return round(group, ENTRIES_AHEAD, timeout)
+        .thenCompose(
+            first ->
+                first.isWorthRepeating()
+                    ? round(group, ENTRIES_AHEAD_ON_RETRY, timeout)
+                    : CompletableFuture.completedFuture(first))
+        .thenApply(last -> last.digests(group.spec().id()));
+  }
+
+  private CompletableFuture<Round> round(HostedGroup<?> group, int entriesAhead, Duration timeout) {
     return proposeEmpty(group, timeout)
         .thenCompose(
             index -> {
-              long chosen = index + ENTRIES_AHEAD;
-              var digests = digestsAt(group, chosen, timeout);
-              return advanceTo(group, chosen, timeout)
-                  .thenCompose(reached -> digests)
-                  .thenApply(
-                      found -> new ClusterControl.GroupDigests(group.spec().id(), chosen, found));
+              long chosen = index + entriesAhead;
+              var round = requestDigests(group.spec().id(), chosen, timeout);
+              return advanceTo(group, chosen, timeout).thenCompose(reached -> round);
             });
   }
 
@@ -71,23 +97,12 @@ final class DigestCollector {
                     : advanceTo(group, index, timeout));
   }
 
-  private CompletableFuture<SortedMap<NodeId, Optional<Bytes>>> digestsAt(
-      HostedGroup<?> group, long index, Duration timeout) {
-    GroupId id = group.spec().id();
+  private CompletableFuture<Round> requestDigests(GroupId group, long index, Duration timeout) {
     SortedMap<NodeId, CompletableFuture<Optional<Bytes>>> requests = new TreeMap<>();
     for (NodeId node : nodes.members()) {
-      requests.put(
-          node,
-          replicas
-              .call(node, timeout, control -> control.getDigest(id, index))
-              .exceptionally(failed -> Optional.empty()));
+      requests.put(node, replicas.call(node, timeout, control -> control.getDigest(group, index)));
     }
     return CompletableFuture.allOf(requests.values().toArray(CompletableFuture[]::new))
-        .thenApply(
-            all -> {
-              SortedMap<NodeId, Optional<Bytes>> digests = new TreeMap<>();
-              requests.forEach((node, digest) -> digests.put(node, digest.join()));
-              return digests;
-            });
+        .handle((all, failed) -> new Round(index, requests));
   }
 }

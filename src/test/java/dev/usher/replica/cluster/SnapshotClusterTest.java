@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
@@ -142,6 +143,28 @@ class SnapshotClusterTest {
 
       assertThat(again).isEqualTo(first);
       assertThat(cluster.read(next)).containsOnlyOnce("once");
+    }
+  }
+
+  @Test
+  void aReplicaThatIsAskedForItsDigestTooLateIsAskedAgain() {
+    try (ReplicaTestCluster cluster = new ReplicaTestCluster(KIT, directory)) {
+      NodeId leader = cluster.awaitLeader();
+      NodeId late = without(leader)[0];
+      write(cluster, leader, 0, 1);
+      long before = cluster.status(leader).appliedIndex();
+      var arrival = new CompletableFuture<Boolean>();
+      cluster.network.delayNextCall(late, arrival);
+
+      var digests = cluster.node(leader).digests(ReplicaTestCluster.GROUP.id(), TIMEOUT);
+      cluster.await(() -> cluster.status(late).appliedIndex() > before + 32);
+      write(cluster, leader, 1, 10);
+      cluster.await(() -> cluster.lines(late).size() == 10);
+      arrival.complete(true);
+
+      assertThat(get(digests).verdicts().values())
+          .hasSize(3)
+          .containsOnly(ClusterControl.GroupDigests.Verdict.SAME);
     }
   }
 

@@ -33,6 +33,7 @@ public final class TestPeerNetwork {
   private final Map<NodeId, IntSupplier> clusterVersions = new ConcurrentHashMap<>();
   private final Set<Direction> cut = ConcurrentHashMap.newKeySet();
   private final Set<Direction> held = ConcurrentHashMap.newKeySet();
+  private final Map<NodeId, CompletableFuture<?>> callDelays = new ConcurrentHashMap<>();
   private final Queue<Held> waiting = new ArrayDeque<>();
 
   /** For a test without actors. */
@@ -66,8 +67,10 @@ public final class TestPeerNetwork {
         if (control == null || !isConnected(node)) {
           return CompletableFuture.failedFuture(Status.UNAVAILABLE.asRuntimeException());
         }
-        return request
-            .apply(control)
+        CompletableFuture<?> delay = callDelays.remove(node);
+        return (delay == null
+                ? request.apply(control)
+                : delay.thenCompose(over -> request.apply(control)))
             .thenApply(
                 result -> {
                   if (cut.contains(new Direction(node, self))) {
@@ -135,6 +138,11 @@ public final class TestPeerNetwork {
   /** Holds up the frames of one direction until {@link #release}. */
   public void hold(NodeId from, NodeId to) {
     held.add(new Direction(from, to));
+  }
+
+  /** The next call to a node arrives when the future completes. */
+  public void delayNextCall(NodeId to, CompletableFuture<?> until) {
+    callDelays.put(to, until);
   }
 
   public synchronized void release() {
