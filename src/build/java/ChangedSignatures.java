@@ -15,7 +15,7 @@ import java.util.spi.ToolProvider;
  * compiler execution compiles everything.
  *
  * <p>Other classes see the members that are not private, with the values of constants: what {@code
- * javap} prints. Only JUnit sees a new test class, and the test methods of any.
+ * javap} prints. New test classes and test methods do not count: only JUnit uses them.
  */
 public final class ChangedSignatures {
   private final Path sources;

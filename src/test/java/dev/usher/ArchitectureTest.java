@@ -187,7 +187,8 @@ class ArchitectureTest {
 
   @BeforeAll
   static void importClasses() {
-    var testsAndGenerated = Pattern.compile(".*/(test|test-classes|usher/api|usher/.*/proto)/.*");
+    var testsAndGenerated =
+        Pattern.compile(".*/(test|test-classes|dev/usher/(api|[a-z/]+/proto))/.*");
     production =
         new ClassFileImporter()
             .withImportOption((Location location) -> !location.matches(testsAndGenerated))
