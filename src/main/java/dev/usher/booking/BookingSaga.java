@@ -14,22 +14,23 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
-import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One booking in progress on this node: executes the steps that {@link SagaFlow} decides on and
  * sends the result to all callers with the same request id. Two nodes may run the same booking at
  * once: every step is idempotent, and the seat log decides.
+ *
+ * <p>The actor starts {@code idle}. For each step it is {@code pausing}, if the step has a pause,
+ * and then {@code executing}. After the last step it is {@code ended}.
  */
-public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
+public final class BookingSaga {
   public sealed interface Command {}
 
   /**
@@ -47,9 +48,9 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   /** The provider reported a change of the payment. */
   record PaymentChanged() implements Command {}
 
-  private record ExecuteStep(SagaStep step) implements Command {}
+  private record PauseEnded() implements Command {}
 
-  private record StepCompleted(SagaStep step, SagaStep next) implements Command {}
+  private record StepCompleted(SagaStep next) implements Command {}
 
   private record CallerTimedOut(ActorRef<Result> caller) implements Command {}
 
@@ -57,11 +58,16 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
 
   private record Stop() implements Command {}
 
-  /** A caller's order, and the booking state that it waits for. */
-  private record Caller(BookingOrder order, BookingRecord.State waitFor) {
+  /** A caller's message, and the order in it. */
+  private record Caller(Book book, BookingOrder order) {
+    Caller(Book book) {
+      this(book, BookingOrder.of(book.request()));
+    }
+
     boolean isAnsweredAt(SagaStep step) {
+      var waitFor = book.request().waitFor();
       return step.isLast()
-          || step.kind() == StepKind.AWAIT_BUYER
+          || step.awaitsBuyer()
           || (step.kind() == StepKind.CAPTURE && waitFor == BookingRecord.State.STATE_COMMITTED);
     }
   }
@@ -90,8 +96,9 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   }
 
   /** Further callers are answered with OVERLOADED. */
-  private static final int MAX_CALLERS = 64;
+  static final int MAX_CALLERS = 64;
 
+  private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final SagaFlow flow;
   private final TraceContext trace;
@@ -100,16 +107,8 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
   /** The callers that wait for the result. */
   private final Map<ActorRef<Result>, Caller> callers = new LinkedHashMap<>();
 
-  private @Nullable SagaStep current;
-
-  /** Whether the current step waits for its pause to end. */
-  private boolean pausing;
-
   /** Whether the journal has this saga. */
   private boolean saved;
-
-  /** Whether the payment changed since the query in flight was sent: its result may be outdated. */
-  private boolean paymentChanged;
 
   private BookingSaga(
       ActorContext<Command> context,
@@ -117,12 +116,11 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
       SagaFlow flow,
       TraceContext trace,
       Consumer<ActorRef<Command>> onEnd) {
-    super(context);
+    this.context = context;
     this.timers = timers;
     this.flow = flow;
     this.trace = trace;
     this.onEnd = onEnd;
-    scheduleSuspend();
   }
 
   /**
@@ -134,157 +132,157 @@ public final class BookingSaga extends AbstractBehavior<BookingSaga.Command> {
     var trace = TraceContext.current();
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(timers -> new BookingSaga(context, timers, flow, trace, onEnd)));
+            Behaviors.withTimers(
+                timers -> new BookingSaga(context, timers, flow, trace, onEnd).idle()));
   }
 
-  @Override
-  public Receive<Command> createReceive() {
-    return newReceiveBuilder()
-        .onMessage(Book.class, this::onBook)
-        .onMessage(Resume.class, this::onResume)
-        .onMessage(StepCompleted.class, this::onStepCompleted)
-        .onMessage(ExecuteStep.class, this::onExecuteStep)
-        .onMessage(PaymentChanged.class, changed -> onPaymentChanged())
-        .onMessage(CallerTimedOut.class, timedOut -> onCallerTimedOut(timedOut.caller()))
-        .onMessage(Suspend.class, suspend -> onSuspend())
-        .onMessage(Stop.class, stop -> Behaviors.stopped())
-        .onSignal(PostStop.class, stopped -> onStopped())
-        .build();
-  }
-
-  private Behavior<Command> onBook(Book book) {
-    var caller = book.replyTo();
-    if (callers.size() == MAX_CALLERS) {
-      caller.tell(
-          new Unavailable(
-              "OVERLOADED", "This booking was requested too often at once; try again later."));
-      return this;
-    }
-    var order = BookingOrder.of(book.request());
-    callers.put(caller, new Caller(order, book.request().waitFor()));
-    if (current == null) {
-      enter(flow.check(order, book.request().interactive(), book.timeout()));
-    } else {
-      replyIfDue(current);
-    }
-    if (callers.containsKey(caller)) {
-      timers.startSingleTimer(caller, new CallerTimedOut(caller), book.timeout());
-    }
-    return this;
-  }
-
-  private Behavior<Command> onResume(Resume resume) {
-    if (current == null) {
-      saved = true;
-      enter(flow.resume(resume.intent()));
-    }
-    return this;
-  }
-
-  /** Compares identity: an earlier step may be equal to this one. */
-  @SuppressWarnings("ReferenceEquality")
-  private boolean isCurrent(SagaStep step) {
-    return step == current;
-  }
-
-  private Behavior<Command> onStepCompleted(StepCompleted completed) {
-    if (isCurrent(completed.step())) {
-      saved |= completed.step().usesJournal();
-      enter(completed.next());
-    }
-    return this;
-  }
-
-  private boolean awaitsBuyer() {
-    return current != null && current.kind() == StepKind.AWAIT_BUYER;
-  }
-
-  private void enter(SagaStep step) {
-    boolean awaitedBuyer = awaitsBuyer();
-    current = step;
-    if (awaitsBuyer() != awaitedBuyer) {
-      scheduleSuspend();
-    }
-    if (step.isLast()) {
-      end(step);
-      return;
-    }
-    replyIfDue(step);
-    boolean mayHaveAuthenticated = awaitsBuyer() && paymentChanged;
-    pausing = !step.pause().isZero() && !mayHaveAuthenticated;
-    if (pausing) {
-      getContext().scheduleOnce(step.pause(), getContext().getSelf(), new ExecuteStep(step));
-    } else {
-      execute(step);
-    }
-  }
-
-  /** Also runs after a failure; the callers then time out. */
-  private Behavior<Command> onStopped() {
-    onEnd.accept(getContext().getSelf());
-    return this;
-  }
-
-  private Behavior<Command> onExecuteStep(ExecuteStep due) {
-    if (pausing && isCurrent(due.step())) {
-      execute(due.step());
-    }
-    return this;
-  }
-
-  private Behavior<Command> onPaymentChanged() {
-    if (pausing && current != null && awaitsBuyer()) {
-      execute(current);
-    } else {
-      paymentChanged = true;
-    }
-    return this;
-  }
-
-  private void execute(SagaStep step) {
-    pausing = false;
-    paymentChanged = false;
-    getContext()
-        .pipeToSelf(
-            trace.step(step.kind().name(), step.order().bookingId(), step.action()),
-            (next, failure) -> {
-              if (failure != null) {
-                throw new IllegalStateException("step " + step.kind() + " must not fail", failure);
+  private Behavior<Command> idle() {
+    scheduleSuspend();
+    return state(
+        command ->
+            switch (command) {
+              case Book book -> {
+                var caller = new Caller(book);
+                var first =
+                    flow.check(caller.order(), book.request().interactive(), book.timeout());
+                add(caller, first);
+                yield enter(first, false);
               }
-              return new StepCompleted(step, next);
+              case Resume(var intent) -> {
+                saved = true;
+                yield enter(flow.resume(intent), false);
+              }
+              case Command other -> Behaviors.same();
             });
   }
 
-  private void end(SagaStep last) {
+  private Behavior<Command> pausing(SagaStep step) {
+    return state(
+        command ->
+            switch (command) {
+              case PauseEnded ended -> execute(step);
+              case PaymentChanged changed when step.awaitsBuyer() -> execute(step);
+              case Command other -> duringStep(step, other);
+            });
+  }
+
+  /**
+   * @param paymentChanged whether the payment changed since the step began: its result may be
+   *     outdated
+   */
+  private Behavior<Command> executing(SagaStep step, boolean paymentChanged) {
+    return state(
+        command ->
+            switch (command) {
+              case StepCompleted(var next) -> {
+                saved |= step.usesJournal();
+                if (next.awaitsBuyer() != step.awaitsBuyer()) {
+                  scheduleSuspend();
+                }
+                yield enter(next, paymentChanged);
+              }
+              case PaymentChanged changed -> executing(step, true);
+              case Command other -> duringStep(step, other);
+            });
+  }
+
+  /** Answers the requests that are still in the mailbox. */
+  private Behavior<Command> ended(SagaStep last) {
+    return state(
+        command ->
+            switch (command) {
+              case Book book -> {
+                add(new Caller(book), last);
+                yield Behaviors.same();
+              }
+              case Stop stop -> Behaviors.stopped();
+              case Command other -> Behaviors.same();
+            });
+  }
+
+  /** In every state, {@code onEnd} also runs after a failure; the callers then time out. */
+  private Behavior<Command> state(Function<Command, Behavior<Command>> onCommand) {
+    return Behaviors.receive(
+        (ignored, command) -> onCommand.apply(command),
+        (ignored, signal) -> {
+          if (signal instanceof PostStop) {
+            onEnd.accept(context.getSelf());
+          }
+          return Behaviors.same();
+        });
+  }
+
+  /** What {@code pausing} and {@code executing} have in common. */
+  private Behavior<Command> duringStep(SagaStep step, Command command) {
+    switch (command) {
+      case Book book -> add(new Caller(book), step);
+      case CallerTimedOut(var caller) -> reply(caller, step);
+      // A saga that waits for its buyer stays: a suspended one would miss the provider's events.
+      case Suspend suspend when step.awaitsBuyer() -> scheduleSuspend();
+      case Suspend suspend -> {
+        return end(SagaStep.last(StepKind.SUSPEND, step.order(), step.interim()));
+      }
+      case Command other -> {}
+    }
+    return Behaviors.same();
+  }
+
+  private Behavior<Command> enter(SagaStep step, boolean paymentChanged) {
+    if (step.isLast()) {
+      return end(step);
+    }
+    replyIfDue(step);
+    boolean mayHaveAuthenticated = step.awaitsBuyer() && paymentChanged;
+    if (step.pause().isZero() || mayHaveAuthenticated) {
+      return execute(step);
+    }
+    // Replaces the timer of an earlier pause that was cut short.
+    timers.startSingleTimer(new PauseEnded(), step.pause());
+    return pausing(step);
+  }
+
+  private Behavior<Command> execute(SagaStep step) {
+    context.pipeToSelf(
+        trace.step(step.kind().name(), step.order().bookingId(), step.action()),
+        (next, failure) -> {
+          if (failure != null) {
+            throw new IllegalStateException("step " + step.kind() + " must not fail", failure);
+          }
+          return new StepCompleted(next);
+        });
+    return executing(step, false);
+  }
+
+  private Behavior<Command> end(SagaStep last) {
     // Before the reply, so that a caller who repeats the request then starts a new saga.
-    onEnd.accept(getContext().getSelf());
-    getContext().getSelf().tell(new Stop());
+    onEnd.accept(context.getSelf());
+    context.getSelf().tell(new Stop());
     replyIfDue(last);
     if (last.kind() == StepKind.END && saved) {
       flow.forget(last.order());
     }
     timers.cancelAll();
+    return ended(last);
   }
 
   private void scheduleSuspend() {
-    timers.startSingleTimer(Suspend.class, new Suspend(), flow.settings().maxActiveDuration());
+    timers.startSingleTimer(new Suspend(), flow.settings().maxActiveDuration());
   }
 
-  /** A saga that waits for its buyer stays: a suspended one would miss the provider's events. */
-  private Behavior<Command> onSuspend() {
-    if (awaitsBuyer()) {
-      scheduleSuspend();
-    } else if (current != null) {
-      enter(SagaStep.last(StepKind.SUSPEND, current.order(), current.interim()));
+  private void add(Caller caller, SagaStep step) {
+    var replyTo = caller.book().replyTo();
+    if (callers.size() == MAX_CALLERS) {
+      replyTo.tell(
+          new Unavailable(
+              "OVERLOADED", "This booking was requested too often at once; try again later."));
+      return;
     }
-    return this;
-  }
-
-  private Behavior<Command> onCallerTimedOut(ActorRef<Result> caller) {
-    if (current != null) {
-      reply(caller, current);
+    callers.put(replyTo, caller);
+    if (caller.isAnsweredAt(step)) {
+      reply(replyTo, step);
+    } else {
+      timers.startSingleTimer(replyTo, new CallerTimedOut(replyTo), caller.book().timeout());
     }
-    return this;
   }
 
   private void replyIfDue(SagaStep step) {

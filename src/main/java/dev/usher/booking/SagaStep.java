@@ -76,6 +76,10 @@ record SagaStep(
     return kind == StepKind.END || kind == StepKind.SUSPEND;
   }
 
+  boolean awaitsBuyer() {
+    return kind == StepKind.AWAIT_BUYER;
+  }
+
   /** Whether the journal has the saga after this step. */
   boolean usesJournal() {
     return JOURNAL_STEPS.contains(kind);

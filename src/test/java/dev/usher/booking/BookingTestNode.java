@@ -148,6 +148,10 @@ public final class BookingTestNode implements BookingCoordinator {
         .ifPresent(saga -> bookings.resume(saga.intent()));
   }
 
+  boolean isRunning(String bookingId) {
+    return bookings.isRunning(bookingId);
+  }
+
   /** As the provider's webhook does. */
   void paymentChanged(String bookingId) {
     bookings.paymentChanged(bookingId);

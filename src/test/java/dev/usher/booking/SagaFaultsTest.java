@@ -16,6 +16,7 @@ import dev.usher.seats.proto.SeatCommand.CommandCase;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -91,6 +92,26 @@ class SagaFaultsTest {
     // With the second authorization the provider answers both.
     node.book(order("bob", "r1", "a-2"));
     assertThat(stateOf(BookingFixture.await(inTime))).isEqualTo(State.STATE_CONFIRMED);
+  }
+
+  @Test
+  void aSagaRefusesCallersAboveItsLimitAndAnswersTheOthers() {
+    fixture.fakeProvider.answerAuthorizationsTogether(2);
+    var request = order("ann", "r1", "a-1");
+    var waiting =
+        Stream.generate(() -> node.book(request, BookingFixture.TIMEOUT))
+            .limit(BookingSaga.MAX_CALLERS)
+            .toList();
+
+    assertThat(node.book(request))
+        .isInstanceOfSatisfying(
+            Unavailable.class, refused -> assertThat(refused.reason()).isEqualTo("OVERLOADED"));
+
+    // With the second authorization the provider answers both.
+    node.book(order("bob", "r1", "a-2"));
+    assertThat(waiting)
+        .extracting(result -> stateOf(BookingFixture.await(result)))
+        .containsOnly(State.STATE_CONFIRMED);
   }
 
   @Test
@@ -184,10 +205,12 @@ class SagaFaultsTest {
                 Optional.empty())
             .buyer("ann");
     other.fakeProvider.answerAuthorizationsTogether(2);
+    var otherNode = other.node();
 
-    var result = other.node().book(order("ann", "r1", "a-1"));
+    var result = otherNode.book(order("ann", "r1", "a-1"));
 
     assertThat(result).isInstanceOf(PaymentUnknown.class);
+    assertThat(otherNode.isRunning(ResourceIds.bookingId("ann", "r1"))).isFalse();
   }
 
   @Test
