@@ -137,7 +137,6 @@ public final class BookingSaga {
   }
 
   private Behavior<Command> idle() {
-    scheduleSuspend();
     return state(
         command ->
             switch (command) {
@@ -145,12 +144,12 @@ public final class BookingSaga {
                 var caller = new Caller(book);
                 var first =
                     flow.check(caller.order(), book.request().interactive(), book.timeout());
-                add(caller, first);
-                yield enter(first, false);
+                addCaller(caller, first);
+                yield start(first);
               }
               case Resume(var intent) -> {
                 saved = true;
-                yield enter(flow.resume(intent), false);
+                yield start(flow.resume(intent));
               }
               case Command other -> Behaviors.same();
             });
@@ -192,7 +191,7 @@ public final class BookingSaga {
         command ->
             switch (command) {
               case Book book -> {
-                add(new Caller(book), last);
+                addCaller(new Caller(book), last);
                 yield Behaviors.same();
               }
               case Stop stop -> Behaviors.stopped();
@@ -200,7 +199,7 @@ public final class BookingSaga {
             });
   }
 
-  /** In every state, {@code onEnd} also runs after a failure; the callers then time out. */
+  /** Creates a state that calls {@code onEnd} when the actor stops, even after a failure. */
   private Behavior<Command> state(Function<Command, Behavior<Command>> onCommand) {
     return Behaviors.receive(
         (ignored, command) -> onCommand.apply(command),
@@ -212,10 +211,10 @@ public final class BookingSaga {
         });
   }
 
-  /** What {@code pausing} and {@code executing} have in common. */
+  /** Handles the commands that {@code pausing} and {@code executing} treat alike. */
   private Behavior<Command> duringStep(SagaStep step, Command command) {
     switch (command) {
-      case Book book -> add(new Caller(book), step);
+      case Book book -> addCaller(new Caller(book), step);
       case CallerTimedOut(var caller) -> reply(caller, step);
       // A saga that waits for its buyer stays: a suspended one would miss the provider's events.
       case Suspend suspend when step.awaitsBuyer() -> scheduleSuspend();
@@ -225,6 +224,11 @@ public final class BookingSaga {
       case Command other -> {}
     }
     return Behaviors.same();
+  }
+
+  private Behavior<Command> start(SagaStep first) {
+    scheduleSuspend();
+    return enter(first, false);
   }
 
   private Behavior<Command> enter(SagaStep step, boolean paymentChanged) {
@@ -269,7 +273,7 @@ public final class BookingSaga {
     timers.startSingleTimer(new Suspend(), flow.settings().maxActiveDuration());
   }
 
-  private void add(Caller caller, SagaStep step) {
+  private void addCaller(Caller caller, SagaStep step) {
     var replyTo = caller.book().replyTo();
     if (callers.size() == MAX_CALLERS) {
       replyTo.tell(
