@@ -90,6 +90,7 @@ final class MethodRoles {
           Map.entry(BookingService.name + "/WatchSeats", OPTIONAL_SESSION),
           Map.entry(BookingService.name + "/CreateHold", Access.requireAnyOf(CUSTOMER)),
           Map.entry(BookingService.name + "/GetHold", Access.requireAnyOf(CUSTOMER)),
+          Map.entry(BookingService.name + "/ListHolds", Access.requireAnyOf(CUSTOMER)),
           Map.entry(BookingService.name + "/ExtendHold", Access.requireAnyOf(CUSTOMER)),
           Map.entry(BookingService.name + "/DeleteHold", Access.requireAnyOf(CUSTOMER)),
           Map.entry(BookingService.name + "/CreateBooking", Access.requireAnyOf(CUSTOMER)),

@@ -58,6 +58,11 @@ public interface PaymentProvider {
 
   CompletionStage<Lookup<Optional<Payment>>> find(String paymentId);
 
+  /** As {@link #find}, for a routine check: all other requests go first. */
+  default CompletionStage<Lookup<Optional<Payment>>> poll(String paymentId) {
+    return find(paymentId);
+  }
+
   /**
    * All payments of a booking, newest first, also declined and unfinished ones. May miss payments
    * of the last minute, because Stripe's search lags behind.
@@ -130,7 +135,44 @@ public interface PaymentProvider {
       String paymentMethodId,
       boolean interactive,
       long firstRequestedMs,
-      String orderDigest) {}
+      String orderDigest,
+      CardUse cardUse) {
+    /** With a saved card. */
+    public AuthorizationRequest(
+        String bookingName,
+        String bookingId,
+        String userId,
+        int attempt,
+        long amountMinor,
+        String currency,
+        String paymentMethodId,
+        boolean interactive,
+        long firstRequestedMs,
+        String orderDigest) {
+      this(
+          bookingName,
+          bookingId,
+          userId,
+          attempt,
+          amountMinor,
+          currency,
+          paymentMethodId,
+          interactive,
+          firstRequestedMs,
+          orderDigest,
+          CardUse.SAVED);
+    }
+  }
+
+  /** How a payment uses its card. */
+  enum CardUse {
+    /** The card was saved earlier. */
+    SAVED,
+    /** The buyer has just entered the card at the provider, for this payment only. */
+    ONCE,
+    /** The same, and the buyer wants to keep the card. */
+    SAVE
+  }
 
   sealed interface MethodOutcome {}
 

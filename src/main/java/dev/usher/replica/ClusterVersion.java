@@ -18,8 +18,11 @@ public final class ClusterVersion {
   /** Bookings are archived before their event when there are many. */
   public static final int V4 = 4;
 
+  /** The log has unfinished payments, final refusals, and money that moves at the provider. */
+  public static final int V5 = 5;
+
   /** The newest version that this program supports. */
-  public static final int NEWEST = V4;
+  public static final int NEWEST = V5;
 
   private ClusterVersion() {}
 }

@@ -266,6 +266,12 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   }
 
   @Override
+  public CompletionStage<dev.usher.api.booking.v1.ListHoldsResponse> listHolds(
+      dev.usher.api.booking.v1.ListHoldsRequest in, Metadata metadata) {
+    throw ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "This version cannot list holds.");
+  }
+
+  @Override
   public CompletionStage<Hold> extendHold(ExtendHoldRequest in, Metadata metadata) {
     return authorizer.write("ExtendHold", metadata, call -> extendHold(in, call));
   }
