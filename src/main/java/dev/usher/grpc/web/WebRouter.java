@@ -6,7 +6,6 @@ import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.PaymentHttpRoutes;
 import dev.usher.grpc.RequestRouter;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
@@ -14,7 +13,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -39,6 +37,7 @@ public final class WebRouter {
   private final PaymentHttpRoutes paymentRoutes;
   private final RequestRouter grpc;
   private final ConnectProtocol connect;
+  private final Cors cors = new Cors(this::isAllowedOrigin);
   private final WebSettings settings;
   private final WebFiles files;
   private final ActorSystem<?> system;
@@ -63,20 +62,21 @@ public final class WebRouter {
 
   public CompletionStage<HttpResponse> handle(HttpRequest request) throws Exception {
     if (request.entity().getContentType().mediaType().subType().startsWith("grpc")) {
-      return grpc.handle(request);
+      return grpc.handle(request).thenApply(response -> cors.share(request, response));
     }
     var payment = paymentRoutes.handle(request);
     if (payment.isPresent()) {
       return payment.get();
     }
     if (request.method().equals(HttpMethods.OPTIONS)) {
-      return CompletableFuture.completedFuture(preflight(request));
+      request.discardEntityBytes(system);
+      return CompletableFuture.completedFuture(cors.preflight(request));
     }
     var response =
         METHOD_PATH.matcher(request.getUri().path()).matches()
             ? connect.handle(request).thenApply(WebRouter::withCallHeaders)
             : CompletableFuture.completedFuture(page(request));
-    return response.thenApply(r -> withOrigin(request, compress(request, r)));
+    return response.thenApply(r -> cors.share(request, compress(request, r)));
   }
 
   /** Proxies must neither serve one caller's responses to another nor buffer streams. */
@@ -179,45 +179,8 @@ public final class WebRouter {
         : nodes;
   }
 
-  /** Answers a browser that asks whether a page of another address may make a call. */
-  private HttpResponse preflight(HttpRequest request) {
-    request.discardEntityBytes(system);
-    return allowedOrigin(request).isEmpty()
-        ? text(
-            StatusCodes.FORBIDDEN,
-            "Pages of this origin may not call this node. To allow it, add it to"
-                + " usher.web.allowed-origins.\n")
-        : withOrigin(request, HttpResponse.create().withStatus(StatusCodes.NO_CONTENT))
-            .addHeaders(
-                List.of(
-                    RawHeader.create("Access-Control-Allow-Methods", "GET, POST"),
-                    RawHeader.create(
-                        "Access-Control-Allow-Headers",
-                        "authorization, connect-protocol-version, connect-timeout-ms, content-type,"
-                            + " traceparent, tracestate, "
-                            + SessionCookie.PAGE_HEADER),
-                    RawHeader.create("Access-Control-Max-Age", "7200")));
-  }
-
-  private Optional<String> allowedOrigin(HttpRequest request) {
-    return request
-        .getHeader("origin")
-        .map(HttpHeader::value)
-        .filter(
-            origin ->
-                settings.allowedOrigins().contains(origin) || nodes(request).contains(origin));
-  }
-
-  private HttpResponse withOrigin(HttpRequest request, HttpResponse response) {
-    return allowedOrigin(request)
-        .map(
-            origin ->
-                response.addHeaders(
-                    List.of(
-                        RawHeader.create("Access-Control-Allow-Origin", origin),
-                        RawHeader.create("Access-Control-Allow-Credentials", "true"),
-                        RawHeader.create("Vary", "Origin"))))
-        .orElse(response);
+  private boolean isAllowedOrigin(HttpRequest request, String origin) {
+    return settings.allowedOrigins().contains(origin) || nodes(request).contains(origin);
   }
 
   private HttpResponse asset(HttpRequest request, WebFiles.WebFile file) {
