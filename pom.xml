@@ -216,12 +216,18 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- the pages' only library; its one file is unpacked into the resources -->
+    <!-- the pages' libraries; WebLibraries reads their modules from these jars -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>preact</artifactId>
+      <version>10.28.0</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.mvnpm</groupId>
       <artifactId>htm</artifactId>
       <version>3.1.1</version>
-      <scope>provided</scope>
+      <scope>runtime</scope>
     </dependency>
 
     <!-- passwords, certificates, command line, the assistant's language, figures, logging -->
@@ -430,22 +436,6 @@
               <target unless="usher.protos.compiled">
                 <mkdir dir="${project.build.directory}/protos"/>
                 <touch file="${project.build.directory}/protos/${usher.protos.sum}"/>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
-            <id>page-library</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <target>
-                <!-- htm, preact and its hooks in one module -->
-                <unzip src="${org.mvnpm:htm:jar}" dest="${project.build.outputDirectory}/web/assets/vendor">
-                  <patternset includes="**/preact/standalone.module.js"/>
-                  <mapper type="merge" to="htm-preact.js"/>
-                </unzip>
               </target>
             </configuration>
           </execution>

@@ -1,6 +1,6 @@
 // The page of `usher demo --web`. The demo's process sends the whole state whenever it has changed.
-import { html, render } from './assets/vendor/htm-preact.js';
-import { HallMap } from './assets/hall.js';
+import { html, render } from './assets/shared/preact.js';
+import { HallMap } from './assets/shared/hall.js';
 
 const $ = (id) => document.getElementById(id);
 const number = new Intl.NumberFormat('en-GB');

@@ -336,7 +336,7 @@ class PageIT {
             """
             async () => {
               const assets = document.querySelector('script[type=module]').src.replace(/[^/]*$/, '');
-              const [{ en }, { de }] = await Promise.all(['en', 'de'].map((code) => import(`${assets}words-${code}.js`)));
+              const [{ en }, { de }] = await Promise.all(['en', 'de'].map((code) => import(`${assets}../shared/words-${code}.js`)));
               const keys = (texts) => Object.entries(texts).flatMap(([key, text]) =>
                 typeof text === 'object' ? keys(text).map((more) => `${key}.${more}`) : [`${key} ${typeof text}`]);
               const [ours, theirs] = [keys(en), keys(de)];

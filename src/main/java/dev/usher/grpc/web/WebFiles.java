@@ -12,19 +12,25 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.util.ByteString;
 
 /**
- * The files of the pages, from {@code src/main/resources/web}. Those in {@code assets} have
- * addresses with a hash over all of them, {@code /assets/HASH/…}, so browsers can cache them
- * forever. In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. The packaged {@code
- * main.js} includes the modules that it imports ({@link ModuleBundler}).
+ * The files of the pages, from {@code src/main/resources/web}, and their libraries in {@code
+ * vendor}. Files in folders have addresses with a hash over all of them, {@code
+ * /assets/HASH/FOLDER/…}, so browsers can cache them forever.
+ *
+ * <p>In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. {@code {{preload FOLDER…}}}
+ * stands for a link to each module in these folders, so a browser requests them all at once and not
+ * one level of imports after another.
  */
 public final class WebFiles {
   /**
@@ -39,13 +45,12 @@ public final class WebFiles {
 
   private static final String ROOT = "web/";
   private static final String INDEX = "index.html";
-  private static final String ASSETS = "assets/";
-  private static final String MAIN = "main.js";
+  private static final Pattern PRELOAD = Pattern.compile("\\{\\{preload ([a-z ]+)}}");
   private static final int HASH_LENGTH = 16;
 
   /** Read when the first page is requested, so that node startup is not delayed. */
   private static final class Packaged {
-    static final Map<String, byte[]> FILES = withBundle(read());
+    static final Map<String, byte[]> FILES = withLibraries(read());
     static final String HASH = hash(FILES);
     static final Map<String, ByteString> GZIPPED = new ConcurrentHashMap<>();
   }
@@ -69,19 +74,26 @@ public final class WebFiles {
     if (!name.substring(name.lastIndexOf('/') + 1).contains(".")) {
       return read(INDEX).map(this::page);
     }
-    if (directory.isPresent() || !name.startsWith(ASSETS)) {
-      return read(name)
-          .map(
-              content ->
-                  name.endsWith(".html")
-                      ? page(content)
-                      : new WebFile(
-                          contentType(name), ByteString.fromArray(content), Optional.empty()));
+    if (!name.contains("/")) {
+      return name.endsWith(".html") ? read(name).map(this::page) : uncached(name);
     }
-    var prefix = ASSETS + Packaged.HASH + "/";
-    return name.startsWith(prefix)
-        ? read(ASSETS + name.substring(prefix.length())).map(content -> asset(name, content))
-        : Optional.empty();
+    if (!path.startsWith(assets() + "/")) {
+      return Optional.empty();
+    }
+    var file = path.substring(assets().length() + 1);
+    return directory.isPresent() ? uncached(file) : read(file).map(content -> asset(file, content));
+  }
+
+  /** A file by its name, such as {@code shared/hall.js}, for an address without the hash. */
+  public Optional<WebFile> uncached(String name) {
+    return read(name)
+        .map(
+            content ->
+                new WebFile(contentType(name), ByteString.fromArray(content), Optional.empty()));
+  }
+
+  private String assets() {
+    return directory.isPresent() ? "/assets" : "/assets/" + Packaged.HASH;
   }
 
   private static WebFile asset(String name, byte[] content) {
@@ -104,9 +116,19 @@ public final class WebFiles {
   }
 
   private WebFile page(byte[] html) {
-    var assets = directory.isPresent() ? "/assets" : "/assets/" + Packaged.HASH;
-    var text = new String(html, StandardCharsets.UTF_8).replace("{{assets}}", assets);
+    var text =
+        PRELOAD
+            .matcher(new String(html, StandardCharsets.UTF_8))
+            .replaceAll(folders -> preloadLinks(List.of(folders.group(1).split(" ", -1))))
+            .replace("{{assets}}", assets());
     return new WebFile(contentType(INDEX), ByteString.fromString(text), Optional.empty());
+  }
+
+  private static String preloadLinks(List<String> folders) {
+    return Packaged.FILES.keySet().stream()
+        .filter(name -> name.endsWith(".js") && folders.contains(name.split("/", 2)[0]))
+        .map(name -> "<link rel=\"modulepreload\" href=\"{{assets}}/" + name + "\">")
+        .collect(Collectors.joining("\n"));
   }
 
   private Optional<byte[]> read(String name) {
@@ -139,15 +161,8 @@ public final class WebFiles {
     };
   }
 
-  private static Map<String, byte[]> withBundle(Map<String, byte[]> files) {
-    var bundle =
-        ModuleBundler.bundle(
-            MAIN,
-            name ->
-                new String(
-                    Objects.requireNonNull(files.get(ASSETS + name), name),
-                    StandardCharsets.UTF_8));
-    files.put(ASSETS + MAIN, bundle.getBytes(StandardCharsets.UTF_8));
+  private static Map<String, byte[]> withLibraries(Map<String, byte[]> files) {
+    files.putAll(WebLibraries.modules());
     return files;
   }
 

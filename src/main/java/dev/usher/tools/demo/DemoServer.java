@@ -8,6 +8,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.LocalCluster.LocalClusterException;
+import dev.usher.grpc.web.WebFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -153,7 +154,7 @@ final class DemoServer implements AutoCloseable {
         case "POST you/release" -> json(exchange, write(demo.visitor().release()));
         default -> {
           if (call.startsWith("GET assets/")) {
-            file(exchange, "/web/" + path);
+            asset(exchange, path.substring("assets/".length()));
           } else if (call.matches(
               "POST nodes/[a-z0-9-]+/(kill|restart|freeze|resume|cut|reconnect)")) {
             String[] parts = path.split("/", -1);
@@ -209,7 +210,16 @@ final class DemoServer implements AutoCloseable {
     }
   }
 
-  /** Sends a resource. The map and the theme are those of the buyer's page. */
+  /** The map and the theme are those of the buyer's page. */
+  private static void asset(HttpExchange exchange, String name) throws IOException {
+    var file = new WebFiles(Optional.empty()).uncached(name);
+    if (file.isPresent()) {
+      respond(exchange, 200, file.get().contentType(), file.get().content().toArray());
+    } else {
+      text(exchange, 404, "Not found.");
+    }
+  }
+
   private void file(HttpExchange exchange, String path) throws IOException {
     String extension = path.substring(path.lastIndexOf('.') + 1);
     String type = CONTENT_TYPES.get(extension);

@@ -9,10 +9,14 @@ import dev.usher.api.booking.v1.BookingService;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.EdgeFixture;
 import java.io.ByteArrayInputStream;
+import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WebRouterTest {
   private static final String LIST = "/" + BookingService.name + "/ListSeats";
   private static final Pattern ASSETS = Pattern.compile("/assets/[0-9a-f]{16}/");
+  private static final Pattern PRELOAD = Pattern.compile("rel=\"modulepreload\" href=\"(.+?)\"");
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^(?:import|export|})[^;\\n]*from ?['\"](.+?)['\"];");
 
   private static EdgeFixture edge;
   private static Browser browser;
@@ -69,7 +76,7 @@ class WebRouterTest {
   private static String libraryIn(String page) {
     var assets = ASSETS.matcher(page);
     assertThat(assets.find()).isTrue();
-    return assets.group() + "vendor/htm-preact.js";
+    return assets.group() + "vendor/hooks.js";
   }
 
   @Test
@@ -80,21 +87,41 @@ class WebRouterTest {
     assertThat(library.headers().firstValue("content-type"))
         .hasValue("text/javascript; charset=UTF-8");
     assertThat(library.headers().firstValue("cache-control").orElseThrow()).contains("immutable");
-    assertThat(browser.get("/assets/0123456789abcdef/vendor/htm-preact.js").statusCode())
-        .isEqualTo(404);
+    assertThat(browser.get("/assets/0123456789abcdef/vendor/hooks.js").statusCode()).isEqualTo(404);
   }
 
   @Test
-  void theBuyersScriptIsTwoFilesOfLessThanSixtyKilobytesTogether() {
+  void theBuyersPagePreloadsExactlyTheModulesThatItImports() {
     var files = new WebFiles(Optional.empty());
-    var library = libraryIn(text(files, "/"));
-    var main = library.replace("vendor/htm-preact.js", "main.js");
+    var imported = new HashSet<String>();
+    addWithImports(
+        files,
+        URI.create(libraryIn(text(files, "/"))).resolve("../shop/main.js").toString(),
+        imported);
 
-    assertThat(text(files, main).lines().filter(line -> line.startsWith("import ")))
-        .singleElement()
-        .asString()
-        .contains("vendor/htm-preact.js");
-    assertThat(gzippedBytes(files, main) + gzippedBytes(files, library)).isLessThan(60_000);
+    assertThat(preloaded(files)).containsExactlyInAnyOrderElementsOf(imported);
+  }
+
+  @Test
+  void theBuyersModulesAreLessThanEightyKilobytesTogether() {
+    var files = new WebFiles(Optional.empty());
+
+    assertThat(preloaded(files).stream().mapToInt(path -> gzippedBytes(files, path)).sum())
+        .isBetween(1, 80_000);
+  }
+
+  private static List<String> preloaded(WebFiles files) {
+    return PRELOAD.matcher(text(files, "/")).results().map(link -> link.group(1)).toList();
+  }
+
+  private static void addWithImports(WebFiles files, String module, Set<String> found) {
+    if (found.add(module)) {
+      IMPORT
+          .matcher(text(files, module))
+          .results()
+          .map(statement -> URI.create(module).resolve(statement.group(1)).toString())
+          .forEach(imported -> addWithImports(files, imported, found));
+    }
   }
 
   private static int gzippedBytes(WebFiles files, String path) {
@@ -177,18 +204,19 @@ class WebRouterTest {
 
   @Test
   void aDirectoryReplacesFilesWhileSomebodyEditsThem() throws Exception {
-    Files.writeString(directory.resolve("index.html"), "<script src='{{assets}}/new.js'>");
-    Files.createDirectory(directory.resolve("assets"));
-    Files.writeString(directory.resolve("assets/new.js"), "first");
+    Files.writeString(directory.resolve("index.html"), "<script src='{{assets}}/shop/new.js'>");
+    Files.createDirectory(directory.resolve("shop"));
+    Files.writeString(directory.resolve("shop/new.js"), "first");
     Files.writeString(directory.resolveSibling("secret.txt"), "secret");
     var files = new WebFiles(Optional.of(directory));
 
-    assertThat(text(files, "/")).isEqualTo("<script src='/assets/new.js'>");
-    assertThat(text(files, "/assets/new.js")).isEqualTo("first");
-    Files.writeString(directory.resolve("assets/new.js"), "second");
-    assertThat(text(files, "/assets/new.js")).isEqualTo("second");
-    assertThat(text(files, "/assets/vendor/htm-preact.js")).contains("useState");
+    assertThat(text(files, "/")).isEqualTo("<script src='/assets/shop/new.js'>");
+    assertThat(text(files, "/assets/shop/new.js")).isEqualTo("first");
+    Files.writeString(directory.resolve("shop/new.js"), "second");
+    assertThat(text(files, "/assets/shop/new.js")).isEqualTo("second");
+    assertThat(text(files, "/assets/vendor/hooks.js")).contains("useState");
     assertThat(files.find("/../secret.txt")).isEmpty();
+    assertThat(files.find("/assets/../secret.txt")).isEmpty();
     assertThat(files.find("//" + directory.resolveSibling("secret.txt"))).isEmpty();
   }
 

@@ -1,5 +1,5 @@
 /** The map with its legend, tools, floors, and the facts of the seat that is pointed at. */
-import { html, useEffect, useLayoutEffect, useRef, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
 import { HallMap } from './hall.js';
 import { announce } from './parts.js';
 import { COMPANION, WHEELCHAIR } from './plan.js';

@@ -1,7 +1,7 @@
 /**
  * The hall as a list for keyboards and screen readers: section, row, seat. Only what is open is in the page.
  */
-import { html, useEffect, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useState } from './preact.js';
 import { WHEELCHAIR } from './plan.js';
 import { money, w } from './words.js';
 

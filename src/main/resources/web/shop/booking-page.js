@@ -1,15 +1,15 @@
 /** A booking: its tickets with QR codes to show or print, the date for the calendar, and cancelling it. */
-import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { calendarFile } from './calendar.js';
 import { EventFacts } from './event-page.js';
-import { lastPart, newRequestId } from './ids.js';
-import { Note, Refusal, Title, Waiting, announce } from './parts.js';
+import { lastPart, newRequestId } from '../shared/ids.js';
+import { Note, Refusal, Title, Waiting, announce } from '../shared/parts.js';
 import { qrCode } from './qr.js';
-import { call } from './rpc.js';
-import { loadSeats } from './sale.js';
-import { withSession } from './session.js';
-import { useLoaded } from './store.js';
-import { clock, money, shortDate, w } from './words.js';
+import { call } from '../shared/rpc.js';
+import { loadSeats } from '../shared/sale.js';
+import { withSession } from '../shared/session.js';
+import { useLoaded } from '../shared/store.js';
+import { clock, money, shortDate, w } from '../shared/words.js';
 
 const ASK_AGAIN_MS = 1_000;
 

@@ -2,9 +2,9 @@
  * Pays for a hold. The order is kept in this tab until it ends, so that a reloaded page goes on with it
  * instead of paying a second time.
  */
-import { newRequestId } from './ids.js';
-import { call } from './rpc.js';
-import { withSession } from './session.js';
+import { newRequestId } from '../shared/ids.js';
+import { call } from '../shared/rpc.js';
+import { withSession } from '../shared/session.js';
 
 const ASK_AGAIN_MS = 1_000;
 const keyOf = (hold) => `usher.order.${hold.name}`;

@@ -1,5 +1,5 @@
 /** Small parts that several pages use: notes, waiting, icons. */
-import { html, useEffect, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useState } from './preact.js';
 import { explain } from './refusals.js';
 import { Store, useStore } from './store.js';
 import { number, timeSpan, w } from './words.js';

@@ -1,15 +1,15 @@
 /** Paying for reserved seats: what they are, how long they are kept, and the card. */
-import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { CardForm, CardProblem } from './card-form.js';
 import { EventFacts, useSale } from './event-page.js';
-import { newRequestId } from './ids.js';
-import { Note, Refusal, Title, Waiting, announce } from './parts.js';
+import { newRequestId } from '../shared/ids.js';
+import { Note, Refusal, Title, Waiting, announce } from '../shared/parts.js';
 import { newOrder, openOrder, pay } from './payment.js';
-import { navigate } from './router.js';
-import { call, serverNow } from './rpc.js';
-import { SessionDeclined, withSession } from './session.js';
-import { useLoaded } from './store.js';
-import { describeSeats, duration, money, w } from './words.js';
+import { navigate } from '../shared/router.js';
+import { call, serverNow } from '../shared/rpc.js';
+import { SessionDeclined, withSession } from '../shared/session.js';
+import { useLoaded } from '../shared/store.js';
+import { describeSeats, duration, money, w } from '../shared/words.js';
 
 const OFFER_MS = 120_000;
 

@@ -1,5 +1,5 @@
 /** Login and sign-up, over the page that needs it. What was chosen or entered there stays. */
-import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useRef, useState } from './preact.js';
 import { newRequestId } from './ids.js';
 import { Refusal } from './parts.js';
 import { changePassword, logIn, pendingLogin, signUp } from './session.js';

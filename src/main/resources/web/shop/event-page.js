@@ -2,19 +2,19 @@
  * Choosing seats of an event: the best ones for a wish, or by hand on the map or in the list. All three
  * share one choice, which others can still take until it is reserved.
  */
-import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { findSeats } from './best-seats.js';
-import { HallView } from './hall-view.js';
-import { newRequestId } from './ids.js';
-import { WHEELCHAIR } from './plan.js';
-import { Note, Receipt, Refusal, Title, Waiting, announce } from './parts.js';
-import { navigate } from './router.js';
-import { call } from './rpc.js';
-import { Sale } from './sale.js';
-import { SeatList } from './seat-list.js';
-import { SessionDeclined, withSession } from './session.js';
-import { useLoaded } from './store.js';
-import { clock, describeSeats, longDate, money, nanos, sum, w } from './words.js';
+import { HallView } from '../shared/hall-view.js';
+import { newRequestId } from '../shared/ids.js';
+import { WHEELCHAIR } from '../shared/plan.js';
+import { Note, Receipt, Refusal, Title, Waiting, announce } from '../shared/parts.js';
+import { navigate } from '../shared/router.js';
+import { call } from '../shared/rpc.js';
+import { Sale } from '../shared/sale.js';
+import { SeatList } from '../shared/seat-list.js';
+import { SessionDeclined, withSession } from '../shared/session.js';
+import { useLoaded } from '../shared/store.js';
+import { clock, describeSeats, longDate, money, nanos, sum, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 

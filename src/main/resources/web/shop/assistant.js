@@ -1,10 +1,10 @@
 /** The assistant beside the page: answers questions, books and cancels in plain words. */
-import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
-import { newRequestId } from './ids.js';
-import { Refusal } from './parts.js';
-import { call } from './rpc.js';
-import { SessionDeclined, withSession } from './session.js';
-import { language, w } from './words.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { newRequestId } from '../shared/ids.js';
+import { Refusal } from '../shared/parts.js';
+import { call } from '../shared/rpc.js';
+import { SessionDeclined, withSession } from '../shared/session.js';
+import { language, w } from '../shared/words.js';
 
 const MAX_MESSAGES = 100;
 

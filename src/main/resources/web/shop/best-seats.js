@@ -3,8 +3,8 @@
  *
  *   findSeats(sale, { count: 2, upTo: price, together: true })   // indexes of seats; [] if there are none
  */
-import { WHEELCHAIR } from './plan.js';
-import { nanos } from './words.js';
+import { WHEELCHAIR } from '../shared/plan.js';
+import { nanos } from '../shared/words.js';
 
 /**
  * @param wish count; upTo: the highest price of a seat; together: side by side in one row;

@@ -2,21 +2,21 @@
  * The buyer's pages. Start here: `PAGES` says which address shows what. Everything is loaded at the start,
  * because the node that served the page may be gone later.
  */
-import { html, render, useEffect, useState } from './vendor/htm-preact.js';
+import { html, render, useEffect, useState } from '../shared/preact.js';
 import { Assistant } from './assistant.js';
 import { BookingPage } from './booking-page.js';
 import { BookingsPage } from './bookings-page.js';
 import { CheckoutPage } from './checkout-page.js';
-import { loadConfig } from './config.js';
+import { loadConfig } from '../shared/config.js';
 import { EventPage } from './event-page.js';
 import { EventsPage } from './events-page.js';
-import { LoginDialog } from './login-dialog.js';
-import { Announcer, Title } from './parts.js';
-import { navigate, path } from './router.js';
-import { onConnection, setNodes } from './rpc.js';
-import { askForLogin, loadUser, logOut, user } from './session.js';
-import { useStore } from './store.js';
-import { LANGUAGES, language, setLanguage, setTimeZone, w } from './words.js';
+import { LoginDialog } from '../shared/login-dialog.js';
+import { Announcer, Title } from '../shared/parts.js';
+import { navigate, path } from '../shared/router.js';
+import { onConnection, setNodes } from '../shared/rpc.js';
+import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
+import { useStore } from '../shared/store.js';
+import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
 
 const PAGES = [
   [/^\/$/, EventsPage],

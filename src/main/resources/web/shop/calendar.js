@@ -1,5 +1,5 @@
 /** An event as a calendar file (RFC 5545), in a link to be downloaded. */
-import { w } from './words.js';
+import { w } from '../shared/words.js';
 
 const time = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');
 const escape = (text) => text.replace(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');

@@ -6,11 +6,11 @@
  *   html`<${CardForm} handle=${card} onEnter=${pay} />`
  *   const id = await card.current.submit();   // pm_…; throws CardProblem if the form has a fault
  */
-import { html, useEffect, useRef, useState } from './vendor/htm-preact.js';
-import { loadConfig } from './config.js';
-import { Note, Refusal, Waiting } from './parts.js';
-import { language, w } from './words.js';
-import { useLoaded } from './store.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { loadConfig } from '../shared/config.js';
+import { Note, Refusal, Waiting } from '../shared/parts.js';
+import { language, w } from '../shared/words.js';
+import { useLoaded } from '../shared/store.js';
 
 /** A fault that the form shows itself, at the field. */
 export class CardProblem extends Error {}

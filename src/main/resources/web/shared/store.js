@@ -5,7 +5,7 @@
  *   user.set({ name: 'Ada' });
  *   const shown = useStore(user); // in a component: renders it again after each change
  */
-import { useLayoutEffect, useState } from './vendor/htm-preact.js';
+import { useLayoutEffect, useState } from './preact.js';
 
 export class Store {
   #listeners = new Set();

@@ -1,11 +1,11 @@
 /** The buyer's own bookings, the next event first. */
-import { html } from './vendor/htm-preact.js';
+import { html } from '../shared/preact.js';
 import { loadEvents } from './events-page.js';
-import { Refusal, Title, Waiting } from './parts.js';
-import { call } from './rpc.js';
-import { SessionDeclined, withSession } from './session.js';
-import { useLoaded } from './store.js';
-import { clock, dayOfMonth, money, monthName, w, weekday } from './words.js';
+import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { call } from '../shared/rpc.js';
+import { SessionDeclined, withSession } from '../shared/session.js';
+import { useLoaded } from '../shared/store.js';
+import { clock, dayOfMonth, money, monthName, w, weekday } from '../shared/words.js';
 
 async function loadBookings() {
   const list = async () => {

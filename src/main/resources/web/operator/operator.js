@@ -1,12 +1,12 @@
 /** The operator's page: how the cluster is doing, and what can be done about it. English only. */
-import { html, render, useEffect, useRef, useState } from './vendor/htm-preact.js';
-import { loadConfig } from './config.js';
-import { newRequestId } from './ids.js';
-import { LoginDialog } from './login-dialog.js';
+import { html, render, useEffect, useRef, useState } from '../shared/preact.js';
+import { loadConfig } from '../shared/config.js';
+import { newRequestId } from '../shared/ids.js';
+import { LoginDialog } from '../shared/login-dialog.js';
 import { readRates } from './metrics.js';
-import { call, callNode, onConnection, setNodes, stream } from './rpc.js';
-import { askForLogin, loadUser, logOut, user } from './session.js';
-import { useStore } from './store.js';
+import { call, callNode, onConnection, setNodes, stream } from '../shared/rpc.js';
+import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
+import { useStore } from '../shared/store.js';
 
 const RATES_MS = 2_000;
 const CHANGE_MS = 60_000;

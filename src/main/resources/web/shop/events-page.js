@@ -1,9 +1,9 @@
 /** What is on: all events that can be booked, the next one first. */
-import { html } from './vendor/htm-preact.js';
-import { Refusal, Title, Waiting } from './parts.js';
-import { call } from './rpc.js';
-import { useLoaded } from './store.js';
-import { clock, dayOfMonth, money, monthName, nanos, w, weekday } from './words.js';
+import { html } from '../shared/preact.js';
+import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { call } from '../shared/rpc.js';
+import { useLoaded } from '../shared/store.js';
+import { clock, dayOfMonth, money, monthName, nanos, w, weekday } from '../shared/words.js';
 
 export async function loadEvents() {
   const events = [];
