@@ -216,7 +216,7 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- the pages' libraries; WebLibraries reads their modules from these jars -->
+    <!-- the pages' libraries; WebLibraries reads them from these jars. src/build/scripts has the same versions, for types -->
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>

@@ -1,0 +1,66 @@
+/** The types of rpc.js. Methods and messages come from the protos; bin/check-scripts generates `@api`. */
+import type { AuthService } from '@api/auth/v1/auth_service_pb.js';
+import type { BookingService } from '@api/booking/v1/booking_service_pb.js';
+import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
+import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
+import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
+import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
+import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
+
+interface Services {
+  'auth.AuthService': typeof AuthService;
+  'booking.BookingService': typeof BookingService;
+  'catalog.CatalogService': typeof CatalogService;
+  'chatbot.ChatbotService': typeof ChatbotService;
+  'cluster.ClusterService': typeof ClusterService;
+  'payment.PaymentService': typeof PaymentService;
+}
+
+type Service = keyof Services;
+
+/** A service's methods of one kind, by their names in the proto. */
+type Methods<S extends Service, Kind> = {
+  [M in keyof Services[S]['method'] & string as Services[S]['method'][M] extends { methodKind: Kind }
+    ? Capitalize<M>
+    : never]: Services[S]['method'][M];
+};
+type Calls<S extends Service> = Methods<S, 'unary'>;
+type Streams<S extends Service> = Methods<S, 'server_streaming'>;
+type Input<Method> = Method extends { input: infer Message extends DescMessage } ? MessageJsonType<Message> : never;
+type Output<Method> = Method extends { output: infer Message extends DescMessage } ? MessageJsonType<Message> : never;
+
+export class CallError extends Error {
+  constructor(error?: { code?: string; message?: string; details?: { type: string; debug?: unknown }[] });
+  code: string;
+  reason: string;
+  metadata: Record<string, string>;
+  fields: { field?: string; description?: string }[];
+  retryMs: number;
+}
+
+export function setNodes(addresses: string[]): void;
+
+export function onConnection(listener: (connection: { lost: boolean; node: string }) => void): () => void;
+
+export function serverNow(): number;
+
+export function call<S extends Service, M extends keyof Calls<S>>(
+  service: S,
+  method: M,
+  message?: Input<Calls<S>[M]>,
+  options?: { timeoutMs?: number; attemptMs?: number; signal?: AbortSignal; onRetry?: (error: unknown) => void },
+): Promise<Output<Calls<S>[M]>>;
+
+export function callNode<S extends Service, M extends keyof Calls<S>>(
+  node: string,
+  service: S,
+  method: M,
+  message?: Input<Calls<S>[M]>,
+): Promise<Output<Calls<S>[M]>>;
+
+export function stream<S extends Service, M extends keyof Streams<S>>(
+  service: S,
+  method: M,
+  request: () => Input<Streams<S>[M]>,
+  handlers: { onMessage: (message: Output<Streams<S>[M]>) => void; onError?: (error: CallError) => unknown },
+): () => void;
