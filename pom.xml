@@ -230,6 +230,13 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- the tickets' QR codes -->
+    <dependency>
+      <groupId>com.google.zxing</groupId>
+      <artifactId>core</artifactId>
+      <version>3.5.4</version>
+    </dependency>
+
     <!-- passwords, certificates, command line, the assistant's language, figures, logging -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -343,12 +350,6 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.google.zxing</groupId>
-      <artifactId>core</artifactId>
-      <version>3.5.4</version>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>

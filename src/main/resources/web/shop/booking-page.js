@@ -4,7 +4,6 @@ import { calendarFile } from './calendar.js';
 import { EventFacts } from './event-page.js';
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { Note, Refusal, Title, Waiting, announce } from '../shared/parts.js';
-import { qrCode } from './qr.js';
 import { call } from '../shared/rpc.js';
 import { loadSeats } from '../shared/sale.js';
 import { withSession } from '../shared/session.js';
@@ -17,7 +16,7 @@ export function BookingPage({ id, booking: bookingId }) {
   const name = `events/${id}/bookings/${bookingId}`;
   const { value, error, reload } = useLoaded(async () => {
     const [booking, event, seats] = await Promise.all([
-      withSession(() => call('booking.BookingService', 'GetBooking', { name })),
+      withSession(() => call('booking.BookingService', 'GetBooking', { name, includeQrCodes: true })),
       call('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
       loadSeats(`events/${id}`),
     ]);
@@ -38,7 +37,8 @@ function Booking({ booking: loaded, event, seats }) {
   useEffect(() => {
     if (state !== 'STATE_COMMITTED') return undefined;
     const timer = setInterval(async () => {
-      setBooking(await withSession(() => call('booking.BookingService', 'GetBooking', { name: booking.name })));
+      const request = { name: booking.name, includeQrCodes: true };
+      setBooking(await withSession(() => call('booking.BookingService', 'GetBooking', request)));
     }, ASK_AGAIN_MS);
     return () => clearInterval(timer);
   }, [state]);
@@ -73,7 +73,7 @@ const Over = ({ event, title, text }) => html`
   <p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`;
 
 function Ticket({ ticket, event, seat = {} }) {
-  const code = ticket.code ? qrCode(ticket.code) : null;
+  const image = ticket.qrCodeSvg && `data:image/svg+xml,${encodeURIComponent(ticket.qrCodeSvg)}`;
   return html`
     <article class="ticket">
       <div>
@@ -86,13 +86,7 @@ function Ticket({ ticket, event, seat = {} }) {
         </dl>
         ${ticket.redeemTime && html`<p class="redeemed">${w.redeemed(clock(ticket.redeemTime))}</p>`}
       </div>
-      ${
-        code &&
-        html`
-        <svg class="qr" role="img" aria-label=${w.qrCode} viewBox="-4 -4 ${code.size + 8} ${code.size + 8}">
-          <rect x="-4" y="-4" width="100%" height="100%" fill="#fff" /><path d=${code.path} fill="#000" />
-        </svg>`
-      }
+      ${image && html`<img class="qr" alt=${w.qrCode} src=${image} />`}
     </article>`;
 }
 

@@ -14,6 +14,8 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.Media;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.tools.scenario.OrganizerClient;
@@ -89,6 +91,11 @@ class PageIT {
     var booking = bookingOf(page);
     assertThat(fixture.stateOf(booking.seat())).isEqualTo(Seat.State.STATE_BOOKED);
     assertThat(readQrCode(page.locator(".qr"))).isEqualTo(booking.code());
+    for (var media : List.of(Media.PRINT, Media.SCREEN)) {
+      page.emulateMedia(
+          new Page.EmulateMediaOptions().setMedia(media).setColorScheme(ColorScheme.DARK));
+      assertThat(readQrCode(page.locator(".qr"))).as("dark %s", media).isEqualTo(booking.code());
+    }
 
     click(page, "Log out");
     tickets.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));

@@ -174,7 +174,9 @@ public final class BookingRpcHandler {
                     .filter(b -> b.getUserId().equals(call.userId()) || isStaff(call))
                     .flatMap(BookingProtoMapper::booking)
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
+        .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))
+        .thenApply(
+            booking -> in.getIncludeQrCodes() ? TicketCodeService.withQrCodes(booking) : booking);
   }
 
   CompletionStage<ListBookingsResponse> list(ListBookingsRequest in, CallContext call) {

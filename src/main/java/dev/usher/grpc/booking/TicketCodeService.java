@@ -22,6 +22,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.ticket.QrCode;
 import dev.usher.ticket.TicketCode;
 import dev.usher.ticket.TicketSigner;
 import java.time.Duration;
@@ -110,6 +111,16 @@ public final class TicketCodeService {
       ticket.setCode(new TicketCode(ids.get(0), ids.get(1), ids.get(2)).sign(signer));
     }
     return signed.build();
+  }
+
+  static Booking withQrCodes(Booking booking) {
+    var drawn = booking.toBuilder();
+    for (var ticket : drawn.getTicketsBuilderList()) {
+      if (!ticket.getCode().isEmpty()) {
+        ticket.setQrCodeSvg(QrCode.svg(ticket.getCode()));
+      }
+    }
+    return drawn.build();
   }
 
   CompletionStage<ListTicketKeysResponse> list(Duration timeout) {

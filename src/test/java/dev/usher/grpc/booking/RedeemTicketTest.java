@@ -17,6 +17,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAuthActor;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.QrCode;
 import dev.usher.ticket.TicketCode;
 import io.grpc.Status.Code;
 import java.time.Instant;
@@ -52,6 +53,27 @@ class RedeemTicketTest {
     var again = refused(scanned(code, "scan-2"));
     assertThat(again.reason()).isEqualTo("TICKET_ALREADY_REDEEMED");
     assertThat(again.metadata()).containsEntry("redeemTime", iso(redeemed));
+  }
+
+  @Test
+  void ticketsHaveTheirQrCodesOnlyOnRequest() {
+    var booked = book("A-1", "A-2");
+
+    var drawn =
+        plays.call(
+            "GetBooking",
+            GetBookingRequest.newBuilder()
+                .setName(booked.getName())
+                .setIncludeQrCodes(true)
+                .build(),
+            Booking.getDefaultInstance(),
+            TestAuthActor.ALICE);
+
+    assertThat(drawn.getTicketsList())
+        .hasSize(2)
+        .allSatisfy(
+            ticket -> assertThat(ticket.getQrCodeSvg()).isEqualTo(QrCode.svg(ticket.getCode())));
+    assertThat(get(booked).getTicketsList()).allMatch(ticket -> ticket.getQrCodeSvg().isEmpty());
   }
 
   @Test
