@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records calls in the audit log: those that change accounts, and all changes by staff. The
+ * Records calls in the audit log: those that change accounts, and what staff change with their roles, which excludes their purchases. The
  * response waits until the record is durable. A node that cannot write records refuses these calls,
  * and the client tries another one.
  */
