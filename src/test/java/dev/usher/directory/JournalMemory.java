@@ -17,7 +17,7 @@ import java.lang.ref.Reference;
  * @param snapshot bytes that a snapshot of it needs before the first piece is taken
  */
 record JournalMemory(long state, long snapshot) {
-  /** Prints the figures in docs/benchmarks.md. */
+  /** Prints the figures for the given number of actors. */
   public static void main(String[] args) {
     int actors = Integer.parseInt(args[0]);
     var memory = ofFinishedActors(actors);

@@ -35,7 +35,7 @@ import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 /**
  * Runs a whole cluster and a short benchmark in this JVM. The build does this with {@code
  * -XX:AOTCacheOutput}; with the resulting cache a node needs much less CPU time to start (JEP 483,
- * 514, 515; figures in docs/benchmarks.md).
+ * 514, 515).
  */
 public final class AotTrainingRun {
   /** Avoids elections while three nodes share one cold JVM. */

@@ -20,7 +20,7 @@ import dev.usher.seats.proto.SeatCommand;
 record SeatMemory(long perSeat, long perBooking) {
   private static final int SEATS = 1_500;
 
-  /** Prints the figures in docs/benchmarks.md. */
+  /** Prints the figures for the given number of events. */
   public static void main(String[] args) {
     int events = Integer.parseInt(args[0]);
     var memory = of(events);
