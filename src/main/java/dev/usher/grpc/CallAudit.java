@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records calls in the audit log: those that change accounts, and what staff change with their roles, which excludes their purchases. The
- * response waits until the record is durable. A node that cannot write records refuses these calls,
- * and the client tries another one.
+ * Records calls in the audit log: those that change accounts, and what staff change with their
+ * roles, which excludes their purchases. The response waits until the record is durable. A node
+ * that cannot write records refuses these calls, and the client tries another one.
  */
 public final class CallAudit {
   /** Fields that identify the subject of a message, in order of preference. */
