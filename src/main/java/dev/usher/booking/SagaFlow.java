@@ -472,7 +472,7 @@ public final class SagaFlow {
         StepKind step, BookingIntent intent) {
       var lookup =
           intent.paymentId().isEmpty()
-              ? payments.findByBooking(order.bookingId())
+              ? payments.findByBooking(authorizationRequest(intent))
               : payments
                   .find(intent.paymentId())
                   .thenApply(known -> known.map(payment -> payment.stream().toList()));

@@ -92,6 +92,10 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   record FindByBooking(String bookingId, Duration timeout, ActorRef<Lookup<List<Payment>>> replyTo)
       implements Request {}
 
+  record FindByRequest(
+      AuthorizationRequest authorization, Duration timeout, ActorRef<Lookup<List<Payment>>> replyTo)
+      implements Request {}
+
   record ListPayments(
       Optional<String> userId,
       int limit,
@@ -414,6 +418,13 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
               r.timeout(),
               r.replyTo(),
               () -> provider.findByBooking(r.bookingId()),
+              LookupFailed::new);
+      case FindByRequest r ->
+          new Call<>(
+              Endpoint.QUERIES,
+              r.timeout(),
+              r.replyTo(),
+              () -> provider.findByBooking(r.authorization()),
               LookupFailed::new);
       case ListPayments r ->
           new Call<>(

@@ -111,6 +111,14 @@ public final class PaymentClient implements PaymentProvider {
   }
 
   @Override
+  public CompletionStage<Lookup<List<Payment>>> findByBooking(AuthorizationRequest request) {
+    return ask(
+        "FindByBooking",
+        to -> new PaymentActor.FindByRequest(request, timeout, to),
+        new LookupFailed<>(NO_RESPONSE));
+  }
+
+  @Override
   public CompletionStage<Lookup<Page>> list(
       Optional<String> userId, int limit, String startingAfter) {
     return ask(

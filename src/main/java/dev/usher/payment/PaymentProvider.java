@@ -18,7 +18,10 @@ import java.util.function.Function;
  * minor units of an ISO 4217 currency. Safe for any thread.
  */
 public interface PaymentProvider {
-  /** Saves a user's card at the provider for later payments, and returns a token for it. */
+  /**
+   * Saves a user's card at the provider for later payments, and returns a token for it. Also
+   * succeeds for a card that a payment of this user has saved ({@link CardUse#SAVE}).
+   */
   CompletionStage<MethodOutcome> createPaymentMethod(
       CardSource card, String userId, String idempotencyKey);
 
@@ -68,6 +71,14 @@ public interface PaymentProvider {
    * of the last minute, because Stripe's search lags behind.
    */
   CompletionStage<Lookup<List<Payment>>> findByBooking(String bookingId);
+
+  /**
+   * The payments of the request's booking, newest first, also where the provider has no search. May
+   * miss a new card's payment of the last minute if the account has made 100 others since.
+   */
+  default CompletionStage<Lookup<List<Payment>>> findByBooking(AuthorizationRequest request) {
+    return findByBooking(request.bookingId());
+  }
 
   /**
    * Payments, newest first.
@@ -229,7 +240,10 @@ public interface PaymentProvider {
    * Nothing was done, and a repetition is refused as well.
    */
   record RequestRejected(String code, String message)
-      implements AuthorizeOutcome, SettlementOutcome, MethodOutcome {}
+      implements AuthorizeOutcome, SettlementOutcome, MethodOutcome {
+    /** The code if the provider does not accept the cluster's secret key. */
+    public static final String KEY_REFUSED = "api_key_refused";
+  }
 
   /** No conclusive answer from the provider: it may or may not have done it. Query the payment. */
   record OutcomeUnknown(String message)

@@ -94,7 +94,7 @@ public final class NonBookingPaymentRpcHandler {
       AuthorizationRequest authorization, CallContext call) {
     return payments
         .withTimeout(call.timeout())
-        .findByBooking(authorization.bookingId())
+        .findByBooking(authorization)
         .thenApply(PaymentGrpcService.PaymentMessages::requireFound);
   }
 
@@ -126,13 +126,20 @@ public final class NonBookingPaymentRpcHandler {
                   case PaymentProvider.RequiresAction(var id, var page) -> find(id, call);
                   case PaymentProvider.Declined no ->
                       throw PaymentGrpcService.PaymentMessages.declined(no);
-                  case PaymentProvider.RequestRejected no ->
-                      throw ApiErrors.invalidField(
-                          ErrorReason.FIELD_INVALID, "payment", no.message());
+                  case PaymentProvider.RequestRejected no -> throw rejected(no);
                   case PaymentProvider.NotSent no -> throw ApiErrors.overloaded();
                   case PaymentProvider.OutcomeUnknown none -> throw ApiErrors.outcomeUnknown();
                 })
         .thenApply(PaymentGrpcService.PaymentMessages::of);
+  }
+
+  private static ApiErrors.CallException rejected(PaymentProvider.RequestRejected no) {
+    if (no.code().equals("request_id_reused")) {
+      return ApiErrors.invalidField(ErrorReason.REQUEST_ID_REUSED, "request_id", no.message());
+    }
+    return no.code().startsWith("amount_")
+        ? ApiErrors.invalidField(ErrorReason.FIELD_INVALID, "payment", no.message())
+        : PaymentGrpcService.PaymentMessages.rejected(no);
   }
 
   CompletionStage<Payment> capture(CapturePaymentRequest in, CallContext call) {

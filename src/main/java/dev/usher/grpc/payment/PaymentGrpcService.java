@@ -280,6 +280,10 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
           ErrorReason.PAYMENT_DECLINED, no.message(), Map.of("declineCode", no.declineCode()));
     }
 
+    static ApiErrors.CallException rejected(PaymentProvider.RequestRejected no) {
+      return ApiErrors.of(ErrorReason.PAYMENT_REJECTED, no.message(), Map.of("code", no.code()));
+    }
+
     static <T> T requireFound(PaymentProvider.Lookup<T> lookup) {
       return switch (lookup) {
         case PaymentProvider.Found<T> found -> found.value();

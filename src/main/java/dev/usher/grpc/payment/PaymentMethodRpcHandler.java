@@ -34,6 +34,9 @@ import java.util.regex.Pattern;
 public final class PaymentMethodRpcHandler {
   private static final Paginator PAGES = new Paginator("ListPaymentMethods", 50, 100);
   private static final Pattern PROVIDER_ID = Pattern.compile("pm_[A-Za-z0-9_]{1,100}");
+  private static final Pattern CARD_REJECTIONS =
+      Pattern.compile(
+          "(payment_method|parameter|invalid|incorrect)_.*|resource_missing|request_id_reused");
 
   private final PaymentClient payments;
   private final AccountDirectoryClient directory;
@@ -81,6 +84,8 @@ public final class PaymentMethodRpcHandler {
                     declines.recordDecline(call.userId());
                     throw PaymentGrpcService.PaymentMessages.declined(no);
                   }
+                  case PaymentProvider.RequestRejected no when !isAboutTheCard(no) ->
+                      throw PaymentGrpcService.PaymentMessages.rejected(no);
                   case PaymentProvider.RequestRejected no ->
                       throw ApiErrors.invalidField(
                           ErrorReason.FIELD_INVALID,
@@ -89,6 +94,11 @@ public final class PaymentMethodRpcHandler {
                   case PaymentProvider.OutcomeUnknown none ->
                       throw PaymentGrpcService.PaymentMessages.providerUnavailable();
                 });
+  }
+
+  /** If not, the cause is the shop's account at the provider, and no other card would do. */
+  private static boolean isAboutTheCard(PaymentProvider.RequestRejected no) {
+    return CARD_REJECTIONS.matcher(no.code()).matches();
   }
 
   private PaymentProvider.CardSource parseCard(

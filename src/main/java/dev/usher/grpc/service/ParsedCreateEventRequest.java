@@ -194,9 +194,12 @@ record ParsedCreateEventRequest(
               .orElse(0L);
       if (!price.getPrice().getCurrencyCode().equals(currency)) {
         violations.add(field + ".price", "must have the currency of the first price");
-      } else if (!StripeCurrency.isChargeable(minor, currency)) {
-        violations.add(
-            field + ".price", "cannot be charged in " + currency + "; see docs/payments.md");
+      } else {
+        StripeCurrency.whyNotChargeable(minor, currency)
+            .ifPresent(
+                cause ->
+                    violations.add(
+                        field + ".price", "cannot be charged in " + currency + ": " + cause));
       }
       if (prices.put(price.getCategory(), minor) != null) {
         violations.add(field + ".category", "is a duplicate");

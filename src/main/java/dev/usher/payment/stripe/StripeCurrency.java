@@ -1,5 +1,6 @@
 package dev.usher.payment.stripe;
 
+import java.math.BigDecimal;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
@@ -44,13 +45,38 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
           exception("OMR", 3, 10),
           exception("TND", 3, 10));
 
+  /** The largest amount of a card payment, as Stripe writes it. */
+  public static final long MAX_AMOUNT = 999_999_999_999L;
+
+  /** Stripe's smallest payments, as it writes amounts. It names none for other currencies. */
+  private static final Map<Long, String> MINIMUMS =
+      Map.of(
+          30L, "GBP",
+          50L, "ARS AUD BRL CAD CHF COP EUR IDR ILS INR JPY KRW NZD PHP RUB SGD USD ZAR",
+          200L, "AED MYR PLN RON",
+          250L, "DKK",
+          300L, "NOK SEK",
+          400L, "HKD",
+          1_000L, "MXN THB",
+          1_500L, "CZK",
+          17_500L, "HUF");
+
+  /** The other currencies with two decimals in which Stripe takes cards, in some country. */
+  private static final String WITHOUT_MINIMUM =
+      """
+      AFN ALL AMD ANG AOA AWG AZN BAM BBD BDT BMD BND BOB BSD BWP BYN BZD CDF CNY CRC CVE DOP DZD EGP
+      ETB FJD FKP GEL GIP GMD GTQ GYD HNL HTG JMD KES KGS KHR KYD KZT LAK LBP LKR LRD LSL MAD MDL MKD
+      MMK MNT MOP MUR MVR MWK MZN NAD NGN NIO NPR PAB PEN PGK PKR QAR RSD SAR SBD SCR SHP SLE SOS SRD
+      STD SZL TJS TOP TRY TTD TWD TZS UAH UYU UZS WST XCD XCG YER ZMW
+      """;
+
   private static Map.Entry<String, long[]> exception(String code, long decimals, long step) {
     return Map.entry(code, new long[] {decimals, step});
   }
 
   /**
-   * Empty if the code is not in ISO 4217, or Stripe does not support the currency. Stripe may also
-   * lack support for other currencies, and then rejects the payment.
+   * Empty if the code is not in ISO 4217, or Stripe has no way to write the currency. Present for
+   * some that it does not take ({@link #minimumAmount}), so that old payments can be refunded.
    *
    * @param code in upper or lower case
    */
@@ -71,9 +97,58 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
         : Optional.empty();
   }
 
-  /** Whether Stripe accepts the amount, given in minor units of ISO 4217. */
-  public static boolean isChargeable(long minor, String code) {
-    return minor == 0 || toStripe(minor, code).isPresent();
+  /**
+   * The smallest payment, as Stripe writes amounts; empty if it takes no cards in the currency. An
+   * account that is paid out in another currency has that one's minimum, after conversion.
+   *
+   * @param code in upper or lower case
+   */
+  public static OptionalLong minimumAmount(String code) {
+    var upperCase = code.toUpperCase(Locale.ROOT);
+    if (of(upperCase).isEmpty()) {
+      return OptionalLong.empty();
+    }
+    for (var minimum : MINIMUMS.entrySet()) {
+      if (minimum.getValue().contains(upperCase)) {
+        return OptionalLong.of(minimum.getKey());
+      }
+    }
+    return EXCEPTIONS.containsKey(upperCase) || WITHOUT_MINIMUM.contains(upperCase)
+        ? OptionalLong.of(1)
+        : OptionalLong.empty();
+  }
+
+  /**
+   * Why Stripe can never charge this price; empty if it can, or if the price is 0.
+   *
+   * @param minor in minor units of ISO 4217
+   */
+  public static Optional<String> whyNotChargeable(long minor, String code) {
+    if (minor == 0) {
+      return Optional.empty();
+    }
+    var minimum = minimumAmount(code);
+    if (minimum.isEmpty()) {
+      return Optional.of("the payment provider takes no payments in " + code);
+    }
+    var currency = of(code).orElseThrow();
+    long maximum = MAX_AMOUNT - MAX_AMOUNT % currency.step;
+    if (minor > toMinor(maximum, code)) {
+      return Optional.of("the payment provider takes at most " + currency.text(maximum, code));
+    }
+    var amount = currency.toStripe(minor);
+    if (amount.isEmpty()) {
+      return Optional.of(
+          "the payment provider takes only multiples of " + currency.text(currency.step, code));
+    }
+    return amount.getAsLong() < minimum.getAsLong()
+        ? Optional.of(
+            "the payment provider takes at least " + currency.text(minimum.getAsLong(), code))
+        : Optional.empty();
+  }
+
+  private String text(long amount, String code) {
+    return BigDecimal.valueOf(amount, decimals).toPlainString() + " " + code;
   }
 
   /** Converts minor units of ISO 4217 to Stripe's amount; empty if it does not accept that. */

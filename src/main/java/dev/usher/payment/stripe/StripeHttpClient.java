@@ -38,6 +38,8 @@ import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends forms to Stripe's API and reads JSON. A request whose connection was lost is repeated,
@@ -45,6 +47,7 @@ import org.apache.hc.core5.util.Timeout;
  * the object that it changes. A request that timed out is not repeated.
  */
 final class StripeHttpClient implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(StripeHttpClient.class);
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** The version that this client understands; otherwise the account's default applies. */
@@ -68,6 +71,12 @@ final class StripeHttpClient implements AutoCloseable {
 
   private static final Pattern PATH_SEPARATOR = Pattern.compile("[/?]");
 
+  /** Errors can name the customer of another user's card. */
+  private static final Pattern CUSTOMER_ID = Pattern.compile("cus_\\w+");
+
+  /** Reads are repeated often, so their failures are logged at most once in this time. */
+  private static final Duration READ_LOG_INTERVAL = Duration.ofMinutes(1);
+
   private record Series(String resource, String status) {}
 
   // Looking a timer up in the registry costs more than recording.
@@ -75,6 +84,7 @@ final class StripeHttpClient implements AutoCloseable {
   private final StripeProvider.StripeSettings settings;
   private final MeterRegistry registry;
   private final CloseableHttpClient client;
+  private long nextReadLogNanos = System.nanoTime();
 
   StripeHttpClient(StripeProvider.StripeSettings settings, MeterRegistry registry) {
     this.settings = settings;
@@ -103,12 +113,20 @@ final class StripeHttpClient implements AutoCloseable {
 
       /** Refused by the card's issuer. */
       boolean isDecline() {
-        return status == 402;
+        return error().path("type").asText().equals("card_error");
       }
 
       /** The request, or the state of its object, is invalid: nothing was done. */
       boolean isRejected() {
-        return (status == 400 || status == 404) && !isKeyReused();
+        return (status == 400 || status == 402 || status == 404) && !isKeyReused() && !isDecline();
+      }
+
+      /**
+       * The secret key is invalid or lacks a permission: nothing was done. Not a definite failure,
+       * because the same request succeeds once the key is corrected.
+       */
+      boolean isKeyRefused() {
+        return status == 401 || status == 403;
       }
 
       /** The idempotency key was used before with other parameters. */
@@ -128,7 +146,14 @@ final class StripeHttpClient implements AutoCloseable {
       }
 
       RequestRejected toRejected() {
-        return new RequestRejected(errorCode(), error().path("message").asText(errorCode()));
+        // Stripe's message for a refused key contains a part of the key.
+        if (isKeyRefused()) {
+          return new RequestRejected(
+              RequestRejected.KEY_REFUSED, "The payment service refused this shop's key.");
+        }
+        var code = status == 402 ? error().path("code").asText("not_allowed") : errorCode();
+        var message = error().path("message").asText(code);
+        return new RequestRejected(code, CUSTOMER_ID.matcher(message).replaceAll("cus_…"));
       }
 
       OutcomeUnknown toUnknown() {
@@ -223,6 +248,7 @@ final class StripeHttpClient implements AutoCloseable {
           response -> {
             var result = read(response);
             record(request, Integer.toString(response.getCode()), started);
+            logFailure(request, response, result);
             return new Attempt(result, isRetryable(response.getCode()));
           });
     } catch (IOException | IllegalStateException e) {
@@ -233,13 +259,48 @@ final class StripeHttpClient implements AutoCloseable {
     }
   }
 
+  /** Stripe's Dashboard shows the request and the whole error under the logged id. */
+  private void logFailure(
+      HttpUriRequestBase request, ClassicHttpResponse response, HttpResult result) {
+    boolean isRead = request instanceof HttpGet;
+    boolean expected =
+        switch (result) {
+          case HttpResult.JsonResponse json ->
+              json.isSuccess() || json.isDecline() || (isRead && json.status() == 404);
+          case HttpResult.Inconclusive inconclusive -> response.getCode() < 500;
+        };
+    if (expected || (isRead && !mayLogRead())) {
+      return;
+    }
+    var id = response.getFirstHeader("Request-Id");
+    log.warn(
+        "provider-request={} resource={} status={} code={} request-id={}",
+        request.getMethod(),
+        resource(request),
+        response.getCode(),
+        result instanceof HttpResult.JsonResponse json ? json.errorCode() : "none",
+        id == null ? "none" : id.getValue());
+  }
+
+  private synchronized boolean mayLogRead() {
+    long now = System.nanoTime();
+    if (now - nextReadLogNanos < 0) {
+      return false;
+    }
+    nextReadLogNanos = now + READ_LOG_INTERVAL.toNanos();
+    return true;
+  }
+
+  /** The third part of "/v1/payment_intents/pi_1/capture?…", which has no identifiers. */
+  private static String resource(HttpUriRequestBase request) {
+    return PATH_SEPARATOR.split(request.getPath(), 4)[2];
+  }
+
   /**
    * @param status of HTTP, or {@code none} without a response
    */
   private void record(HttpUriRequestBase request, String status, Timer.Sample started) {
-    // "/v1/payment_intents/pi_1/capture?…": the third part has no identifiers.
-    var resource = PATH_SEPARATOR.split(request.getPath(), 4)[2];
-    started.stop(timers.computeIfAbsent(new Series(resource, status), this::timer));
+    started.stop(timers.computeIfAbsent(new Series(resource(request), status), this::timer));
   }
 
   private Timer timer(Series series) {

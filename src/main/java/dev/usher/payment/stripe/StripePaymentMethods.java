@@ -48,10 +48,13 @@ final class StripePaymentMethods {
   }
 
   private static final String METHODS = "/v1/payment_methods";
-  private static final String CUSTOMERS = "/v1/customers";
+  static final String CUSTOMERS = "/v1/customers";
 
   private static final RequestRejected NOT_A_CARD =
       new RequestRejected("payment_method_type", "only cards can be saved");
+
+  private static final RequestRejected OTHER_OWNER =
+      new RequestRejected("payment_method_unexpected_state", "this card is saved for another user");
 
   private final StripeHttpClient http;
 
@@ -60,21 +63,40 @@ final class StripePaymentMethods {
   }
 
   CompletionStage<MethodOutcome> create(CardSource source, String userId, String idempotencyKey) {
-    Function<JsonNode, CompletionStage<MethodOutcome>> save =
-        method -> createCustomer(method, userId, idempotencyKey);
     return switch (source) {
-      case Card card -> post(METHODS, params(card), idempotencyKey, save);
+      case Card card ->
+          post(
+              METHODS,
+              params(card),
+              idempotencyKey,
+              method -> createCustomer(method, userId, idempotencyKey));
       case EnteredAtProvider(var id) ->
-          http.get(METHODS + "/" + StripeHttpClient.encode(id), Map.of())
-              .thenCompose(
-                  result ->
-                      then(
-                          result,
-                          method ->
-                              method.path("type").asText().equals("card")
-                                  ? save.apply(method)
-                                  : CompletableFuture.completedStage(NOT_A_CARD)));
+          get(METHODS, id, method -> saveEntered(method, userId, idempotencyKey));
     };
+  }
+
+  /** The card has a customer already if a payment saved it, or if this call is a repetition. */
+  private CompletionStage<MethodOutcome> saveEntered(JsonNode method, String userId, String key) {
+    if (!method.path("type").asText().equals("card")) {
+      return CompletableFuture.completedStage(NOT_A_CARD);
+    }
+    if (!method.path("customer").isTextual()) {
+      return createCustomer(method, userId, key);
+    }
+    return get(
+        CUSTOMERS,
+        method.path("customer").asText(),
+        customer ->
+            CompletableFuture.completedStage(
+                customer.path("metadata").path("user").asText().equals(userId)
+                    ? created(method, customer)
+                    : OTHER_OWNER));
+  }
+
+  private CompletionStage<MethodOutcome> get(
+      String path, String id, Function<JsonNode, CompletionStage<MethodOutcome>> then) {
+    return http.get(path + "/" + StripeHttpClient.encode(id), Map.of())
+        .thenCompose(result -> then(result, then));
   }
 
   private CompletionStage<MethodOutcome> createCustomer(
@@ -115,7 +137,9 @@ final class StripePaymentMethods {
       return new RequestRejected(
           "request_id_reused", "this request id was used with another card; use a new one");
     }
-    return response.isRejected() ? response.toRejected() : response.toUnknown();
+    return response.isRejected() || response.isKeyRefused()
+        ? response.toRejected()
+        : response.toUnknown();
   }
 
   private static MethodOutcome created(JsonNode method, JsonNode customer) {

@@ -2,11 +2,8 @@ package dev.usher.payment.stripe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.payment.PaymentProvider;
-import dev.usher.payment.stripe.StripeHttpClient.HttpResult;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
-import dev.usher.payment.stripe.StripePaymentMethods.StripePaymentMethodId;
-import dev.usher.payment.stripe.StripeQueries.PaymentIntentReader;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.net.URI;
@@ -14,7 +11,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -39,26 +35,13 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
    */
   static final Duration ATTEMPT_LIFETIME = Duration.ofHours(12);
 
-  private static final Duration RATE_LIMIT_PAUSE = Duration.ofSeconds(1);
-
   private static final RequestRejected NO_SUCH_PAYMENT =
       new RequestRejected("resource_missing", "there is no such payment");
-
-  private static final RequestRejected ATTEMPT_FAILED =
-      new RequestRejected(
-          "attempt_failed",
-          "The payment service failed and reserved nothing; use a new request_id.");
-
-  private static final RequestRejected OTHER_ORDER =
-      new RequestRejected(
-          "request_id_reused", "This request_id was used for another order; use a new one.");
 
   private final StripeHttpClient http;
   private final StripePaymentMethods methods;
   private final StripeQueries queries;
-  private final String clusterName;
-  private final URI returnUrl;
-  private final InstantSource clock;
+  private final StripeAuthorizations authorizations;
 
   /**
    * Connection settings.
@@ -132,10 +115,8 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
   public StripeProvider(StripeSettings settings, InstantSource clock, MeterRegistry registry) {
     this.http = new StripeHttpClient(settings, registry);
     this.methods = new StripePaymentMethods(http);
-    this.clusterName = settings.clusterName();
-    this.queries = new StripeQueries(http, clusterName);
-    this.returnUrl = settings.returnUrl();
-    this.clock = clock;
+    this.queries = new StripeQueries(http, settings.clusterName());
+    this.authorizations = new StripeAuthorizations(http, queries, settings.returnUrl(), clock);
   }
 
   @Override
@@ -151,149 +132,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
 
   @Override
   public CompletionStage<AuthorizeOutcome> authorize(AuthorizationRequest request) {
-    return clock.millis() - request.firstRequestedMs() >= ATTEMPT_LIFETIME.toMillis()
-        ? findOldAttempt(request)
-        : postAttempt(request);
-  }
-
-  private CompletionStage<AuthorizeOutcome> findOldAttempt(AuthorizationRequest request) {
-    return queries
-        .findAttempt(request.bookingId(), request.attempt())
-        .thenApply(
-            lookup ->
-                lookupOutcome(
-                    request,
-                    lookup,
-                    new RequestRejected(
-                        "attempt_too_old",
-                        "The payment was not made, and its request is too old to make it now; use a"
-                            + " new request_id.")));
-  }
-
-  private CompletionStage<AuthorizeOutcome> postAttempt(AuthorizationRequest request) {
-    var amount = StripeCurrency.toStripe(request.amountMinor(), request.currency());
-    if (amount.isEmpty()) {
-      return done(notChargeable(request.currency()));
-    }
-    var key = request.bookingId() + "/authorize/" + request.attempt();
-    return http.post(StripeQueries.INTENTS, params(request, amount.getAsLong()), key)
-        .thenCompose(
-            result ->
-                switch (result) {
-                  case Inconclusive unanswered when unanswered.replayed() ->
-                      findFailedAttempt(request, unanswered.message(), ATTEMPT_FAILED);
-                  case JsonResponse response when response.isKeyReused() ->
-                      findFailedAttempt(request, response.toUnknown().message(), OTHER_ORDER);
-                  case HttpResult other -> done(authorizeOutcome(other));
-                });
-  }
-
-  private static RequestRejected notChargeable(String currency) {
-    return new RequestRejected(
-        "amount_not_chargeable",
-        "The payment service cannot charge this amount in " + currency + ".");
-  }
-
-  private Map<String, String> params(AuthorizationRequest request, long amount) {
-    var params = new LinkedHashMap<String, String>();
-    params.put("amount", Long.toString(amount));
-    params.put("currency", request.currency().toLowerCase(Locale.ROOT));
-    var method = StripePaymentMethodId.parse(request.paymentMethodId());
-    params.put("payment_method", method.method());
-    if (!method.customer().isEmpty()) {
-      params.put("customer", method.customer());
-    }
-    params.put("payment_method_types[]", "card");
-    params.put("capture_method", "manual");
-    params.put("confirm", "true");
-    if (request.interactive()) {
-      params.put("return_url", returnUrl.toString());
-    } else {
-      params.put("error_on_requires_action", "true");
-    }
-    params.put("metadata[cluster]", clusterName);
-    params.put("metadata[user]", request.userId());
-    if (!request.bookingName().isEmpty()) {
-      params.put("metadata[booking]", request.bookingName());
-    }
-    params.put("metadata[booking_id]", request.bookingId());
-    params.put("metadata[attempt]", Integer.toString(request.attempt()));
-    if (!request.orderDigest().isEmpty()) {
-      params.put("metadata[order_digest]", request.orderDigest());
-    }
-    return params;
-  }
-
-  /**
-   * Determines the outcome of an attempt when Stripe answers its key with the same server error for
-   * 24 hours, or refuses the key because the parameters differ (another node has a different return
-   * address). The list of a customer's payments is up to date; without a customer there is only the
-   * search, which lags behind, so the outcome stays unknown.
-   */
-  private CompletionStage<AuthorizeOutcome> findFailedAttempt(
-      AuthorizationRequest request, String message, RequestRejected ifMissing) {
-    var customer = StripePaymentMethodId.parse(request.paymentMethodId()).customer();
-    return customer.isEmpty()
-        ? done(new OutcomeUnknown(message))
-        : queries
-            .findAttemptOfCustomer(customer, request.bookingId(), request.attempt())
-            .thenApply(lookup -> lookupOutcome(request, lookup, ifMissing));
-  }
-
-  private static AuthorizeOutcome authorizeOutcome(HttpResult result) {
-    return switch (result) {
-      case Inconclusive refused when refused.rateLimited() ->
-          NotSent.retryAfterAbout(RATE_LIMIT_PAUSE);
-      case Inconclusive inconclusive -> new OutcomeUnknown(inconclusive.message());
-      case JsonResponse response when response.isSuccess() -> authorizeOutcome(response.body());
-      case JsonResponse response when response.isDecline() -> response.toDeclined();
-      case JsonResponse response when response.isRejected() -> response.toRejected();
-      case JsonResponse response -> response.toUnknown();
-    };
-  }
-
-  private static AuthorizeOutcome authorizeOutcome(JsonNode intent) {
-    var id = intent.path("id").asText();
-    var status = intent.path("status").asText();
-    return switch (status) {
-      case "requires_capture" -> new Authorized(id);
-      case "requires_action" -> requiresAction(id, PaymentIntentReader.nextActionUri(intent));
-      default -> new OutcomeUnknown("the payment is in state " + status);
-    };
-  }
-
-  private static AuthorizeOutcome requiresAction(String id, Optional<String> nextActionUri) {
-    return nextActionUri
-        .<AuthorizeOutcome>map(uri -> new RequiresAction(id, uri))
-        .orElseGet(() -> new OutcomeUnknown("the payment requires an action but has no page"));
-  }
-
-  private static AuthorizeOutcome lookupOutcome(
-      AuthorizationRequest request, Lookup<Optional<Payment>> lookup, RequestRejected ifMissing) {
-    return switch (lookup) {
-      case LookupFailed<Optional<Payment>>(var message) -> new OutcomeUnknown(message);
-      case Found<Optional<Payment>>(var payment) ->
-          payment
-              .map(found -> isOf(request, found) ? authorizeOutcome(found) : OTHER_ORDER)
-              .orElse(ifMissing);
-    };
-  }
-
-  /** A booking's id does not depend on its event, so the payment may belong to another order. */
-  private static boolean isOf(AuthorizationRequest request, Payment payment) {
-    return payment.bookingName().equals(request.bookingName())
-        && payment.amountMinor() == request.amountMinor()
-        && payment.currency().equals(request.currency());
-  }
-
-  private static AuthorizeOutcome authorizeOutcome(Payment payment) {
-    return switch (payment.state()) {
-      case AUTHORIZED, CAPTURED, REFUNDED -> new Authorized(payment.paymentId());
-      case REQUIRES_ACTION -> requiresAction(payment.paymentId(), payment.nextActionUri());
-      case DECLINED ->
-          new Declined(payment.declineCode().orElse("generic_decline"), "the payment was declined");
-      case VOIDED -> new Declined("payment_voided", "the payment was voided");
-    };
+    return authorizations.authorize(request);
   }
 
   @Override
@@ -328,7 +167,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
                     var amount = StripeCurrency.toStripe(minor, currency);
                     yield amount.isPresent()
                         ? settle.apply(amount.getAsLong())
-                        : done(notChargeable(currency));
+                        : done(StripeAuthorizations.notChargeable(currency));
                   }
                 });
   }
@@ -456,6 +295,11 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
   @Override
   public CompletionStage<Lookup<List<Payment>>> findByBooking(String bookingId) {
     return queries.findByBooking(bookingId);
+  }
+
+  @Override
+  public CompletionStage<Lookup<List<Payment>>> findByBooking(AuthorizationRequest request) {
+    return authorizations.findByBooking(request);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.usher.payment.stripe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.Lookup;
 import dev.usher.payment.PaymentProvider.LookupFailed;
@@ -76,46 +77,28 @@ final class StripeQueries {
   }
 
   CompletionStage<Lookup<List<Payment>>> findByBooking(String bookingId) {
+    return searchIntents(bookingId).thenApply(found -> found.map(reader::toPayments));
+  }
+
+  /** The PaymentIntents of a booking, as a page of search results. */
+  CompletionStage<Lookup<JsonNode>> searchIntents(String bookingId) {
     if (!isSearchable(bookingId)) {
-      return CompletableFuture.completedFuture(new Found<>(List.of()));
+      return CompletableFuture.completedFuture(new Found<>(MissingNode.getInstance()));
     }
-    return search("metadata['booking_id']:'" + bookingId + "'", reader::toPayments);
+    return search("metadata['booking_id']:'" + bookingId + "'", Function.identity());
   }
 
-  /** Finds the payment of one attempt by search. */
-  CompletionStage<Lookup<Optional<Payment>>> findAttempt(String bookingId, int attempt) {
-    if (!isSearchable(bookingId)) {
-      return CompletableFuture.completedFuture(new Found<>(Optional.empty()));
-    }
-    return search(
-        "metadata['booking_id']:'%s' AND metadata['attempt']:'%d'".formatted(bookingId, attempt),
-        body -> reader.toPayments(body).stream().findFirst());
-  }
-
-  /** Finds the payment of one attempt in the list of a customer's payments, which is up to date. */
-  CompletionStage<Lookup<Optional<Payment>>> findAttemptOfCustomer(
-      String customer, String bookingId, int attempt) {
-    return findAttemptOfCustomer(customer, bookingId, attempt, "");
-  }
-
-  private CompletionStage<Lookup<Optional<Payment>>> findAttemptOfCustomer(
-      String customer, String bookingId, int attempt, String startingAfter) {
+  /**
+   * A page of PaymentIntents, newest first. Unlike a search it is up to date.
+   *
+   * @param customer empty for those of the whole account
+   */
+  CompletionStage<Lookup<JsonNode>> listIntents(String customer, String startingAfter) {
     var params = listParams(MAX_PAGE_SIZE, startingAfter);
-    params.put("customer", customer);
-    return query(INTENTS, params, Function.<JsonNode>identity())
-        .thenCompose(
-            page ->
-                switch (page) {
-                  case LookupFailed<JsonNode>(var message) ->
-                      CompletableFuture.completedFuture(new LookupFailed<>(message));
-                  case Found<JsonNode>(var body) -> {
-                    var found = reader.findAttempt(body, bookingId, attempt);
-                    yield found.isPresent() || !body.path("has_more").asBoolean()
-                        ? CompletableFuture.completedFuture(new Found<>(found))
-                        : findAttemptOfCustomer(
-                            customer, bookingId, attempt, PaymentIntentReader.lastId(body));
-                  }
-                });
+    if (!customer.isEmpty()) {
+      params.put("customer", customer);
+    }
+    return query(INTENTS, params, Function.identity());
   }
 
   CompletionStage<Lookup<List<Payment>>> uncapturedAuthorizations(long createdBeforeMs) {
@@ -322,17 +305,6 @@ final class StripeQueries {
       var found = new ArrayList<Payment>();
       list.path("data").forEach(intent -> found.add(toPayment(intent)));
       return List.copyOf(found);
-    }
-
-    Optional<Payment> findAttempt(JsonNode list, String bookingId, int attempt) {
-      for (var intent : list.path("data")) {
-        var metadata = intent.path("metadata");
-        if (metadata.path("booking_id").asText().equals(bookingId)
-            && metadata.path("attempt").asText().equals(Integer.toString(attempt))) {
-          return Optional.of(toPayment(intent));
-        }
-      }
-      return Optional.empty();
     }
 
     static String lastId(JsonNode list) {

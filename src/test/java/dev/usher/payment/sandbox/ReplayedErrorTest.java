@@ -114,14 +114,4 @@ class ReplayedErrorTest {
     assertThat(SandboxFixture.found(fixture.provider.findByBooking("b1"))).isEmpty();
     assertThat(fixture.authorize("b2", 1, method)).isInstanceOf(Authorized.class);
   }
-
-  /** It could only be found by a search, which lags behind. */
-  @Test
-  void theOutcomeOfAnAuthorizationWithoutACustomerStaysUnknown() throws Exception {
-    var method = fixture.nobodysMethod();
-    errorIsKept("authorize");
-    for (int tries = 0; tries < 2; tries++) {
-      assertThat(fixture.authorize("b1", 1, method)).isInstanceOf(OutcomeUnknown.class);
-    }
-  }
 }

@@ -52,7 +52,7 @@ class StripeCurrencyTest {
       long minor = 12 * (long) Math.pow(10, Math.max(0, currency.getDefaultFractionDigits()));
       long amount = stripeAmountOfTwelve(currency);
 
-      assertThat(StripeCurrency.isChargeable(minor, code)).as(code).isEqualTo(amount > 0);
+      assertThat(StripeCurrency.of(code).isPresent()).as(code).isEqualTo(amount > 0);
       if (amount > 0) {
         assertThat(StripeCurrency.toStripe(minor, code)).as(code).hasValue(amount);
         assertThat(StripeCurrency.toMinor(amount, code)).as(code).isEqualTo(minor);
@@ -61,9 +61,30 @@ class StripeCurrencyTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"MGA,1250", "KWD,12345", "IQD,12000", "XAU,12", "EURO,12"})
-  void someAmountsCannotBeCharged(String currency, long minor) {
-    assertThat(StripeCurrency.isChargeable(minor, currency)).isFalse();
+  @CsvSource({
+    "MGA,1250,only multiples of 1 MGA",
+    "KWD,12345,only multiples of 0.010 KWD",
+    "IQD,12000,no payments in IQD",
+    "KPW,12000,no payments in KPW",
+    "DEM,12000,no payments in DEM",
+    "XAU,12,no payments in XAU",
+    "EURO,12,no payments in EURO",
+    "EUR,49,at least 0.50 EUR",
+    "GBP,29,at least 0.30 GBP",
+    "HUF,17499,at least 175.00 HUF",
+    "JPY,49,at least 50 JPY",
+    "EUR,1000000000000,at most 9999999999.99 EUR",
+    "ISK,10000000000,at most 9999999999.00 ISK"
+  })
+  void aPriceThatCannotBeChargedHasACause(String currency, long minor, String cause) {
+    assertThat(StripeCurrency.whyNotChargeable(minor, currency))
+        .contains("the payment provider takes " + cause);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EUR,0", "KPW,0", "EUR,50", "GBP,30", "JPY,50", "TRY,100", "IDR,750000000"})
+  void pricesWithinTheLimitsCanBeCharged(String currency, long minor) {
+    assertThat(StripeCurrency.whyNotChargeable(minor, currency)).isEmpty();
   }
 
   /** Prices in minor units of ISO 4217, a part of them, and what Stripe is to be sent. */

@@ -3,6 +3,9 @@ package dev.usher.payment.stripe;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
@@ -12,6 +15,7 @@ import dev.usher.payment.PaymentProvider.MethodCreated;
 import dev.usher.payment.PaymentProvider.MethodOutcome;
 import dev.usher.payment.PaymentProvider.NotSent;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
+import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.Settled;
@@ -33,6 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** The outcomes of errors, from a server with prepared responses. */
 class StripeFailureTest {
@@ -88,6 +93,7 @@ class StripeFailureTest {
         if (answer.replayed()) {
           exchange.getResponseHeaders().add("Idempotent-Replayed", "true");
         }
+        exchange.getResponseHeaders().add("Request-Id", "req_1");
         exchange.sendResponseHeaders(answer.status(), body.length);
         exchange.getResponseBody().write(body);
       }
@@ -244,13 +250,86 @@ class StripeFailureTest {
     assertThat(authorize()).isInstanceOf(OutcomeUnknown.class);
   }
 
-  @Test
-  void aWrongSecretIsNoDecline() {
-    willAnswer(401, error("invalid_request_error", "api_key_invalid"));
+  @ParameterizedTest
+  @CsvSource({
+    "401,api_key_invalid,api_key_refused",
+    "403,secret_key_required,api_key_refused",
+    "402,testmode_charges_only,testmode_charges_only",
+    "400,amount_too_small,amount_too_small"
+  })
+  void anErrorThatIsNoCardErrorIsRejectedAndLoggedWithItsRequestId(
+      int status, String code, String reported) {
+    var logger = (Logger) LoggerFactory.getLogger(StripeHttpClient.class);
+    var lines = new ListAppender<ILoggingEvent>();
+    lines.start();
+    logger.addAppender(lines);
+    willAnswer(status, error("invalid_request_error", code));
+    willAnswer(status, error("invalid_request_error", code));
+    try {
+      assertThat(((RequestRejected) authorize()).code()).isEqualTo(reported);
+      assertThat(((RequestRejected) createMethod("k")).code()).isEqualTo(reported);
+    } finally {
+      logger.detachAppender(lines);
+    }
 
-    assertThat(authorize())
-        .isEqualTo(
-            new OutcomeUnknown("the payment provider refused with HTTP 401 api_key_invalid"));
+    assertThat(lines.list)
+        .extracting(ILoggingEvent::getFormattedMessage)
+        .contains(
+            "provider-request=POST resource=payment_intents status=%d code=%s request-id=req_1"
+                .formatted(status, code));
+  }
+
+  /** A rejected capture would take the seats from a buyer whose money is reserved. */
+  @Test
+  void aCaptureWithARefusedKeyIsTriedAgain() {
+    willAnswer(403, error("invalid_request_error", "secret_key_required"));
+    willAnswer(200, AUTHORIZED);
+
+    assertThat(capture()).isInstanceOf(OutcomeUnknown.class);
+  }
+
+  @Test
+  void aRejectionDoesNotNameTheCustomerOfACard() {
+    willAnswer(400, "{\"error\":{\"message\":\"pm_1 belongs to cus_Ab1.\"}}");
+
+    assertThat(((RequestRejected) authorize()).message()).isEqualTo("pm_1 belongs to cus_….");
+  }
+
+  private static String otherIntent(String id, long ageSeconds) {
+    return "{\"id\":\"%s\",\"created\":%d}"
+        .formatted(id, System.currentTimeMillis() / 1000 - ageSeconds);
+  }
+
+  private List<Payment> findWithoutACustomer() {
+    return SandboxFixture.found(
+        provider.findByBooking(SandboxFixture.authorization("b1", 1, "pm_1")));
+  }
+
+  @Test
+  void anAccountWithoutSearchFindsAPaymentInItsList() {
+    willAnswer(200, list(true, otherIntent("pi_3", 0)));
+    willAnswer(400, error("invalid_request_error", "search_unavailable"));
+    willAnswer(200, list(true, intent("pi_2", "1")));
+
+    assertThat(findWithoutACustomer()).extracting(Payment::paymentId).containsExactly("pi_2");
+  }
+
+  @Test
+  void theListIsNotReadBeyondTheTimeOfTheFirstRequest() {
+    willAnswer(200, list(true, otherIntent("pi_3", 3_600)));
+    willAnswer(400, error("invalid_request_error", "search_unavailable"));
+
+    assertThat(findWithoutACustomer()).isEmpty();
+    assertThat(paths).hasSize(2);
+  }
+
+  @Test
+  void aBusyAccountThatCanSearchReadsOnePageOfItsList() {
+    willAnswer(200, list(true, otherIntent("pi_3", 0)));
+    willAnswer(200, list(false, intent("pi_2", "1")));
+
+    assertThat(findWithoutACustomer()).hasSize(1);
+    assertThat(List.copyOf(paths).getLast()).startsWith("/v1/payment_intents/search");
   }
 
   @Test
