@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Bookings with the payment sandbox as the provider. */
 class SandboxBookingTest {
   private static final ActorTestKit kit = ActorTestKit.create();
-  private static final String NO_FUNDS = "4000000000009995";
+  private static final String DECLINED_CARD = "4000000000000341";
 
   @TempDir Path dir;
   private SandboxFixture sandbox;
@@ -69,7 +69,7 @@ class SandboxBookingTest {
 
   @Test
   void aCardWithoutFundsLeavesNoSeatCommandAndTheNextOneBooksWithANewRequestId() {
-    var empty = card("ann", NO_FUNDS);
+    var empty = card("ann", DECLINED_CARD);
     var good = card("ann", SandboxFixture.GOOD_CARD);
     int before = fixture.commands().size();
 

@@ -6,7 +6,8 @@ import dev.usher.api.payment.v1.PaymentMethod;
 /** Test cards of the payment sandbox, named after their outcome (docs/payments.md). */
 public enum TestCard {
   OK("4242424242424242"),
-  DECLINED("4000000000000002"),
+  /** Can be saved, and its payments are declined. The next six are declined when they are saved. */
+  DECLINED("4000000000000341"),
   INSUFFICIENT_FUNDS("4000000000009995"),
   LOST("4000000000009987"),
   STOLEN("4000000000009979"),
@@ -14,7 +15,10 @@ public enum TestCard {
   WRONG_CVC("4000000000000127"),
   PROCESSING_ERROR("4000000000000119"),
   THREE_D_SECURE("4000002500003155"),
-  THREE_D_SECURE_DECLINED("4000008400001629");
+  THREE_D_SECURE_DECLINED("4000008400001629"),
+  DISPUTED("4000000000000259"),
+  REFUND_PENDING("4000000000007726"),
+  REFUND_FAILS("4000000000005126");
 
   private static final int EXPIRY_YEAR = 2040;
 

@@ -25,8 +25,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Faults: timeout-before, timeout-after, error-500-once, error-500-kept, slow, down,"
-          + " rate-limit, search-stale, refund-fails, webhook-late, webhook-twice,"
-          + " webhook-reordered. `none` turns all faults off.",
+          + " rate-limit, rate-limit-test-mode, search-stale, refund-fails, refund-pending,"
+          + " webhook-late, webhook-twice, webhook-reordered. `none` turns all faults off.",
     },
     footer = {
       "",

@@ -51,7 +51,7 @@ final class FaultInjector {
         return Optional.of(QUERY);
       }
       return switch (path.substring(path.lastIndexOf('/') + 1)) {
-        case "payment_methods", "customers", "detach" -> Optional.of(PAYMENT_METHOD);
+        case "payment_methods", "customers", "attach", "detach" -> Optional.of(PAYMENT_METHOD);
         case "payment_intents" -> Optional.of(AUTHORIZE);
         case "confirm" -> Optional.of(CONFIRM);
         case "capture" -> Optional.of(CAPTURE);
@@ -61,6 +61,9 @@ final class FaultInjector {
       };
     }
   }
+
+  /** Stripe allows a live account 100 requests a second in all, and 25 to each endpoint. */
+  private static final int LIVE_TOTAL_FACTOR = 4;
 
   private static final int MAX_TIMES = 1_000_000;
   private static final long MAX_MILLIS = 3_600_000;
@@ -106,11 +109,25 @@ final class FaultInjector {
       case ERROR_500_ONCE -> Response.of(StripeApiError.fault(500, name));
       case ERROR_500_KEPT -> fail.apply(StripeApiError.fault(500, name));
       case DOWN -> Response.of(StripeApiError.fault(503, name));
-      case RATE_LIMIT ->
-          rate.allows(operation, perSecond(active.duration()))
-              ? handle.get()
-              : Response.of(StripeApiError.tooManyRequests());
-      case REFUND_FAILS, SEARCH_STALE, WEBHOOK_LATE, WEBHOOK_TWICE, WEBHOOK_REORDERED ->
+      case RATE_LIMIT, RATE_LIMIT_TEST_MODE -> {
+        int perEndpoint = perSecond(active.duration());
+        int total =
+            active.fault() == SandboxFault.RATE_LIMIT
+                ? LIVE_TOTAL_FACTOR * perEndpoint
+                : perEndpoint;
+        yield rate.exceeded(operation, perEndpoint, total)
+            .map(
+                limit ->
+                    Response.of(StripeApiError.tooManyRequests())
+                        .withHeader("Stripe-Rate-Limited-Reason", limit))
+            .orElseGet(handle);
+      }
+      case REFUND_FAILS,
+          REFUND_PENDING,
+          SEARCH_STALE,
+          WEBHOOK_LATE,
+          WEBHOOK_TWICE,
+          WEBHOOK_REORDERED ->
           handle.get();
     };
   }
@@ -126,9 +143,13 @@ final class FaultInjector {
     return (int) Math.max(1, 1_000 / Math.max(1, interval.toMillis()));
   }
 
-  /** Completes when a refund made now is to fail; empty if it is not. */
-  Optional<CompletionStage<Boolean>> refundFailure() {
-    return faults.consume(SandboxFault.REFUND_FAILS).map(fault -> delay.apply(fault.duration()));
+  /** The duration of a fault, if it is active; counts as one occurrence. */
+  Optional<Duration> consume(SandboxFault fault) {
+    return faults.consume(fault).map(ActiveFault::duration);
+  }
+
+  void after(Duration time, Runnable action) {
+    delay.apply(time).thenRun(action);
   }
 
   /** Counts the requests of the current second. Safe for any thread. */
@@ -141,13 +162,25 @@ final class FaultInjector {
       this.nowMs = nowMs;
     }
 
-    synchronized boolean allows(SandboxOperation operation, int perSecond) {
+    boolean allows(SandboxOperation operation, int perSecond) {
+      return exceeded(operation, perSecond, perSecond).isEmpty();
+    }
+
+    /** Stripe's name for the limit that refuses a request; empty if the request was counted. */
+    synchronized Optional<String> exceeded(SandboxOperation operation, int perEndpoint, int total) {
       long now = nowMs.getAsLong() / 1_000;
       if (now != second) {
         second = now;
         counts.clear();
       }
-      return counts.merge(operation, 1, Integer::sum) <= perSecond;
+      if (counts.values().stream().mapToInt(count -> count).sum() >= total) {
+        return Optional.of("global-rate");
+      }
+      if (counts.getOrDefault(operation, 0) >= perEndpoint) {
+        return Optional.of("endpoint-rate");
+      }
+      counts.merge(operation, 1, Integer::sum);
+      return Optional.empty();
     }
   }
 
@@ -237,14 +270,21 @@ final class FaultInjector {
     SLOW("slow", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(2)),
     /** Does not execute the request, and responds with 503. */
     DOWN("down", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
-    /** Responds with 429 above a request rate; the duration is the time per request. */
+    /**
+     * Responds with 429 above Stripe's live limits; the duration is the time per request to one
+     * endpoint.
+     */
     RATE_LIMIT("rate-limit", SandboxFault.UNTIL_CLEARED, Duration.ofMillis(40)),
+    /** The same with the limit of a test key: all endpoints together get what one may have. */
+    RATE_LIMIT_TEST_MODE("rate-limit-test-mode", SandboxFault.UNTIL_CLEARED, Duration.ofMillis(40)),
     /**
      * Searches payments as they were earlier, and responds with 429 above 20 searches per second.
      */
     SEARCH_STALE("search-stale", SandboxFault.UNTIL_CLEARED, LedgerState.MAX_SEARCH_LAG),
     /** Refunds succeed, and fail later, as when the bank has closed the card's account. */
     REFUND_FAILS("refund-fails", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(10)),
+    /** Refunds stay pending, as when the account's balance is too low. */
+    REFUND_PENDING("refund-pending", SandboxFault.UNTIL_CLEARED, Duration.ofMinutes(1)),
     /** Sends events late. */
     WEBHOOK_LATE("webhook-late", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(10)),
     /** Sends every event twice. */
@@ -277,9 +317,16 @@ final class FaultInjector {
             ERROR_500_KEPT,
             SLOW,
             DOWN,
-            RATE_LIMIT ->
+            RATE_LIMIT,
+            RATE_LIMIT_TEST_MODE ->
             true;
-        case SEARCH_STALE, REFUND_FAILS, WEBHOOK_LATE, WEBHOOK_TWICE, WEBHOOK_REORDERED -> false;
+        case SEARCH_STALE,
+            REFUND_FAILS,
+            REFUND_PENDING,
+            WEBHOOK_LATE,
+            WEBHOOK_TWICE,
+            WEBHOOK_REORDERED ->
+            false;
       };
     }
 
@@ -312,6 +359,7 @@ final class FaultInjector {
         return operations.isEmpty()
             ? fault == SandboxFault.DOWN
                 || fault == SandboxFault.RATE_LIMIT
+                || fault == SandboxFault.RATE_LIMIT_TEST_MODE
                 || operation != SandboxOperation.QUERY
             : operations.contains(operation);
       }

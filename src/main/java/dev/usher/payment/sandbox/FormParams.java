@@ -3,10 +3,13 @@ package dev.usher.payment.sandbox;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * Form or query parameters, at most 200. Has no {@code toString}: they may contain a card number.
@@ -98,10 +101,68 @@ final class FormParams {
     return found;
   }
 
-  /** Whether {@code expand[]} or {@code expand[0]} contains the path. */
-  boolean expands(String path) {
+  Set<String> names() {
+    return Collections.unmodifiableSet(values.keySet());
+  }
+
+  /** The values of {@code name[]}, or of {@code name[0]}, {@code name[1]} … */
+  List<String> list(String name) {
     return values.entrySet().stream()
-        .anyMatch(e -> e.getKey().startsWith("expand[") && e.getValue().contains(path));
+        .filter(e -> e.getKey().startsWith(name + "["))
+        .flatMap(e -> e.getValue().stream())
+        .toList();
+  }
+
+  String requireOneOf(String name, String... allowed) {
+    var value = require(name);
+    if (!List.of(allowed).contains(value)) {
+      throw StripeApiError.parameter(name, "Must be one of " + String.join(", ", allowed) + ".")
+          .toException();
+    }
+    return value;
+  }
+
+  /** Empty if the parameter is missing. */
+  Optional<String> findOneOf(String name, String... allowed) {
+    return find(name).map(text -> requireOneOf(name, allowed));
+  }
+
+  /**
+   * Those of the named parameters that are present.
+   *
+   * @param maxLengths by name
+   */
+  Map<String, String> texts(Map<String, Integer> maxLengths) {
+    var found = new TreeMap<String, String>();
+    maxLengths.forEach(
+        (name, max) -> {
+          var text = find(name).orElse("");
+          if (text.length() > max) {
+            throw StripeApiError.parameter(name, "At most " + max + " characters.").toException();
+          }
+          if (!text.isEmpty()) {
+            found.put(name, text);
+          }
+        });
+    return found;
+  }
+
+  /** Tests milliseconds since 1970 against {@code created} and {@code created[gte]} and so on. */
+  LongPredicate created() {
+    long from =
+        Math.max(
+            seconds("created", 0),
+            Math.max(seconds("created[gte]", 0), seconds("created[gt]", -1) + 1));
+    long never = Long.MAX_VALUE;
+    long to =
+        Math.min(
+            seconds("created", never),
+            Math.min(seconds("created[lte]", never), seconds("created[lt]", never) - 1));
+    return timeMs -> timeMs / 1000 >= from && timeMs / 1000 <= to;
+  }
+
+  private long seconds(String name, long ifMissing) {
+    return findNumber(name, 0, Long.MAX_VALUE / 1000).orElse(ifMissing);
   }
 
   /** A text form of all parameters that is equal only for equal parameters. */

@@ -1,6 +1,7 @@
 package dev.usher.payment.sandbox;
 
 import static dev.usher.payment.sandbox.SandboxApi.CUSTOMERS;
+import static dev.usher.payment.sandbox.SandboxApi.DISPUTES;
 import static dev.usher.payment.sandbox.SandboxApi.INTENTS;
 import static dev.usher.payment.sandbox.SandboxApi.METHODS;
 import static dev.usher.payment.sandbox.SandboxApi.REFUNDS;
@@ -49,9 +50,10 @@ final class GetRequestHandler {
       case INTENTS -> Optional.of(listIntents(params));
       case INTENTS + "/search" -> Optional.of(searchIntents(params));
       case REFUNDS -> Optional.of(listRefunds(params));
+      case DISPUTES -> Optional.of(listDisputes(params));
       default ->
           retrieve(path)
-              .map(object -> json.write(object, params.expands("latest_charge")))
+              .map(object -> json.write(object, params.list("expand")))
               .map(body -> Response.json(200, body.toString()));
     };
   }
@@ -62,6 +64,7 @@ final class GetRequestHandler {
     return switch (path.substring(0, slash)) {
       case INTENTS -> Optional.of(require(LedgerState::intent, "payment_intent", id, "intent"));
       case REFUNDS -> Optional.of(require(LedgerState::refund, "refund", id, "refund"));
+      case DISPUTES -> Optional.of(require(LedgerState::dispute, "dispute", id, "dispute"));
       case METHODS ->
           Optional.of(require(LedgerState::method, "PaymentMethod", id, "payment_method"));
       case CUSTOMERS -> Optional.of(require(LedgerState::customer, "customer", id, "customer"));
@@ -79,6 +82,7 @@ final class GetRequestHandler {
   private Response listIntents(FormParams params) {
     var after = params.find("starting_after").orElse("");
     var customer = params.find("customer");
+    var created = params.created();
     return page(
         INTENTS,
         params,
@@ -89,6 +93,7 @@ final class GetRequestHandler {
           return state
               .newestFirst(after)
               .orElseThrow(() -> noSuch("payment_intent", after, "starting_after"))
+              .filter(intent -> created.test(intent.createdMs()))
               .filter(intent -> customer.isEmpty() || customer.get().equals(intent.customerId()));
         });
   }
@@ -107,11 +112,8 @@ final class GetRequestHandler {
   }
 
   private Response listRefunds(FormParams params) {
-    boolean ofOnePayment =
-        params.find("payment_intent").isPresent() || params.find("charge").isPresent();
-    var intentId = ofOnePayment ? PostRequestHandler.intentIdOfRefund(params) : "";
     var after = params.find("starting_after").orElse("");
-    long sinceMs = 1000 * params.findNumber("created[gte]", 0, Integer.MAX_VALUE).orElse(0L);
+    var created = params.created();
     return page(
         REFUNDS,
         params,
@@ -119,9 +121,36 @@ final class GetRequestHandler {
           if (!after.isEmpty() && state.refund(after).isEmpty()) {
             throw noSuch("refund", after, "starting_after");
           }
-          var refunds = ofOnePayment ? state.refundsOf(intentId) : state.refunds();
-          return after(after, refunds.filter(refund -> refund.createdMs() >= sinceMs));
+          return after(after, intentId(params).map(state::refundsOf).orElseGet(state::refunds))
+              .filter(refund -> created.test(refund.createdMs()));
         });
+  }
+
+  private Response listDisputes(FormParams params) {
+    var after = params.find("starting_after").orElse("");
+    var created = params.created();
+    return page(
+        DISPUTES,
+        params,
+        state -> {
+          if (!after.isEmpty() && state.dispute(after).isEmpty()) {
+            throw noSuch("dispute", after, "starting_after");
+          }
+          return after(
+                  after,
+                  intentId(params)
+                      .map(id -> state.disputeOf(id).stream())
+                      .orElseGet(state::disputes))
+              .filter(dispute -> created.test(dispute.createdMs()));
+        });
+  }
+
+  /** The payment to which a list is restricted. */
+  private static Optional<String> intentId(FormParams params) {
+    return params
+        .find("payment_intent")
+        .or(() -> params.find("charge"))
+        .map(id -> RefundsAndDisputes.intentId(params));
   }
 
   /** The objects that follow the one with this id; all if the id is empty. */
@@ -135,9 +164,7 @@ final class GetRequestHandler {
     List<T> found = ledger.read(state -> query.apply(state).limit(limit + 1).toList());
     var shown = found.stream().limit(limit).toList();
     return Response.json(
-        200,
-        json.page(url, shown, found.size() > limit, params.expands("data.latest_charge"))
-            .toString());
+        200, json.page(url, shown, found.size() > limit, params.list("expand")).toString());
   }
 
   private static ApiException noSuch(String kind, String id, String param) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = LedgerObject.Customer.class, name = "customer"),
   @JsonSubTypes.Type(value = LedgerObject.PaymentIntent.class, name = "payment_intent"),
   @JsonSubTypes.Type(value = LedgerObject.Refund.class, name = "refund"),
+  @JsonSubTypes.Type(value = LedgerObject.Dispute.class, name = "dispute"),
   @JsonSubTypes.Type(value = LedgerObject.WebhookEvent.class, name = "event"),
   @JsonSubTypes.Type(value = LedgerObject.EventDelivered.class, name = "event_delivered")
 })
@@ -47,14 +48,25 @@ sealed interface LedgerObject {
       return with(null, true);
     }
 
+    /** After a payment with {@code setup_future_usage}; without a customer it can get one later. */
+    StoredPaymentMethod keptFor(@Nullable String customer) {
+      return with(customer, false);
+    }
+
     private StoredPaymentMethod with(@Nullable String customer, boolean nowUsed) {
       return new StoredPaymentMethod(
           id, createdMs, brand, last4, expMonth, expYear, outcome, customer, nowUsed);
     }
   }
 
-  /** A payment method that is attached to a customer can be used more than once. */
-  record Customer(String id, long createdMs, Map<String, String> metadata) implements LedgerObject {
+  /**
+   * A payment method that is attached to a customer can be used more than once.
+   *
+   * @param texts fields such as {@code email}, by Stripe's names
+   */
+  record Customer(
+      String id, long createdMs, Map<String, String> metadata, @Nullable Map<String, String> texts)
+      implements LedgerObject {
     public Customer {
       metadata = Map.copyOf(metadata);
     }
@@ -67,6 +79,8 @@ sealed interface LedgerObject {
    * @param lastError why the last attempt failed
    * @param automaticCapture whether it is captured as soon as it is authorized
    * @param returnUrl where the buyer is sent after the authentication
+   * @param texts fields such as {@code description}, by Stripe's names
+   * @param futureUsage {@code setup_future_usage}: the card is kept if the payment succeeds
    */
   record PaymentIntent(
       String id,
@@ -81,40 +95,47 @@ sealed interface LedgerObject {
       long refundedMinor,
       @Nullable StripeApiError lastError,
       boolean automaticCapture,
-      @Nullable String returnUrl)
+      @Nullable String returnUrl,
+      @Nullable Map<String, String> texts,
+      @Nullable String futureUsage,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean disputed)
       implements LedgerObject {
     public PaymentIntent {
       metadata = Map.copyOf(metadata);
     }
 
-    PaymentIntent with(String method, @Nullable String newReturnUrl) {
-      return with(status, method, capturedMinor, refundedMinor, lastError, newReturnUrl);
+    PaymentIntent confirmed(String method, @Nullable String newReturnUrl, @Nullable String usage) {
+      return with(method, newReturnUrl, usage, disputed);
+    }
+
+    PaymentIntent withDispute() {
+      return with(methodId, returnUrl, futureUsage, true);
     }
 
     PaymentIntent requiresAction() {
-      return with(PaymentIntentStatus.REQUIRES_ACTION, methodId, 0, 0, null, returnUrl);
+      return with(PaymentIntentStatus.REQUIRES_ACTION, 0, 0, null);
     }
 
     PaymentIntent authorized() {
       return automaticCapture
           ? captured(amountMinor)
-          : with(PaymentIntentStatus.REQUIRES_CAPTURE, methodId, 0, 0, null, returnUrl);
+          : with(PaymentIntentStatus.REQUIRES_CAPTURE, 0, 0, null);
     }
 
     PaymentIntent failed(StripeApiError error) {
-      return with(PaymentIntentStatus.REQUIRES_PAYMENT_METHOD, methodId, 0, 0, error, returnUrl);
+      return with(PaymentIntentStatus.REQUIRES_PAYMENT_METHOD, 0, 0, error);
     }
 
     PaymentIntent captured(long minor) {
-      return with(PaymentIntentStatus.SUCCEEDED, methodId, minor, 0, null, returnUrl);
+      return with(PaymentIntentStatus.SUCCEEDED, minor, 0, null);
     }
 
     PaymentIntent canceled() {
-      return with(PaymentIntentStatus.CANCELED, methodId, 0, 0, lastError, returnUrl);
+      return with(PaymentIntentStatus.CANCELED, 0, 0, lastError);
     }
 
     PaymentIntent refunded(long minor) {
-      return with(status, methodId, capturedMinor, refundedMinor + minor, lastError, returnUrl);
+      return with(status, capturedMinor, refundedMinor + minor, lastError);
     }
 
     String metadata(String key) {
@@ -123,25 +144,47 @@ sealed interface LedgerObject {
 
     private PaymentIntent with(
         PaymentIntentStatus newStatus,
-        @Nullable String method,
         long captured,
         long refunded,
-        @Nullable StripeApiError error,
-        @Nullable String newReturnUrl) {
+        @Nullable StripeApiError error) {
       return new PaymentIntent(
           id,
           createdMs,
           newStatus,
           amountMinor,
           currency,
-          method,
+          methodId,
           customerId,
           metadata,
           captured,
           refunded,
           error,
           automaticCapture,
-          newReturnUrl);
+          returnUrl,
+          texts,
+          futureUsage,
+          disputed);
+    }
+
+    private PaymentIntent with(
+        @Nullable String method, @Nullable String url, @Nullable String usage, boolean isDisputed) {
+      return new PaymentIntent(
+          id,
+          createdMs,
+          status,
+          amountMinor,
+          currency,
+          method,
+          customerId,
+          metadata,
+          capturedMinor,
+          refundedMinor,
+          lastError,
+          automaticCapture,
+          url,
+          texts,
+          usage,
+          isDisputed);
     }
   }
 
@@ -149,6 +192,7 @@ sealed interface LedgerObject {
    * Money given back.
    *
    * @param failed whether the bank returned it
+   * @param pending whether it has neither succeeded nor failed yet
    */
   record Refund(
       String id,
@@ -157,14 +201,40 @@ sealed interface LedgerObject {
       long amountMinor,
       String currency,
       Map<String, String> metadata,
-      boolean failed)
+      boolean failed,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending)
       implements LedgerObject {
     public Refund {
       metadata = Map.copyOf(metadata);
     }
 
-    Refund returned() {
-      return new Refund(id, createdMs, intentId, amountMinor, currency, metadata, true);
+    Refund finished(boolean fails) {
+      return new Refund(id, createdMs, intentId, amountMinor, currency, metadata, fails, false);
+    }
+  }
+
+  /** The buyer has asked their bank for the money. A payment has at most one. */
+  record Dispute(
+      String id,
+      long createdMs,
+      String intentId,
+      long amountMinor,
+      String currency,
+      DisputeStatus status)
+      implements LedgerObject {
+    Dispute with(DisputeStatus newStatus) {
+      return new Dispute(id, createdMs, intentId, amountMinor, currency, newStatus);
+    }
+  }
+
+  enum DisputeStatus {
+    NEEDS_RESPONSE,
+    UNDER_REVIEW,
+    WON,
+    LOST;
+
+    boolean isClosed() {
+      return this == WON || this == LOST;
     }
   }
 
@@ -172,10 +242,16 @@ sealed interface LedgerObject {
    * An event for the webhook endpoints.
    *
    * @param intent its state at the time of the event
-   * @param refund the failed refund, if the event reports one
+   * @param refund if the event is about one
+   * @param dispute if the event is about one
    */
   record WebhookEvent(
-      String id, long createdMs, String type, PaymentIntent intent, @Nullable Refund refund)
+      String id,
+      long createdMs,
+      String type,
+      PaymentIntent intent,
+      @Nullable Refund refund,
+      @Nullable Dispute dispute)
       implements LedgerObject {}
 
   /** An endpoint accepted an event, or the event expired. */

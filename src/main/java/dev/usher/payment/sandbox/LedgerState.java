@@ -1,6 +1,7 @@
 package dev.usher.payment.sandbox;
 
 import dev.usher.payment.sandbox.LedgerObject.Customer;
+import dev.usher.payment.sandbox.LedgerObject.Dispute;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
@@ -60,6 +61,8 @@ final class LedgerState {
   private final Set<Integer> authorized = new LinkedHashSet<>();
   private final SequencedMap<String, Refund> refunds = new LinkedHashMap<>();
   private final Map<String, List<String>> refundIdsByIntent = new HashMap<>();
+  private final SequencedMap<String, Dispute> disputes = new LinkedHashMap<>();
+  private final Map<String, String> disputeIdByIntent = new HashMap<>();
   private final WebhookOutbox outbox;
   private final LinkedHashMap<String, LedgerEntry> keys = new LinkedHashMap<>();
 
@@ -79,6 +82,10 @@ final class LedgerState {
         case Customer customer -> customers.put(customer.id(), customer);
         case PaymentIntent intent -> put(intent, entry.atMs());
         case Refund refund -> put(refund);
+        case Dispute dispute -> {
+          disputes.put(dispute.id(), dispute);
+          disputeIdByIntent.put(dispute.intentId(), dispute.id());
+        }
         case WebhookEvent event -> outbox.put(event);
         case EventDelivered delivery -> outbox.delivered(delivery);
       }
@@ -168,6 +175,19 @@ final class LedgerState {
         .flatMap(id -> refund(id).stream());
   }
 
+  Optional<Dispute> dispute(String id) {
+    return Optional.ofNullable(disputes.get(id));
+  }
+
+  Optional<Dispute> disputeOf(String intentId) {
+    return Optional.ofNullable(disputeIdByIntent.get(intentId)).map(disputes::get);
+  }
+
+  /** Newest first. */
+  Stream<Dispute> disputes() {
+    return disputes.reversed().values().stream();
+  }
+
   WebhookOutbox outbox() {
     return outbox;
   }
@@ -181,6 +201,7 @@ final class LedgerState {
                 customers.values().stream(),
                 intents.stream(),
                 refunds.values().stream(),
+                disputes.values().stream(),
                 outbox.objects())
             .flatMap(each -> each)
             .map(object -> new LedgerEntry(0, null, null, List.of(object), null, false));

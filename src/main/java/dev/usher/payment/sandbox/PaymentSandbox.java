@@ -98,12 +98,11 @@ public final class PaymentSandbox implements AutoCloseable {
     Function<String, String> newId = prefix -> newId(prefix, random);
     var faults = new FaultInjector.ActiveFaults();
     var pageUrl = "http://" + settings.host() + ":" + port + ThreeDSecurePage.PATH;
-    var json = new StripeJsonWriter(id -> pageUrl + id);
+    var json = new StripeJsonWriter(id -> pageUrl + id, ledger);
     var api =
         new SandboxApi(
             ledger,
-            new PostRequestHandler(newId),
-            new WebhookOutbox.WebhookEvents(newId),
+            newId,
             new FaultInjector(faults, delay, clock::millis),
             new GetRequestHandler(ledger, json, faults, clock::millis),
             json,

@@ -3,14 +3,14 @@ package dev.usher.payment.sandbox;
 import dev.usher.payment.sandbox.LedgerObject.Customer;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
-import dev.usher.payment.sandbox.LedgerObject.Refund;
 import dev.usher.payment.sandbox.LedgerObject.StoredPaymentMethod;
-import dev.usher.payment.stripe.StripeCurrency;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,12 @@ final class PostRequestHandler {
   /** Payments, cards, customers and refunds in one ledger; they take about 800 MB of memory. */
   static final int MAX_OBJECTS = 400_000;
 
-  private static final long MAX_AMOUNT = 99_999_999;
+  /** Texts that are kept and returned, with their maximum lengths. */
+  private static final Map<String, Integer> PAYMENT_TEXTS =
+      Map.of("description", 1_000, "receipt_email", 800, "statement_descriptor_suffix", 22);
+
+  private static final Map<String, Integer> CUSTOMER_TEXTS =
+      Map.of("description", 350, "email", 512, "name", 256);
 
   /**
    * The ledger changes and the response for a request. A declined card has both new objects and an
@@ -58,6 +63,13 @@ final class PostRequestHandler {
     if (!params.require("type").equals("card")) {
       throw StripeApiError.parameter("type", "The sandbox supports only card.").toException();
     }
+    var token = params.find("card[token]").orElse(null);
+    if (token != null) {
+      return TestCards.number("tok_", token)
+          .map(card -> Decision.accept(testMethod(card, nowMs)))
+          .orElseThrow(
+              () -> StripeApiError.parameter("card[token]", "No such token.").toException());
+    }
     var number = params.require("card[number]").replace(" ", "").replace("-", "");
     if (!number.matches("[0-9]{12,19}") || !TestCards.hasValidCheckDigit(number)) {
       return Decision.refuse(
@@ -78,19 +90,7 @@ final class PostRequestHandler {
               "invalid_cvc", null, "Your card's security code is invalid.", "card[cvc]"));
     }
     return TestCards.outcome(number)
-        .map(
-            outcome ->
-                Decision.accept(
-                    new StoredPaymentMethod(
-                        newId.apply("pm_"),
-                        nowMs,
-                        TestCards.brand(number),
-                        number.substring(number.length() - 4),
-                        month,
-                        year,
-                        outcome,
-                        null,
-                        false)))
+        .map(outcome -> Decision.accept(newMethod(number, YearMonth.of(year, month), nowMs)))
         .orElseGet(
             () ->
                 Decision.refuse(
@@ -99,6 +99,56 @@ final class PostRequestHandler {
                         "test_mode_live_card",
                         "Your card was declined: the sandbox accepts only Stripe's test cards.",
                         "card[number]")));
+  }
+
+  private StoredPaymentMethod newMethod(String number, YearMonth expiry, long nowMs) {
+    return new StoredPaymentMethod(
+        newId.apply("pm_"),
+        nowMs,
+        TestCards.brand(number),
+        number.substring(number.length() - 4),
+        expiry.getMonthValue(),
+        expiry.getYear(),
+        TestCards.outcome(number).orElseThrow(),
+        null,
+        false);
+  }
+
+  private StoredPaymentMethod testMethod(String number, long nowMs) {
+    return newMethod(
+        number,
+        YearMonth.from(Instant.ofEpochMilli(nowMs).atOffset(ZoneOffset.UTC)).plusYears(1),
+        nowMs);
+  }
+
+  /** Each use of an id such as {@code pm_card_visa} makes a new payment method. */
+  Optional<StoredPaymentMethod> testMethod(LedgerState ledger, String id, long nowMs) {
+    var number = TestCards.number("pm_card_", id);
+    number.ifPresent(card -> requireCapacity(ledger));
+    return number.map(card -> testMethod(card, nowMs));
+  }
+
+  /** {@code POST /v1/payment_methods/{id}/attach}. */
+  Decision attach(LedgerState ledger, String id, FormParams params, long nowMs) {
+    var customerId = params.require("customer");
+    requireCustomer(ledger, customerId);
+    var method = testMethod(ledger, id, nowMs).orElseGet(() -> requireMethod(ledger, 404, id));
+    return customerId.equals(method.customerId())
+        ? Decision.accept(method)
+        : attachError(method)
+            .map(Decision::refuse)
+            .orElseGet(() -> Decision.accept(method.attached(customerId)));
+  }
+
+  private static Optional<StripeApiError> attachError(StoredPaymentMethod method) {
+    if (method.used()) {
+      return Optional.of(StripeApiError.methodAlreadyUsed());
+    }
+    return method.customerId() == null
+        ? method.outcome().attachError()
+        : Optional.of(
+            StripeApiError.methodState(
+                "The payment method has already been attached to a customer."));
   }
 
   /** {@code POST /v1/payment_methods/{id}/detach}; cannot be undone. */
@@ -114,27 +164,25 @@ final class PostRequestHandler {
   /** {@code POST /v1/customers}, optionally with a payment method to attach. */
   Decision createCustomer(LedgerState ledger, FormParams params, long nowMs) {
     requireCapacity(ledger);
-    var customer = new Customer(newId.apply("cus_"), nowMs, params.metadata());
+    var customer =
+        new Customer(newId.apply("cus_"), nowMs, params.metadata(), params.texts(CUSTOMER_TEXTS));
     var methodId = params.find("payment_method").orElse(null);
     if (methodId == null) {
       return Decision.accept(customer);
     }
-    var method = requireMethod(ledger, 400, methodId);
-    if (method.used()) {
-      return Decision.refuse(StripeApiError.methodAlreadyUsed());
-    }
-    return method.customerId() == null
-        ? Decision.accept(customer, method.attached(customer.id()))
-        : Decision.refuse(
-            StripeApiError.methodState(
-                "The payment method has already been attached to a customer."));
+    var method =
+        testMethod(ledger, methodId, nowMs).orElseGet(() -> requireMethod(ledger, 400, methodId));
+    return attachError(method)
+        .map(Decision::refuse)
+        .orElseGet(() -> Decision.accept(customer, method.attached(customer.id())));
   }
 
   /** {@code POST /v1/payment_intents}; with {@code confirm=true} also the payment. */
   Decision createIntent(LedgerState ledger, FormParams params, long nowMs) {
     requireCapacity(ledger);
     var currency = params.require("currency").toLowerCase(Locale.ROOT);
-    long amount = requireAmount(params, "amount", currency);
+    long amount = StripeRules.requireChargeable(params, currency);
+    requireCards(params);
     boolean automaticCapture =
         switch (params.find("capture_method").orElse("automatic")) {
           case "manual" -> false;
@@ -144,14 +192,13 @@ final class PostRequestHandler {
                       "capture_method", "Must be automatic, automatic_async or manual.")
                   .toException();
         };
-    var methodId = params.find("payment_method").orElse(null);
     var customerId = params.find("customer").orElse(null);
-    if (customerId != null && ledger.customer(customerId).isEmpty()) {
-      throw StripeApiError.missing(400, "customer", customerId, "customer").toException();
+    if (customerId != null) {
+      requireCustomer(ledger, customerId);
     }
-    if (methodId != null) {
-      requireUsableMethod(ledger, methodId, customerId);
-    }
+    var method =
+        params.find("payment_method").map(id -> requireUsableMethod(ledger, id, customerId, nowMs));
+    var methodId = method.map(StoredPaymentMethod::id).orElse(null);
     var intent =
         new PaymentIntent(
             newId.apply("pi_"),
@@ -168,44 +215,85 @@ final class PostRequestHandler {
             0,
             null,
             automaticCapture,
-            params.find("return_url").orElse(null));
-    return params.isTrue("confirm") ? pay(ledger, intent, params) : Decision.accept(intent);
+            params.find("return_url").orElse(null),
+            params.texts(PAYMENT_TEXTS),
+            futureUsage(params).orElse(null),
+            false);
+    if (params.isTrue("confirm")) {
+      return pay(intent, method.orElseThrow(PostRequestHandler::missingMethod), params);
+    }
+    return method.map(card -> Decision.accept(intent, card)).orElse(Decision.accept(intent));
+  }
+
+  private static void requireCards(FormParams params) {
+    for (var name : List.of("allowed_payment_method_types", "payment_method_types")) {
+      var types = params.list(name);
+      if (!types.isEmpty() && !types.contains("card")) {
+        throw StripeApiError.parameter(name, "The sandbox supports only card.").toException();
+      }
+    }
+  }
+
+  private static Optional<String> futureUsage(FormParams params) {
+    return params.findOneOf("setup_future_usage", "on_session", "off_session");
+  }
+
+  private static StripeApiError.ApiException missingMethod() {
+    return StripeApiError.state(
+            "payment_intent_unexpected_state",
+            "You cannot confirm this PaymentIntent because it's missing a payment method.")
+        .toException();
   }
 
   /** {@code POST /v1/payment_intents/{id}/confirm}, optionally with another payment method. */
-  Decision confirm(LedgerState ledger, String id, FormParams params) {
+  Decision confirm(LedgerState ledger, String id, FormParams params, long nowMs) {
+    requireCards(params);
     var intent = requireIntent(ledger, id);
     return switch (intent.status()) {
       case REQUIRES_PAYMENT_METHOD, REQUIRES_CONFIRMATION, REQUIRES_ACTION ->
-          pay(ledger, intent, params);
+          pay(intent, methodToConfirm(ledger, intent, params, nowMs), params);
       case REQUIRES_CAPTURE, SUCCEEDED, CANCELED ->
           Decision.refuse(unexpectedState(intent, "confirmed"));
     };
   }
 
-  private static Decision pay(LedgerState ledger, PaymentIntent intent, FormParams params) {
+  private StoredPaymentMethod methodToConfirm(
+      LedgerState ledger, PaymentIntent intent, FormParams params, long nowMs) {
     // Stripe removes the payment method from an intent that was declined.
     var previous = intent.lastError() == null ? intent.methodId() : null;
     var methodId = params.find("payment_method").orElse(previous);
     if (methodId == null) {
-      throw StripeApiError.state(
-              "payment_intent_unexpected_state",
-              "You cannot confirm this PaymentIntent because it's missing a payment method.")
-          .toException();
+      throw missingMethod();
     }
-    boolean samePayment =
-        intent.status() == PaymentIntentStatus.REQUIRES_ACTION
-            && methodId.equals(intent.methodId());
-    var method =
-        samePayment
-            ? requireMethod(ledger, 400, methodId)
-            : requireUsableMethod(ledger, methodId, intent.customerId());
-    var confirmed = intent.with(methodId, params.find("return_url").orElse(intent.returnUrl()));
-    var decision = pay(confirmed, method.outcome(), params.isTrue("error_on_requires_action"));
-    // A payment method without a customer can be used once.
-    return method.customerId() == null
-        ? new Decision(List.of(decision.objects().getFirst(), method.detached()), decision.error())
-        : decision;
+    return intent.status() == PaymentIntentStatus.REQUIRES_ACTION
+            && methodId.equals(intent.methodId())
+        ? requireMethod(ledger, 400, methodId)
+        : requireUsableMethod(ledger, methodId, intent.customerId(), nowMs);
+  }
+
+  private static Decision pay(PaymentIntent intent, StoredPaymentMethod method, FormParams params) {
+    var confirmed =
+        intent.confirmed(
+            method.id(),
+            params.find("return_url").orElse(intent.returnUrl()),
+            futureUsage(params).orElse(intent.futureUsage()));
+    return withCard(
+        pay(confirmed, method.outcome(), params.isTrue("error_on_requires_action")), method);
+  }
+
+  /** A card without a customer can be used once, unless its payment succeeds and keeps it. */
+  private static Decision withCard(Decision decision, StoredPaymentMethod method) {
+    if (method.customerId() != null) {
+      return decision;
+    }
+    var intent = (PaymentIntent) decision.objects().getFirst();
+    boolean isKept =
+        intent.futureUsage() != null
+            && (intent.status() == PaymentIntentStatus.REQUIRES_CAPTURE
+                || intent.status() == PaymentIntentStatus.SUCCEEDED);
+    return new Decision(
+        List.of(intent, isKept ? method.keptFor(intent.customerId()) : method.detached()),
+        decision.error());
   }
 
   private static Decision pay(
@@ -235,11 +323,12 @@ final class PostRequestHandler {
     if (!approved) {
       return Decision.accept(intent.failed(StripeApiError.authenticationFailed()));
     }
-    return requireMethod(ledger, 400, methodId)
+    var method = requireMethod(ledger, 400, methodId);
+    return method
         .outcome()
         .declineError()
         .map(error -> Decision.accept(intent.failed(error)))
-        .orElseGet(() -> Decision.accept(intent.authorized()));
+        .orElseGet(() -> withCard(Decision.accept(intent.authorized()), method));
   }
 
   /** {@code POST /v1/payment_intents/{id}/capture}; the rest of the amount is released. */
@@ -250,7 +339,7 @@ final class PostRequestHandler {
     }
     long amount =
         params.find("amount_to_capture").isPresent()
-            ? requireAmount(params, "amount_to_capture", intent.currency())
+            ? StripeRules.requireAmount(params, "amount_to_capture", intent.currency())
             : intent.amountMinor();
     return amount <= intent.amountMinor()
         ? Decision.accept(intent.captured(amount))
@@ -270,80 +359,13 @@ final class PostRequestHandler {
     };
   }
 
-  /** {@code POST /v1/refunds}; without an amount, refunds the remaining amount. */
-  Decision refund(LedgerState ledger, FormParams params, long nowMs) {
-    requireCapacity(ledger);
-    var id = intentIdOfRefund(params);
-    var metadata = params.metadata();
-    var intent =
-        ledger
-            .intent(id)
-            .orElseThrow(
-                () ->
-                    StripeApiError.missing(400, "payment_intent", id, "payment_intent")
-                        .toException());
-    if (intent.status() != PaymentIntentStatus.SUCCEEDED) {
-      return Decision.refuse(unexpectedState(intent, "refunded"));
+  private static void requireCustomer(LedgerState ledger, String id) {
+    if (ledger.customer(id).isEmpty()) {
+      throw StripeApiError.missing(400, "customer", id, "customer").toException();
     }
-    long refundable = intent.capturedMinor() - intent.refundedMinor();
-    long amount =
-        params.find("amount").isPresent()
-            ? requireAmount(params, "amount", intent.currency())
-            : refundable;
-    if (refundable == 0) {
-      return Decision.refuse(
-          StripeApiError.state(
-              "charge_already_refunded", "The payment has already been refunded."));
-    }
-    if (amount > refundable) {
-      return Decision.refuse(
-          StripeApiError.state(
-              "amount_too_large", "The refund is greater than the unrefunded amount."));
-    }
-    var refund =
-        new Refund(newId.apply("re_"), nowMs, id, amount, intent.currency(), metadata, false);
-    return Decision.accept(refund, intent.refunded(amount));
   }
 
-  /** The buyer's bank returns the latest refund of a payment. */
-  Decision failRefund(LedgerState ledger, FormParams params) {
-    var id = intentIdOfRefund(params);
-    var refund =
-        ledger
-            .refundsOf(id)
-            .filter(each -> !each.failed())
-            .findFirst()
-            .orElseThrow(
-                () -> StripeApiError.missing(400, "refund", id, "payment_intent").toException())
-            .returned();
-    return Decision.accept(refund, requireIntent(ledger, id).refunded(-refund.amountMinor()));
-  }
-
-  /** An amount in Stripe's units, which are not always those of ISO 4217. */
-  private static long requireAmount(FormParams params, String name, String currency) {
-    var rules =
-        StripeCurrency.of(currency)
-            .orElseThrow(
-                () -> StripeApiError.parameter("currency", "Invalid currency.").toException());
-    long amount = params.requireNumber(name, 1, MAX_AMOUNT);
-    if (amount % rules.step() != 0) {
-      throw StripeApiError.parameter(
-              name, "Must be a multiple of " + rules.step() + " in this currency.")
-          .toException();
-    }
-    return amount;
-  }
-
-  /** A refund names its payment intent or its charge. */
-  static String intentIdOfRefund(FormParams params) {
-    return params
-        .find("charge")
-        .filter(charge -> charge.startsWith("ch_"))
-        .map(charge -> "pi_" + charge.substring("ch_".length()))
-        .orElseGet(() -> params.require("payment_intent"));
-  }
-
-  private static void requireCapacity(LedgerState ledger) {
+  static void requireCapacity(LedgerState ledger) {
     if (ledger.size() >= MAX_OBJECTS) {
       throw StripeApiError.api(
               507,
@@ -373,9 +395,9 @@ final class PostRequestHandler {
   }
 
   /** A payment method with which this customer may start a payment. */
-  private static StoredPaymentMethod requireUsableMethod(
-      LedgerState ledger, String id, @Nullable String customerId) {
-    var method = requireMethod(ledger, 400, id);
+  private StoredPaymentMethod requireUsableMethod(
+      LedgerState ledger, String id, @Nullable String customerId, long nowMs) {
+    var method = testMethod(ledger, id, nowMs).orElseGet(() -> requireMethod(ledger, 400, id));
     if (method.used()) {
       throw StripeApiError.methodAlreadyUsed().toException();
     }
@@ -390,7 +412,7 @@ final class PostRequestHandler {
     return method;
   }
 
-  private static StripeApiError unexpectedState(PaymentIntent intent, String action) {
+  static StripeApiError unexpectedState(PaymentIntent intent, String action) {
     return StripeApiError.state(
         "payment_intent_unexpected_state",
         "This PaymentIntent could not be "

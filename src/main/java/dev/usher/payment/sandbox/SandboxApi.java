@@ -1,26 +1,33 @@
 package dev.usher.payment.sandbox;
 
+import dev.usher.payment.sandbox.FaultInjector.SandboxFault;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import dev.usher.payment.sandbox.SandboxLedger.Change;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
+import dev.usher.payment.sandbox.TestCards.CardOutcome;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
  * The sandbox's API, independent of the HTTP server. From Stripe's API: payment methods, customers,
- * PaymentIntents and refunds. Its own:
+ * PaymentIntents, refunds and disputes. Its own:
  *
  * <ul>
  *   <li>{@code GET /usher/summary}: counts and sums, see {@link LedgerState.Summary}
  *   <li>{@code /usher/faults}: see {@link FaultInjector}
+ *   <li>{@code POST /usher/refunds}, {@code POST /usher/disputes}: see {@link RefundsAndDisputes}
  *   <li>{@code GET /health}
  *   <li>{@code /card-form}: see {@link CardForm}
  *   <li>{@code /3d-secure/}: see {@link ThreeDSecurePage}
@@ -31,22 +38,44 @@ final class SandboxApi {
   static final String METHODS = "/v1/payment_methods";
   static final String CUSTOMERS = "/v1/customers";
   static final String REFUNDS = "/v1/refunds";
+  static final String DISPUTES = "/v1/disputes";
+
+  /** After this time, the refund of a test card changes its status. */
+  private static final Duration TEST_CARD_DELAY = Duration.ofSeconds(10);
 
   private static final int MAX_KEY_LENGTH = 255;
 
   /** A path such as {@code /v1/payment_intents/pi_1/capture}. */
-  private static final Pattern OBJECT_ACTION = Pattern.compile("^(/v1/\\w+)/([^/]*)/(\\w+)$");
+  private static final Pattern OBJECT_ACTION =
+      Pattern.compile("^(/v1/\\w+)/(?!search$)([^/]*)(/\\w+|)$");
 
   /**
    * A request.
    *
    * @param form the body of a POST, the query string of a GET
    * @param key the Idempotency-Key
+   * @param version the Stripe-Version
    */
   record Request(
-      String method, String path, String form, String authorization, Optional<String> key) {
+      String method,
+      String path,
+      String form,
+      String authorization,
+      Optional<String> key,
+      Optional<String> version) {
     boolean isGet() {
       return method.equals("GET");
+    }
+
+    /** The path with {@code ID} in place of an object's id. */
+    String pattern() {
+      return OBJECT_ACTION.matcher(path).replaceFirst("$1/ID$3");
+    }
+
+    /** The id in the path; empty if there is none. */
+    String id() {
+      var action = OBJECT_ACTION.matcher(path);
+      return action.matches() ? action.group(2) : "";
     }
 
     boolean isPost() {
@@ -97,14 +126,17 @@ final class SandboxApi {
       return page(303, "").withHeader("Location", location);
     }
 
-    /** The only header besides the content type. */
     Response withHeader(String name, String value) {
-      return new Response(status, body, format, Map.of(name, value));
+      var all = new HashMap<>(headers);
+      all.put(name, value);
+      return new Response(status, body, format, all);
     }
   }
 
   private final SandboxLedger ledger;
   private final PostRequestHandler commands;
+  private final RefundsAndDisputes reversals;
+  private final Function<String, String> newId;
   private final GetRequestHandler queries;
   private final WebhookOutbox.WebhookEvents events;
   private final FaultInjector faults;
@@ -117,17 +149,18 @@ final class SandboxApi {
 
   SandboxApi(
       SandboxLedger ledger,
-      PostRequestHandler commands,
-      WebhookOutbox.WebhookEvents events,
+      Function<String, String> newId,
       FaultInjector faults,
       GetRequestHandler queries,
       StripeJsonWriter json,
       SandboxSettings settings) {
     var secretKey = settings.secretKey();
     this.ledger = ledger;
-    this.commands = commands;
+    this.newId = newId;
+    this.commands = new PostRequestHandler(newId);
+    this.reversals = new RefundsAndDisputes(newId);
     this.queries = queries;
-    this.events = events;
+    this.events = new WebhookOutbox.WebhookEvents(newId);
     this.faults = faults;
     this.json = json;
     this.page = new ThreeDSecurePage(ledger, this::authenticate);
@@ -141,9 +174,13 @@ final class SandboxApi {
   /** Blocks until the response may be sent. */
   Response handle(Request request) throws InterruptedException {
     var operation = FaultInjector.SandboxOperation.of(request.method(), request.path());
-    return operation.isEmpty()
-        ? respond(request)
-        : faults.apply(operation.get(), () -> respond(request), error -> fail(request, error));
+    var response =
+        operation.isEmpty()
+            ? respond(request)
+            : faults.apply(operation.get(), () -> respond(request), error -> fail(request, error));
+    return request.path().startsWith("/v1/")
+        ? response.withHeader("Request-Id", newId.apply("req_"))
+        : response;
   }
 
   private Response respond(Request request) {
@@ -183,14 +220,37 @@ final class SandboxApi {
           Response.json(200, StripeJsonWriter.toText(ledger.read(LedgerState::summary)));
       case "GET /usher/faults" -> faults.list();
       case "POST /usher/faults" -> faults.configure(params);
-      default ->
-          switch (request.method()) {
-            case "GET" ->
-                queries.handle(request.path(), params).orElseThrow(() -> unknownUrl(request));
-            case "POST" -> post(request, params);
-            default -> throw unknownUrl(request);
-          };
+      case "POST /usher/refunds" ->
+          write(request, params, (state, now) -> reversals.setRefundStatus(state, params));
+      case "POST /usher/disputes" ->
+          write(request, params, (state, now) -> reversals.setDisputeStatus(state, params, now));
+      default -> routeStripe(request, params);
     };
+  }
+
+  private Response routeStripe(Request request, FormParams params) {
+    request.version().ifPresent(StripeRules::requireVersion);
+    var change = request.isPost() ? change(request, params) : null;
+    boolean isKnown =
+        List.of(INTENTS, METHODS, CUSTOMERS, REFUNDS, DISPUTES).stream()
+            .anyMatch(request.path()::startsWith);
+    if (!isKnown || !(request.isGet() || request.isPost())) {
+      throw unknownUrl(request);
+    }
+    StripeRules.requireKnownParameters(request.method() + " " + request.pattern(), params);
+    StripeJsonWriter.requireExpandable(params, request.isGet() && request.id().isEmpty());
+    if (change != null) {
+      return write(request, params, change);
+    }
+    if (request.pattern().equals(METHODS + "/ID")
+        && TestCards.number("pm_card_", request.id()).isPresent()) {
+      return write(
+          request,
+          params,
+          (state, now) ->
+              Decision.accept(commands.testMethod(state, request.id(), now).orElseThrow()));
+    }
+    return queries.handle(request.path(), params).orElseThrow(() -> unknownUrl(request));
   }
 
   /** The publishable key, which every buyer's browser has, can only save cards. */
@@ -202,30 +262,57 @@ final class SandboxApi {
             && request.path().equals(METHODS));
   }
 
-  private Response post(Request request, FormParams params) {
-    var response = write(request, params, change(request, params));
-    if (request.path().equals(REFUNDS)) {
-      Runnable fail =
-          () -> ledger.write(withEvents((state, now) -> commands.failRefund(state, params)));
-      faults.refundFailure().ifPresent(later -> later.thenRun(fail));
-    }
-    return response;
-  }
-
   private Change change(Request request, FormParams params) {
-    var action = OBJECT_ACTION.matcher(request.path());
-    var id = action.matches() ? action.group(2) : "";
-    return switch (action.replaceFirst("$1/ID/$3")) {
+    var id = request.id();
+    return switch (request.pattern()) {
       case METHODS -> (state, now) -> commands.createMethod(state, params, now);
+      case METHODS + "/ID/attach" -> (state, now) -> commands.attach(state, id, params, now);
       case METHODS + "/ID/detach" -> (state, now) -> commands.detach(state, id);
       case CUSTOMERS -> (state, now) -> commands.createCustomer(state, params, now);
-      case INTENTS -> (state, now) -> commands.createIntent(state, params, now);
-      case INTENTS + "/ID/confirm" -> (state, now) -> commands.confirm(state, id, params);
-      case INTENTS + "/ID/capture" -> (state, now) -> commands.capture(state, id, params);
+      case INTENTS -> withDispute((state, now) -> commands.createIntent(state, params, now));
+      case INTENTS + "/ID/confirm" ->
+          withDispute((state, now) -> commands.confirm(state, id, params, now));
+      case INTENTS + "/ID/capture" ->
+          withDispute((state, now) -> commands.capture(state, id, params));
       case INTENTS + "/ID/cancel" -> (state, now) -> commands.cancel(state, id);
-      case REFUNDS -> (state, now) -> commands.refund(state, params, now);
+      case REFUNDS -> (state, now) -> refund(state, params, now);
+      case DISPUTES + "/ID" -> (state, now) -> reversals.submitEvidence(state, id, params);
+      case DISPUTES + "/ID/close" -> (state, now) -> reversals.close(state, id);
       default -> throw unknownUrl(request);
     };
+  }
+
+  private Change withDispute(Change change) {
+    return (state, now) -> reversals.addDispute(change.decide(state, now), state, now);
+  }
+
+  /** Also schedules what a fault or the test card does to the refund later. */
+  private Decision refund(LedgerState state, FormParams params, long nowMs) {
+    var pendingFor = faults.consume(SandboxFault.REFUND_PENDING);
+    var decision = reversals.refund(state, params, pendingFor.isPresent(), nowMs);
+    if (decision.error() == null
+        && decision.objects().getFirst() instanceof LedgerObject.Refund refund) {
+      var failsAfter = faults.consume(SandboxFault.REFUND_FAILS);
+      boolean fails =
+          failsAfter.isPresent()
+              || RefundsAndDisputes.wasPaidWith(state, refund.intentId(), CardOutcome.REFUND_FAILS);
+      Change finish = (later, now) -> reversals.finishRefund(later, refund.id(), fails);
+      if (fails || refund.pending()) {
+        // On another thread, which waits until the ledger has applied this decision.
+        faults.after(
+            pendingFor.or(() -> failsAfter).orElse(TEST_CARD_DELAY),
+            () -> Thread.startVirtualThread(() -> writeUnlessClosed(finish)));
+      }
+    }
+    return decision;
+  }
+
+  private void writeUnlessClosed(Change change) {
+    try {
+      ledger.write(withEvents(change));
+    } catch (ApiException closed) {
+      // The refund keeps its status until POST /usher/refunds changes it.
+    }
   }
 
   private Response write(Request request, FormParams params, Change change) {

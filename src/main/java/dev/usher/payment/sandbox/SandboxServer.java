@@ -150,7 +150,8 @@ final class SandboxServer implements AutoCloseable {
         target[0],
         http.getMethod().equals("POST") ? body(http) : query,
         header(http, "Authorization").orElse(""),
-        header(http, "Idempotency-Key"));
+        header(http, "Idempotency-Key"),
+        header(http, "Stripe-Version"));
   }
 
   private static String body(ClassicHttpRequest http) throws IOException {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.payment.sandbox.LedgerObject.Customer;
+import dev.usher.payment.sandbox.LedgerObject.Dispute;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
@@ -13,7 +14,9 @@ import dev.usher.payment.sandbox.LedgerObject.StoredPaymentMethod;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
 import dev.usher.payment.sandbox.SandboxLedger.LedgerEntry;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +27,18 @@ import org.jspecify.annotations.Nullable;
 final class StripeJsonWriter {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  static final String API_VERSION = "2026-07-29.dahlia";
+  private static final List<String> EXPANDABLE =
+      List.of("charge", "customer", "latest_charge", "payment_intent", "payment_method");
 
   private final Function<String, String> authenticationUrl;
+  private final SandboxLedger ledger;
 
   /**
    * @param authenticationUrl gives the page for 3-D Secure from the payment's id
+   * @param ledger has the objects that a request expands
    */
-  StripeJsonWriter(Function<String, String> authenticationUrl) {
+  StripeJsonWriter(Function<String, String> authenticationUrl, SandboxLedger ledger) {
+    this.ledger = ledger;
     this.authenticationUrl = authenticationUrl;
   }
 
@@ -46,10 +53,60 @@ final class StripeJsonWriter {
   ObjectNode responseBody(LedgerEntry entry, FormParams params) {
     var error = entry.error();
     if (error == null) {
-      return write(entry.objects().getFirst(), params.expands("latest_charge"));
+      return write(entry.objects().getFirst(), params.list("expand"));
     }
     var subject = entry.objects().isEmpty() ? null : write(entry.objects().getFirst(), false);
     return error(error, subject);
+  }
+
+  /** Refuses a request that expands anything but an id, before it is executed. */
+  static void requireExpandable(FormParams params, boolean isList) {
+    for (var path : params.list("expand")) {
+      var fields = List.of(path.split("\\.", -1));
+      if (isList != (fields.size() > 1 && fields.getFirst().equals("data"))
+          || fields.size() > 4
+          || !EXPANDABLE.containsAll(fields.subList(isList ? 1 : 0, fields.size()))) {
+        throw StripeApiError.parameter(
+                "expand",
+                "The sandbox expands "
+                    + String.join(", ", EXPANDABLE)
+                    + "; in a list after `data.`.")
+            .toException();
+      }
+    }
+  }
+
+  /**
+   * @param expand paths of ids to replace by their objects, such as {@code payment_intent.customer}
+   */
+  ObjectNode write(LedgerObject object, List<String> expand) {
+    var node = write(object, expand.contains("latest_charge"));
+    for (var path : expand) {
+      var parent = node;
+      for (var field : path.split("\\.", -1)) {
+        if (parent.path(field).isTextual()) {
+          parent.set(field, find(parent.path(field).asText()).orElse(null));
+        }
+        parent = parent.get(field) instanceof ObjectNode child ? child : node();
+      }
+    }
+    return node;
+  }
+
+  private Optional<ObjectNode> find(String id) {
+    if (id.startsWith("ch_")) {
+      return ledger
+          .read(state -> state.intent("pi_" + id.substring("ch_".length())))
+          .map(StripeJsonWriter::charge);
+    }
+    return ledger
+        .read(
+            state ->
+                Optional.<LedgerObject>empty()
+                    .or(() -> state.intent(id))
+                    .or(() -> state.method(id))
+                    .or(() -> state.customer(id)))
+        .map(object -> write(object, false));
   }
 
   static ObjectNode error(StripeApiError error, @Nullable ObjectNode intent) {
@@ -80,6 +137,7 @@ final class StripeJsonWriter {
       case Customer customer -> customer(customer);
       case PaymentIntent intent -> intent(intent, expandCharge);
       case Refund refund -> refund(refund);
+      case Dispute dispute -> dispute(dispute);
       case WebhookEvent event -> event(event);
       case EventDelivered delivery ->
           throw new IllegalStateException("not part of the API: " + delivery);
@@ -87,25 +145,32 @@ final class StripeJsonWriter {
   }
 
   private ObjectNode event(WebhookEvent event) {
-    var intent = event.intent();
     var node = node();
     node.put("id", event.id()).put("object", "event").put("type", event.type());
-    node.put("api_version", API_VERSION).put("created", event.createdMs() / 1000);
+    node.put("api_version", StripeRules.API_VERSION).put("created", event.createdMs() / 1000);
     node.put("livemode", false).put("pending_webhooks", 1);
     node.putObject("request").putNull("id").putNull("idempotency_key");
-    var failedRefund = event.refund();
-    node.putObject("data")
-        .set(
-            "object",
-            failedRefund != null
-                ? refund(failedRefund)
-                : event.type().startsWith("charge.") ? charge(intent) : intent(intent, false));
+    node.putObject("data").set("object", subject(event));
     return node;
+  }
+
+  private ObjectNode subject(WebhookEvent event) {
+    var refund = event.refund();
+    var dispute = event.dispute();
+    if (refund != null) {
+      return refund(refund);
+    }
+    if (dispute != null) {
+      return dispute(dispute);
+    }
+    return event.type().startsWith("charge.")
+        ? charge(event.intent())
+        : intent(event.intent(), false);
   }
 
   /** A page of a list or, if the URL is that of a search, of its result. */
   ObjectNode page(
-      String url, List<? extends LedgerObject> objects, boolean hasMore, boolean expandCharge) {
+      String url, List<? extends LedgerObject> objects, boolean hasMore, List<String> expand) {
     boolean search = url.endsWith("/search");
     var node = node();
     node.put("object", search ? "search_result" : "list").put("url", url).put("has_more", hasMore);
@@ -113,7 +178,8 @@ final class StripeJsonWriter {
       node.put("next_page", hasMore ? objects.getLast().id() : null);
     }
     var data = node.putArray("data");
-    objects.forEach(object -> data.add(write(object, expandCharge)));
+    var paths = expand.stream().map(path -> path.substring("data.".length())).toList();
+    objects.forEach(object -> data.add(write(object, paths)));
     return node;
   }
 
@@ -136,6 +202,7 @@ final class StripeJsonWriter {
     node.put("id", customer.id()).put("object", "customer");
     node.put("created", customer.createdMs() / 1000).put("livemode", false);
     node.set("metadata", metadata(customer.metadata()));
+    putTexts(node, customer.texts());
     return node;
   }
 
@@ -153,6 +220,8 @@ final class StripeJsonWriter {
     node.put("payment_method", intent.lastError() == null ? intent.methodId() : null);
     node.putArray("payment_method_types").add("card");
     node.set("metadata", metadata(intent.metadata()));
+    node.putNull("description").put("setup_future_usage", intent.futureUsage());
+    putTexts(node, intent.texts());
     node.set("last_payment_error", intent.lastError() == null ? null : error(intent.lastError()));
     node.put("client_secret", intent.id() + "_secret_sandbox");
     node.put("next_action", (String) null);
@@ -187,6 +256,7 @@ final class StripeJsonWriter {
     node.put("id", chargeId(intent.id())).put("object", "charge");
     node.put("amount", intent.amountMinor()).put("amount_captured", intent.capturedMinor());
     node.put("amount_refunded", intent.refundedMinor()).put("currency", intent.currency());
+    node.put("disputed", intent.disputed()).set("metadata", metadata(intent.metadata()));
     node.put("captured", intent.capturedMinor() > 0).put("payment_intent", intent.id());
     node.put(
         "refunded", intent.refundedMinor() > 0 && intent.refundedMinor() == intent.capturedMinor());
@@ -198,9 +268,25 @@ final class StripeJsonWriter {
     node.put("id", refund.id()).put("object", "refund").put("amount", refund.amountMinor());
     node.put("created", refund.createdMs() / 1000).put("currency", refund.currency());
     node.put("payment_intent", refund.intentId()).put("charge", chargeId(refund.intentId()));
-    node.put("status", refund.failed() ? "failed" : "succeeded");
+    node.put("status", refund.failed() ? "failed" : refund.pending() ? "pending" : "succeeded");
     node.set("metadata", metadata(refund.metadata()));
     return node;
+  }
+
+  private static ObjectNode dispute(Dispute dispute) {
+    var node = node();
+    node.put("id", dispute.id()).put("object", "dispute").put("amount", dispute.amountMinor());
+    node.put("created", dispute.createdMs() / 1000).put("currency", dispute.currency());
+    node.put("payment_intent", dispute.intentId()).put("charge", chargeId(dispute.intentId()));
+    node.put("status", dispute.status().name().toLowerCase(Locale.ROOT));
+    node.put("reason", "fraudulent").put("livemode", false).putObject("metadata");
+    return node;
+  }
+
+  private static void putTexts(ObjectNode node, @Nullable Map<String, String> texts) {
+    if (texts != null) {
+      new TreeMap<>(texts).forEach(node::put);
+    }
   }
 
   private static String chargeId(String intentId) {

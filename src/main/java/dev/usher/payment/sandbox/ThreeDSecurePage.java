@@ -107,7 +107,7 @@ final class ThreeDSecurePage {
   private static String html(String text, String more) {
     return """
     <!doctype html>
-    <html lang="en">
+    <html lang="en" class="bank">
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width">
     <title>3-D Secure, payment sandbox</title>

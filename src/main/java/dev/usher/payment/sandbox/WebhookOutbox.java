@@ -2,6 +2,7 @@ package dev.usher.payment.sandbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.payment.sandbox.LedgerObject.Dispute;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.Refund;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -104,35 +106,58 @@ final class WebhookOutbox {
     }
 
     Decision addEvents(Decision decision, LedgerState state, long nowMs) {
-      var refund =
-          decision.objects().stream()
-              .filter(Refund.class::isInstance)
-              .map(Refund.class::cast)
-              .findFirst();
       var objects = new ArrayList<>(decision.objects());
+      var changed =
+          decision.objects().stream()
+              .filter(PaymentIntent.class::isInstance)
+              .map(PaymentIntent.class::cast)
+              .findFirst();
       for (var object : decision.objects()) {
-        if (object instanceof PaymentIntent intent) {
-          types(intent, state.intent(intent.id()), refund).stream()
-              .filter(state.outbox()::hasSubscriber)
-              .forEach(
-                  type ->
-                      objects.add(
-                          new WebhookEvent(
-                              newId.apply("evt_"),
-                              nowMs,
-                              type,
-                              intent,
-                              refund.filter(Refund::failed).orElse(null))));
+        for (var type : types(object, decision, state)) {
+          if (state.outbox().hasSubscriber(type)) {
+            var dispute = object instanceof Dispute each ? each : null;
+            var refund = object instanceof Refund each && type.startsWith("refund.") ? each : null;
+            objects.add(
+                new WebhookEvent(
+                    newId.apply("evt_"),
+                    nowMs,
+                    type,
+                    changed.orElseGet(() -> intentOf(dispute, state)),
+                    refund,
+                    dispute));
+          }
         }
       }
       return new Decision(List.copyOf(objects), decision.error());
     }
 
-    private static List<String> types(
-        PaymentIntent intent, Optional<PaymentIntent> before, Optional<Refund> refund) {
-      if (refund.isPresent()) {
-        return List.of(refund.get().failed() ? "refund.failed" : "charge.refunded");
+    private static PaymentIntent intentOf(@Nullable Dispute dispute, LedgerState state) {
+      return state.intent(requireNonNull(dispute).intentId()).orElseThrow();
+    }
+
+    private static List<String> types(LedgerObject object, Decision decision, LedgerState state) {
+      if (object instanceof Refund refund) {
+        if (state.refund(refund.id()).isEmpty()) {
+          return List.of("charge.refunded", "refund.created");
+        }
+        return refund.failed()
+            ? List.of("refund.failed", "refund.updated")
+            : List.of("refund.updated");
       }
+      if (object instanceof Dispute dispute) {
+        if (state.dispute(dispute.id()).isEmpty()) {
+          return List.of("charge.dispute.created");
+        }
+        return List.of(
+            dispute.status().isClosed() ? "charge.dispute.closed" : "charge.dispute.updated");
+      }
+      // A payment that follows its refund or dispute has not changed its status.
+      return object instanceof PaymentIntent intent && intent.equals(decision.objects().getFirst())
+          ? types(intent, state.intent(intent.id()))
+          : List.of();
+    }
+
+    private static List<String> types(PaymentIntent intent, Optional<PaymentIntent> before) {
       var types = new ArrayList<String>();
       if (before.isEmpty()) {
         types.add("payment_intent.created");

@@ -169,11 +169,11 @@ class NonBookingPaymentRpcHandlerTest {
 
   @Test
   void aDeclineIsToldWithItsCodeEveryTime() {
-    var request = payment(card("4000000000009995"), 42, "declined");
+    var request = payment(card("4000000000000341"), 42, "declined");
     for (int i = 0; i < 2; i++) {
       var error = refused("CreatePayment", request);
       assertThat(error.reason()).isEqualTo("PAYMENT_DECLINED");
-      assertThat(error.metadata()).containsEntry("declineCode", "insufficient_funds");
+      assertThat(error.metadata()).containsEntry("declineCode", "generic_decline");
     }
   }
 

@@ -102,8 +102,11 @@ class DeliveryScheduleTest {
             0,
             null,
             false,
-            null);
-    return new WebhookEvent("evt-" + number, 0, "payment_intent.created", intent, null);
+            null,
+            null,
+            null,
+            false);
+    return new WebhookEvent("evt-" + number, 0, "payment_intent.created", intent, null, null);
   }
 
   private static List<String> ids(List<WebhookEvent> events) {

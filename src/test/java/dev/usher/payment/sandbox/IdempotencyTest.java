@@ -87,13 +87,13 @@ class IdempotencyTest {
 
   @Test
   void aDeclineIsReplayedToo() throws Exception {
-    var method = fixture.method("4000000000009995");
+    var method = fixture.method("4000000000000341");
     var first = fixture.post(INTENTS, "k", intent(method, "100"));
     var second = fixture.post(INTENTS, "k", intent(method, "100"));
 
     assertThat(first.statusCode()).isEqualTo(402);
     assertThat(first.body())
-        .contains("\"decline_code\":\"insufficient_funds\"")
+        .contains("\"decline_code\":\"generic_decline\"")
         .contains("\"last_payment_error\"");
     assertThat(second.body()).isEqualTo(first.body());
   }

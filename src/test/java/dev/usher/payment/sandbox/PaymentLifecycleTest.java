@@ -143,7 +143,7 @@ class PaymentLifecycleTest {
 
   @Test
   void aSecondCardIsASecondPaymentOfTheBooking() {
-    fixture.authorize("b-second", 1, fixture.method("4000000000009995"));
+    fixture.authorize("b-second", 1, fixture.method("4000000000000341"));
     var second = (Authorized) fixture.authorize("b-second", 2, fixture.method());
 
     assertThat(found(fixture.provider.findByBooking("b-second")))

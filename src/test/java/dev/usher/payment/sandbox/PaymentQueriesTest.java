@@ -129,7 +129,7 @@ class PaymentQueriesTest {
     await(fixture.provider.capture(ids.get(1), "bob3"));
     await(fixture.provider.refund(ids.get(1), "bob3", 40, 1));
     await(fixture.provider.voidAuthorization(ids.get(2), "bob2"));
-    fixture.authorize("declined", 1, fixture.method("4000000000000002"));
+    fixture.authorize("declined", 1, fixture.method("4000000000000341"));
 
     assertThat(fixture.get("/usher/summary").body())
         .isEqualTo(

@@ -61,7 +61,20 @@ class TestCardsTest {
     "4000000000009979, stolen_card",
     "4000000000000069, expired_card",
     "4000000000000127, incorrect_cvc",
-    "4000000000000119, processing_error",
+    "4000000000000119, processing_error"
+  })
+  void cardsThatTheIssuerDeclinesCannotBeSaved(String number, String declineCode) {
+    var outcome =
+        await(
+            fixture.provider.createPaymentMethod(
+                SandboxFixture.card(number), "ann", "bad/" + declineCode));
+
+    assertThat(((Declined) outcome).declineCode()).isEqualTo(declineCode);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "4000000000000341, generic_decline",
     "4000002500003155, authentication_required",
     "4000008400001629, authentication_required"
   })

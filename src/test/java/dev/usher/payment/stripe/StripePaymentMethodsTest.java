@@ -48,7 +48,7 @@ class StripePaymentMethodsTest {
 
   @Test
   void aCardThatWasDeclinedMayBeTriedAgain() {
-    var method = fixture.method("4000000000009995");
+    var method = fixture.method("4000000000000341");
     assertThat(fixture.authorize("b1", 1, method)).isInstanceOf(Declined.class);
     assertThat(fixture.authorize("b1", 2, method)).isInstanceOf(Declined.class);
   }

@@ -176,13 +176,13 @@ class StripeProviderTest {
 
   @Test
   void row20AnOldDeclineIsTheSameDecline() {
-    var method = fixture.method("4000000000009995");
+    var method = fixture.method("4000000000000341");
     authorize("b1", method, false);
     now.set(START.plus(Duration.ofDays(2)));
 
     assertThat(authorize("b1", method, false))
         .isInstanceOfSatisfying(
-            Declined.class, no -> assertThat(no.declineCode()).isEqualTo("insufficient_funds"));
+            Declined.class, no -> assertThat(no.declineCode()).isEqualTo("generic_decline"));
   }
 
   @Test
