@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.cli.command.ExitCode;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +42,19 @@ class ScriptsTest {
     var ran = run("bash", "bin/start-node.sh", "--help");
     assertThat(ran.code()).isZero();
     assertThat(ran.out()).contains("--stop");
+  }
+
+  @Test
+  void theInstalledCommandGivesTheNodesFileTheShortHostName(@TempDir Path home) throws Exception {
+    var script = Files.createDirectories(home.resolve("bin")).resolve("usher");
+    Files.copy(Path.of("bin/usher"), script);
+    var java = Files.createDirectories(home.resolve("runtime/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\nprintenv HOSTNAME\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+
+    assertThat(run("env", "-u", "HOSTNAME", "bash", script.toString()).out()).isNotBlank();
+    assertThat(run("env", "HOSTNAME=node-2.example.org", "bash", script.toString()).out())
+        .isEqualTo("node-2\n");
   }
 
   @Test
