@@ -17,6 +17,7 @@ import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.FailedRefundRecovery;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
+import dev.usher.booking.recovery.OrphanSearchSchedule;
 import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.SagaRecovery;
@@ -32,9 +33,7 @@ import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.payment.DeclineLimiter;
-import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentClient;
-import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.payment.stripe.StripeWebhookHandler;
 import dev.usher.raft.NodeId;
@@ -98,7 +97,7 @@ final class ApplicationActors {
       ActorSystem<?> system,
       NodeSettings settings,
       ReplicatedGroups replication,
-      PaymentProvider provider,
+      ProviderConnection provider,
       ClusteredSystem clustered,
       SecureRandom random) {
     this.system = system;
@@ -108,14 +107,17 @@ final class ApplicationActors {
     this.directory = new AccountDirectoryClient(replication.directory());
     this.seats = new SeatGroups(replication.seats());
     this.auth = spawn(authActor(), "auth");
+    var orphanSearches =
+        new OrphanSearchSchedule(
+            settings.booking().orphanAuthorizationAge(),
+            replication::leadersAndLostLinks,
+            ApplicationActors::monotonicMs);
     this.payments =
         new PaymentClient(
-            spawn(
-                PaymentActor.create(
-                    provider, PaymentActor.Limits.ofRate(settings.payment().requestsPerSecond())),
-                "payment"),
+            spawn(provider.actor(), "payment"),
             system.scheduler(),
-            settings.payment().requestTimeout());
+            settings.payment().requestTimeout(),
+            orphanSearches::authorizationUnknown);
     var backend =
         new BookingDependencies(seats, directory, payments, settings.payment().requestTimeout());
     var settlements = new PendingSettlementExecutor(backend);
@@ -126,7 +128,8 @@ final class ApplicationActors {
             pendingSagas,
             ORPHAN_TIMING,
             settings.booking().orphanAuthorizationAge(),
-            System::currentTimeMillis);
+            System::currentTimeMillis,
+            orphanSearches);
     var entities = persistentSagas(clustered);
     var store = new PersistentSaga.ShardedSagaStore(system, entities, backend.timeout());
     var flow =

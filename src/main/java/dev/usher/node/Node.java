@@ -8,16 +8,13 @@ import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.journal.JournalSetup;
 import dev.usher.node.cluster.ClusteredSystem;
-import dev.usher.payment.stripe.StripeProvider;
 import dev.usher.trace.CallTracer;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
@@ -117,6 +114,12 @@ public final class Node {
 
   private void start() {
     var secretKey = NodeSettings.secret(settings.payment().secretKeyFile());
+    settings
+        .payment()
+        .requireUsable(
+            secretKey,
+            settings.payment().webhookSecretFile().map(NodeSettings::secret),
+            settings.own().client().host());
     var operatorPassword = new Secret(NodeSettings.secret(settings.operator().passwordFile()));
     var tls = NodeTls.load(settings.ports());
     stops.push(tls::close);
@@ -135,9 +138,8 @@ public final class Node {
     tls.nodes().ifPresent(metrics::observeCertificate);
     metrics.observeDiskSpace(settings.dataDir());
     metrics.observe(replication, this::uptimeSeconds, System::currentTimeMillis);
-    var provider =
-        new StripeProvider(stripe(secretKey), InstantSource.system(), metrics.registry());
-    stops.push(provider::close);
+    var provider = ProviderConnection.open(settings, secretKey, metrics.registry());
+    stops.push(provider.stripe()::close);
     var clustered =
         new ClusteredSystem(
             replication.clusterSettings(tls.nodes()),
@@ -191,14 +193,6 @@ public final class Node {
         ConfigFactory.parseResources("usher-node.conf")
             .withFallback(ConfigFactory.defaultReferenceUnresolved())
             .resolve());
-  }
-
-  private StripeProvider.StripeSettings stripe(String secretKey) {
-    var ownPage = settings.ports().clientUrl(settings.own().client() + "/payments/returned");
-    var returnUrl = settings.payment().returnUrl().orElseGet(() -> URI.create(ownPage));
-    return StripeProvider.StripeSettings.of(
-            settings.payment().baseUrl(), secretKey, settings.clusterName(), returnUrl)
-        .withRequestTimeout(settings.payment().requestTimeout());
   }
 
   private CallTracer tracer() {

@@ -45,7 +45,7 @@ public record NodeSettings(
     Duration sessionIdleLifetime,
     long auditMaxBytes,
     BookingTiming booking,
-    Payment payment,
+    PaymentSettings payment,
     Web web,
     LimitSettings limits,
     Optional<URI> tracingEndpoint,
@@ -70,31 +70,6 @@ public record NodeSettings(
 
   public record BookingTiming(
       Duration reconcileInterval, Duration settlementGrace, Duration orphanAuthorizationAge) {}
-
-  /**
-   * The payment provider.
-   *
-   * @param webhookSecretFile empty: webhook events are rejected
-   * @param requestsPerSecond of this node to each of the provider's endpoints; 0: no limit
-   * @param returnUrl empty: a page of this node
-   * @param publishableKey for Stripe's card form in buyers' browsers; empty: the sandbox's form
-   * @param acceptsCardNumbers whether clients may send them; always with the sandbox
-   */
-  public record Payment(
-      URI baseUrl,
-      Path secretKeyFile,
-      Optional<Path> webhookSecretFile,
-      Duration requestTimeout,
-      int requestsPerSecond,
-      Optional<URI> returnUrl,
-      Optional<String> publishableKey,
-      boolean acceptsCardNumbers) {
-    WebSettings.CardForm cardForm() {
-      return publishableKey
-          .<WebSettings.CardForm>map(WebSettings.CardForm.Stripe::new)
-          .orElseGet(() -> new WebSettings.CardForm.Sandbox(baseUrl.resolve("/card-form")));
-    }
-  }
 
   /** The pages; see {@link WebSettings}. */
   public record Web(Set<String> allowedOrigins, Optional<Path> directory) {}
@@ -130,12 +105,6 @@ public record NodeSettings(
       throw new ConfigurationException(
           "usher.node.id is " + self + ", but usher.cluster.nodes has no entry with this id");
     }
-    var providerUrl = httpUri(usher.getString("payment.base-url"), "payment.base-url");
-    boolean isStripe = providerUrl.getHost().endsWith("stripe.com");
-    if (isStripe && !providerUrl.getScheme().equals("https")) {
-      throw new ConfigurationException(
-          "usher.payment.base-url must begin with https://, because requests carry the secret key");
-    }
     return new NodeSettings(
         self,
         Path.of(usher.getString("node.data-dir")),
@@ -158,23 +127,7 @@ public record NodeSettings(
             positive(usher, "booking.reconcile-interval"),
             positive(usher, "booking.settlement-grace"),
             positive(usher, "booking.orphan-authorization-age")),
-        new Payment(
-            providerUrl,
-            readable(usher.getString("payment.secret-key-file"), "payment.secret-key-file"),
-            Optional.of(usher.getString("payment.webhook-secret-file"))
-                .filter(text -> !text.isEmpty())
-                .map(text -> readable(text, "payment.webhook-secret-file")),
-            positive(usher, "payment.request-timeout"),
-            (int)
-                atLeast(
-                    usher.getInt("payment.requests-per-second"), 0, "payment.requests-per-second"),
-            Optional.of(usher.getString("payment.return-url"))
-                .filter(text -> !text.isEmpty())
-                .map(text -> httpUri(text, "payment.return-url")),
-            Optional.of(usher.getString("payment.publishable-key"))
-                .filter(text -> !text.isEmpty())
-                .map(NodeSettings::publishableKey),
-            !isStripe || usher.getBoolean("payment.accept-card-numbers")),
+        PaymentSettings.read(usher),
         new Web(
             usher.getStringList("web.allowed-origins").stream()
                 .map(NodeSettings::origin)
@@ -219,7 +172,7 @@ public record NodeSettings(
     return timing;
   }
 
-  private static long atLeast(long value, long min, String key) {
+  static long atLeast(long value, long min, String key) {
     if (value < min) {
       throw new ConfigurationException(
           "usher." + key + " is " + value + "; it must be at least " + min);
@@ -227,7 +180,7 @@ public record NodeSettings(
     return value;
   }
 
-  private static Duration positive(Config config, String key) {
+  static Duration positive(Config config, String key) {
     var duration = config.getDuration(key);
     if (duration.isNegative() || duration.isZero()) {
       throw new ConfigurationException("usher: " + key + " must be greater than 0");
@@ -249,7 +202,7 @@ public record NodeSettings(
     return lifetime;
   }
 
-  private static Path readable(String name, String key) {
+  static Path readable(String name, String key) {
     var file = Path.of(name);
     if (!Files.isReadable(file)) {
       throw new ConfigurationException(
@@ -262,7 +215,7 @@ public record NodeSettings(
     return file;
   }
 
-  private static URI httpUri(String text, String setting) {
+  static URI httpUri(String text, String setting) {
     try {
       var uri = URI.create(text);
       if (uri.getHost() != null && uri.getScheme() != null && uri.getScheme().matches("https?")) {
@@ -272,16 +225,6 @@ public record NodeSettings(
       // Reported below.
     }
     throw new ConfigurationException("usher." + setting + " is not an http or https URL: " + text);
-  }
-
-  /** This key is sent to every buyer's browser, so a secret key must be rejected. */
-  private static String publishableKey(String text) {
-    if (!text.matches("pk_[A-Za-z0-9_]{1,250}")) {
-      throw new ConfigurationException(
-          "usher.payment.publishable-key must begin with pk_; every buyer can read it, so never put"
-              + " a secret key (sk_) there");
-    }
-    return text;
   }
 
   private static Path webDirectory(String name) {

@@ -141,6 +141,11 @@ public final class ReplicatedGroups {
     return live.size() * 2 > members.size() ? live : Set.of();
   }
 
+  /** Changes when a group gets another leader or a node is lost, even if it is back at once. */
+  List<?> leadersAndLostLinks() {
+    return List.of(replicas().stream().map(Replica::leader).toList(), replicaNode.lostLinks());
+  }
+
   /** Size of the log directory on disk; files that are deleted concurrently count as 0. */
   long logBytes() {
     try (var files = Files.walk(logDirectory(settings))) {

@@ -25,7 +25,6 @@ import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
@@ -35,6 +34,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits a node's calls to the payment provider: concurrency, rate and queue length. A call that
@@ -42,6 +42,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * and calls without a response in time, get {@code OutcomeUnknown} or {@code LookupFailed}. A call
  * stays in flight until the provider's stage completes, so that a hanging provider does not get
  * more calls. Used through {@link PaymentClient}.
+ *
+ * <p>When calls have to wait, those that a buyer waits for go first, but other work gets at least
+ * every fourth turn. Polls get only the slots that nothing else wants, and fail after a short wait.
  */
 public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   public sealed interface Command {}
@@ -89,6 +92,9 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   record Find(String paymentId, Duration timeout, ActorRef<Lookup<Optional<Payment>>> replyTo)
       implements Request {}
 
+  record Poll(String paymentId, Duration timeout, ActorRef<Lookup<Optional<Payment>>> replyTo)
+      implements Request {}
+
   record FindByBooking(String bookingId, Duration timeout, ActorRef<Lookup<List<Payment>>> replyTo)
       implements Request {}
 
@@ -121,14 +127,16 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
 
   private record CallTimedOut(long callId) implements Command {}
 
-  private record RateAllowsNext() implements Command {}
+  private record PollWaitEnded(long callId) implements Command {}
+
+  private record RateAllowsNext(long dueNanos) implements Command {}
 
   /**
    * Limits of one node.
    *
    * @param maxInFlight calls to the provider, and so connections to it
    * @param maxQueued calls that wait until they can be sent
-   * @param requestsPerSecond to each {@link Endpoint}; 0 for no limit
+   * @param requestsPerSecond to each of the provider's endpoints; 0 for no limit
    */
   public record Limits(int maxInFlight, int maxQueued, int requestsPerSecond) {
     public static final Limits DEFAULT = ofRate(0);
@@ -146,25 +154,42 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     }
   }
 
-  /**
-   * Calls that share a rate limit at the provider. Queued calls are sent in this order: buyers wait
-   * for authorizations, but settlements may be made later.
-   */
-  private enum Endpoint {
-    AUTHORIZATIONS,
-    QUERIES,
-    PAYMENT_METHODS,
-    SETTLEMENTS
+  private enum Priority {
+    URGENT,
+    NORMAL,
+    SPARE
   }
 
-  /** The queued calls to one endpoint, and when the next may be sent. */
-  private static final class Lane {
-    final Queue<Long> waiting = new ArrayDeque<>();
-    long nextNanos = System.nanoTime();
+  /**
+   * Calls that wait in one queue. Each has an endpoint of its own, but polls share that of reads.
+   */
+  private enum Endpoint {
+    AUTHORIZATIONS(Priority.URGENT),
+    READS(Priority.URGENT),
+    SETTLEMENTS(Priority.NORMAL),
+    PAYMENT_METHODS(Priority.NORMAL),
+    QUERIES(Priority.NORMAL),
+    POLLS(Priority.SPARE);
 
-    /** Spaces calls evenly, but compensates for late timers. */
-    void sent(long nowNanos, long intervalNanos) {
-      nextNanos = Math.max(nextNanos, nowNanos - MAX_TIMER_DELAY_NANOS) + intervalNanos;
+    final Priority priority;
+
+    Endpoint(Priority priority) {
+      this.priority = priority;
+    }
+  }
+
+  private static final class Lane {
+    final Priority priority;
+    final RequestBudget rate;
+
+    /** Ids of calls, oldest first. */
+    final Queue<Long> waiting = new ArrayDeque<>();
+
+    long lastTurn;
+
+    Lane(Priority priority, RequestBudget rate) {
+      this.priority = priority;
+      this.rate = rate;
     }
   }
 
@@ -208,31 +233,42 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   private static final String OVERLOADED = "too many payment requests are queued";
   private static final String TIMED_OUT = "the payment provider did not answer in time";
   private static final Duration NOT_SENT_PAUSE = Duration.ofSeconds(1);
-  private static final long MAX_TIMER_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+  private static final String NO_SPARE_SLOT = "other payment requests go first";
+
+  /** Short, because a saga cannot act on a webhook while its poll waits. */
+  private static final Duration MAX_POLL_WAIT = Duration.ofMillis(500);
+
+  private static final int MAX_QUEUED_POLLS = 256;
+  private static final int MAX_URGENT_IN_A_ROW = 3;
 
   private final PaymentProvider provider;
   private final Limits limits;
-  private final long intervalNanos;
+  private final RequestBudget budget;
 
   /** Calls in flight or waiting whose callers have no reply yet. */
   private final Map<Long, PendingCall> pending = new HashMap<>();
 
   private final Map<Endpoint, Lane> lanes = new EnumMap<>(Endpoint.class);
   private long lastCallId;
-  private int waiting;
+  private long turns;
   private int inFlight;
-  private boolean timerRuns;
+  private int urgentInARow;
+  private OptionalLong timerDueNanos = OptionalLong.empty();
 
-  private PaymentActor(ActorContext<Command> context, PaymentProvider provider, Limits limits) {
+  private PaymentActor(
+      ActorContext<Command> context,
+      PaymentProvider provider,
+      Limits limits,
+      RequestBudget budget) {
     super(context);
     this.provider = provider;
     this.limits = limits;
-    this.intervalNanos =
-        limits.requestsPerSecond() == 0
-            ? 0
-            : TimeUnit.SECONDS.toNanos(1) / limits.requestsPerSecond();
+    this.budget = budget;
+    var reads = new RequestBudget(limits.requestsPerSecond());
     for (var endpoint : Endpoint.values()) {
-      lanes.put(endpoint, new Lane());
+      boolean isRead = endpoint == Endpoint.READS || endpoint == Endpoint.POLLS;
+      var rate = isRead ? reads : new RequestBudget(limits.requestsPerSecond());
+      lanes.put(endpoint, new Lane(endpoint.priority, rate));
     }
   }
 
@@ -241,7 +277,15 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   public static Behavior<Request> create(PaymentProvider provider, Limits limits) {
-    return Behaviors.<Command>setup(context -> new PaymentActor(context, provider, limits))
+    return create(provider, limits, RequestBudget.unlimited());
+  }
+
+  /**
+   * @param budget for all endpoints together; the provider's client must use the same
+   */
+  public static Behavior<Request> create(
+      PaymentProvider provider, Limits limits, RequestBudget budget) {
+    return Behaviors.<Command>setup(context -> new PaymentActor(context, provider, limits, budget))
         .narrow();
   }
 
@@ -251,13 +295,14 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
         .onMessage(Request.class, request -> onCall(toCall(request)))
         .onMessage(ProviderResponded.class, this::onProviderResponded)
         .onMessage(CallTimedOut.class, this::onCallTimedOut)
-        .onMessage(RateAllowsNext.class, next -> onRateAllowsNext())
+        .onMessage(PollWaitEnded.class, this::onPollWaitEnded)
+        .onMessage(RateAllowsNext.class, this::onRateAllowsNext)
         .build();
   }
 
   private Behavior<Command> onCall(Call<?> call) {
     var lane = laneOf(call);
-    if (waiting >= maxQueued(call.endpoint()) && !(lane.waiting.isEmpty() && canSend(lane))) {
+    if (isQueueFull(call.endpoint(), lane) && !(lane.waiting.isEmpty() && canSend(lane))) {
       call.failNotSent(OVERLOADED);
       return this;
     }
@@ -266,16 +311,23 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     var timer = getContext().scheduleOnce(call.timeout(), self, new CallTimedOut(id));
     pending.put(id, new PendingCall(call, timer));
     lane.waiting.add(id);
-    waiting++;
     sendWaiting();
+    if (lane.priority == Priority.SPARE && !lane.waiting.isEmpty()) {
+      getContext().scheduleOnce(MAX_POLL_WAIT, self, new PollWaitEnded(id));
+    }
     return this;
   }
 
-  /** Half of the queue is kept for calls that move money. */
-  private int maxQueued(Endpoint endpoint) {
+  /** Half of the queue is kept for calls that move money. Polls take none of it. */
+  private boolean isQueueFull(Endpoint endpoint, Lane lane) {
+    int waiting = 0;
+    for (var each : lanes.values()) {
+      waiting += each.priority == Priority.SPARE ? 0 : each.waiting.size();
+    }
     return switch (endpoint) {
-      case AUTHORIZATIONS, SETTLEMENTS -> limits.maxQueued();
-      case QUERIES, PAYMENT_METHODS -> limits.maxQueued() / 2;
+      case AUTHORIZATIONS, SETTLEMENTS -> waiting >= limits.maxQueued();
+      case READS, QUERIES, PAYMENT_METHODS -> waiting >= limits.maxQueued() / 2;
+      case POLLS -> lane.waiting.size() >= MAX_QUEUED_POLLS;
     };
   }
 
@@ -284,33 +336,75 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   private boolean canSend(Lane lane) {
-    return inFlight < limits.maxInFlight() && waitNanos(lane) <= 0;
+    return hasConnection(lane) && waitNanos(lane) <= 0;
+  }
+
+  /** Slow polls must not use up the connections. */
+  private boolean hasConnection(Lane lane) {
+    int max = limits.maxInFlight();
+    return inFlight < (lane.priority == Priority.SPARE ? Math.ceilDiv(max, 2) : max);
   }
 
   private long waitNanos(Lane lane) {
-    return intervalNanos == 0 ? 0 : lane.nextNanos - System.nanoTime();
+    return Math.max(lane.rate.waitNanos(false), budget.waitNanos(lane.priority != Priority.SPARE));
   }
 
   private void sendWaiting() {
-    long shortestWait = Long.MAX_VALUE;
+    for (var lane = nextLane(); lane != null; lane = nextLane()) {
+      lane.lastTurn = ++turns;
+      lane.rate.startCall();
+      budget.startCall();
+      send(lane.waiting.remove());
+    }
+    // If no connection is free, the next response resumes sending.
+    lanes.values().stream()
+        .filter(lane -> !lane.waiting.isEmpty() && hasConnection(lane))
+        .mapToLong(this::waitNanos)
+        .min()
+        .ifPresent(this::wakeAfter);
+  }
+
+  /** Gives the next turn to a lane; null if none can send now. */
+  private @Nullable Lane nextLane() {
+    var urgent = readyLane(Priority.URGENT);
+    var normal = readyLane(Priority.NORMAL);
+    if (urgent != null && (normal == null || urgentInARow < MAX_URGENT_IN_A_ROW)) {
+      urgentInARow += normal == null ? 0 : 1;
+      return urgent;
+    }
+    if (normal != null) {
+      urgentInARow = 0;
+      return normal;
+    }
+    // The shared endpoint may have become free since the reads were considered.
+    boolean readsWait = !requireNonNull(lanes.get(Endpoint.READS)).waiting.isEmpty();
+    return readsWait ? null : readyLane(Priority.SPARE);
+  }
+
+  /** Lanes of one priority take turns, so that a long queue does not delay the others. */
+  private @Nullable Lane readyLane(Priority priority) {
+    Lane oldest = null;
     for (var lane : lanes.values()) {
-      while (!lane.waiting.isEmpty() && canSend(lane)) {
-        waiting--;
-        send(lane.waiting.remove());
-        lane.sent(System.nanoTime(), intervalNanos);
-      }
-      if (!lane.waiting.isEmpty()) {
-        shortestWait = Math.min(shortestWait, waitNanos(lane));
+      if (lane.priority == priority
+          && !lane.waiting.isEmpty()
+          && canSend(lane)
+          && (oldest == null || lane.lastTurn < oldest.lastTurn)) {
+        oldest = lane;
       }
     }
-    // If no slot is free, the next response resumes sending.
-    if (shortestWait != Long.MAX_VALUE && !timerRuns && inFlight < limits.maxInFlight()) {
-      timerRuns = true;
+    return oldest;
+  }
+
+  private void wakeAfter(long waitNanos) {
+    long dueNanos = System.nanoTime() + waitNanos;
+    // Timers are not more precise than a millisecond.
+    if (timerDueNanos.isEmpty() || timerDueNanos.getAsLong() - dueNanos > 1_000_000) {
+      timerDueNanos = OptionalLong.of(dueNanos);
       getContext()
           .scheduleOnce(
-              Duration.ofNanos(Math.max(0, shortestWait)),
+              Duration.ofNanos(Math.max(0, waitNanos)),
               getContext().getSelf(),
-              new RateAllowsNext());
+              new RateAllowsNext(dueNanos));
     }
   }
 
@@ -340,9 +434,21 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     return this;
   }
 
-  private Behavior<Command> onRateAllowsNext() {
-    timerRuns = false;
-    sendWaiting();
+  private Behavior<Command> onRateAllowsNext(RateAllowsNext timer) {
+    if (timerDueNanos.equals(OptionalLong.of(timer.dueNanos()))) {
+      timerDueNanos = OptionalLong.empty();
+      sendWaiting();
+    }
+    return this;
+  }
+
+  private Behavior<Command> onPollWaitEnded(PollWaitEnded ended) {
+    var poll = pending.get(ended.callId());
+    if (poll != null && laneOf(poll.call()).waiting.remove(ended.callId())) {
+      pending.remove(ended.callId());
+      poll.timer().cancel();
+      poll.call().failNotSent(NO_SPARE_SLOT);
+    }
     return this;
   }
 
@@ -352,7 +458,6 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
       return this;
     }
     if (laneOf(late.call()).waiting.remove(timeout.callId())) {
-      waiting--;
       late.call().failNotSent(TIMED_OUT);
     } else {
       late.call().fail(TIMED_OUT);
@@ -405,9 +510,16 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
               r.replyTo(),
               () -> provider.refund(r.paymentId(), r.bookingId(), r.amountMinor(), r.sequence()),
               OutcomeUnknown::new);
+      case Poll r ->
+          new Call<>(
+              Endpoint.POLLS,
+              r.timeout(),
+              r.replyTo(),
+              () -> provider.poll(r.paymentId()),
+              LookupFailed::new);
       case Find r ->
           new Call<>(
-              Endpoint.QUERIES,
+              Endpoint.READS,
               r.timeout(),
               r.replyTo(),
               () -> provider.find(r.paymentId()),

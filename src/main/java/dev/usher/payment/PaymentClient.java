@@ -26,6 +26,7 @@ public final class PaymentClient implements PaymentProvider {
   private final ActorRef<PaymentActor.Request> paymentActor;
   private final Scheduler scheduler;
   private final Duration timeout;
+  private final Runnable onUnknownAuthorization;
 
   /**
    * @param scheduler of an actor system that outlives the callers
@@ -33,6 +34,18 @@ public final class PaymentClient implements PaymentProvider {
    */
   public PaymentClient(
       ActorRef<PaymentActor.Request> paymentActor, Scheduler scheduler, Duration timeout) {
+    this(paymentActor, scheduler, timeout, () -> {});
+  }
+
+  /**
+   * @param onUnknownAuthorization runs when an authorization has an unknown outcome
+   */
+  public PaymentClient(
+      ActorRef<PaymentActor.Request> paymentActor,
+      Scheduler scheduler,
+      Duration timeout,
+      Runnable onUnknownAuthorization) {
+    this.onUnknownAuthorization = onUnknownAuthorization;
     this.paymentActor = paymentActor;
     this.scheduler = scheduler;
     this.timeout = timeout;
@@ -40,7 +53,7 @@ public final class PaymentClient implements PaymentProvider {
 
   /** The same client with another timeout. */
   public PaymentClient withTimeout(Duration newTimeout) {
-    return new PaymentClient(paymentActor, scheduler, newTimeout);
+    return new PaymentClient(paymentActor, scheduler, newTimeout, onUnknownAuthorization);
   }
 
   @Override
@@ -62,10 +75,18 @@ public final class PaymentClient implements PaymentProvider {
 
   @Override
   public CompletionStage<AuthorizeOutcome> authorize(AuthorizationRequest authorization) {
-    return ask(
-        "Authorize",
-        to -> new PaymentActor.Authorize(authorization, timeout, to),
-        new OutcomeUnknown(NO_RESPONSE));
+    CompletionStage<AuthorizeOutcome> answer =
+        ask(
+            "Authorize",
+            to -> new PaymentActor.Authorize(authorization, timeout, to),
+            new OutcomeUnknown(NO_RESPONSE));
+    return answer.thenApply(
+        outcome -> {
+          if (outcome instanceof OutcomeUnknown) {
+            onUnknownAuthorization.run();
+          }
+          return outcome;
+        });
   }
 
   @Override
@@ -99,6 +120,14 @@ public final class PaymentClient implements PaymentProvider {
     return ask(
         "Find",
         to -> new PaymentActor.Find(paymentId, timeout, to),
+        new LookupFailed<>(NO_RESPONSE));
+  }
+
+  @Override
+  public CompletionStage<Lookup<Optional<Payment>>> poll(String paymentId) {
+    return ask(
+        "Poll",
+        to -> new PaymentActor.Poll(paymentId, timeout, to),
         new LookupFailed<>(NO_RESPONSE));
   }
 

@@ -61,7 +61,10 @@ public interface PaymentProvider {
 
   CompletionStage<Lookup<Optional<Payment>>> find(String paymentId);
 
-  /** As {@link #find}, for a routine check: all other requests go first. */
+  /**
+   * As {@link #find}, for a routine check: all other requests go first. During an on-sale it often
+   * fails without a request, which is no reason for a warning.
+   */
   default CompletionStage<Lookup<Optional<Payment>>> poll(String paymentId) {
     return find(paymentId);
   }

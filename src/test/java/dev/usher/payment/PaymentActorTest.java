@@ -14,6 +14,7 @@ import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.stripe.StripeProvider;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -22,13 +23,17 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -248,6 +253,111 @@ class PaymentActorTest {
     }
 
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(350));
+  }
+
+  @Test
+  void capturesGetEveryFourthTurnWhileAuthorizationsWait() throws Exception {
+    var held = new HeldProvider();
+    var payments = KIT.spawn(PaymentActor.create(held.provider, new PaymentActor.Limits(1, 11, 0)));
+    for (int i = 0; i < 3; i++) {
+      capture(payments, "pi_" + i, TIMEOUT);
+    }
+    for (int i = 0; i < 9; i++) {
+      authorize(payments, TIMEOUT);
+    }
+    // Refused because the queue is full, so all calls before it have arrived.
+    authorize(payments, TIMEOUT).receiveMessage(TIMEOUT);
+    var order = new StringBuilder();
+    for (int i = 0; i < 9; i++) {
+      order.append(held.nextCall().charAt(0));
+      held.answerOne();
+    }
+
+    assertThat(order).hasToString("caaacaaac");
+  }
+
+  @Test
+  void threeHundredWaitingBuyersDelayNeitherAPaymentNorAWebhooksRead() throws Exception {
+    var held = new HeldProvider();
+    var actor =
+        KIT.spawn(
+            PaymentActor.create(
+                held.provider, PaymentActor.Limits.ofRate(6), new RequestBudget(6)));
+    var payments = new PaymentClient(actor, KIT.scheduler(), TIMEOUT);
+    var failedPolls = new CountDownLatch(280);
+    for (int i = 0; i < 300; i++) {
+      payments.poll("pi_" + i).thenRun(failedPolls::countDown);
+    }
+    payments.find("pi_approved");
+    payments.authorize(SandboxFixture.authorization("b1", 1, "pm_1"));
+    var sent = new ArrayList<String>();
+    while (!sent.containsAll(List.of("find", "authorize"))) {
+      sent.add(held.nextCall());
+    }
+
+    assertThat(sent).as("a queue of polls would be 300 long").hasSizeLessThan(15);
+    assertThat(failedPolls.await(30, TimeUnit.SECONDS)).as("polls do not wait").isTrue();
+  }
+
+  @Test
+  void aPollIsSentWhenNothingElseWaits() throws Exception {
+    var held = new HeldProvider();
+    var actor =
+        KIT.spawn(
+            PaymentActor.create(
+                held.provider, PaymentActor.Limits.ofRate(6), new RequestBudget(6)));
+    new PaymentClient(actor, KIT.scheduler(), TIMEOUT).poll("pi_1");
+
+    assertThat(held.nextCall()).isEqualTo("poll");
+  }
+
+  /** Saving a card takes two requests, and a refund four. */
+  @Test
+  void everyRequestOfEveryEndpointTakesASlotOfOneBudget(@TempDir Path dir) {
+    var budget = new RequestBudget(10);
+    try (var sandbox = SandboxFixture.open(dir);
+        var provider =
+            new StripeProvider(
+                StripeProvider.StripeSettings.of(
+                    URI.create(sandbox.sandbox.baseUrl()),
+                    SandboxFixture.SECRET,
+                    SandboxFixture.CLUSTER,
+                    SandboxFixture.RETURN_URL),
+                InstantSource.system(),
+                new SimpleMeterRegistry(),
+                budget)) {
+      var id = sandbox.authorized("b1");
+      SandboxFixture.await(sandbox.provider.capture(id, "b1"));
+      var actor = KIT.spawn(PaymentActor.create(provider, PaymentActor.Limits.DEFAULT, budget));
+      var payments = new PaymentClient(actor, KIT.scheduler(), TIMEOUT);
+      long start = System.nanoTime();
+      var calls = new ArrayList<CompletionStage<?>>();
+      for (int i = 1; i <= 2; i++) {
+        calls.add(payments.refund(id, "b1", 100, i));
+        calls.add(payments.find(id));
+        var card = SandboxFixture.card(SandboxFixture.GOOD_CARD);
+        calls.add(payments.createPaymentMethod(card, "ann", "k" + i));
+      }
+      calls.forEach(SandboxFixture::await);
+
+      assertThat(Duration.ofNanos(System.nanoTime() - start))
+          .as("14 requests in 6 calls")
+          .isGreaterThan(Duration.ofMillis(1_000));
+    }
+  }
+
+  @Test
+  void anAuthorizationWithAnUnknownOutcomeIsReported() throws Exception {
+    var held = new HeldProvider();
+    var reported = new CountDownLatch(1);
+    var actor = KIT.spawn(PaymentActor.create(held.provider));
+    new PaymentClient(actor, KIT.scheduler(), TIMEOUT, reported::countDown)
+        .withTimeout(TIMEOUT)
+        .authorize(SandboxFixture.authorization("b1", 1, "pm_1"));
+    held.nextCall();
+    held.answerOne();
+
+    assertThat(reported.await(30, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

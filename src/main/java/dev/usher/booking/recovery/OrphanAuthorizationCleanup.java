@@ -1,7 +1,10 @@
 package dev.usher.booking.recovery;
 
+import static java.util.stream.Collectors.toSet;
+
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
+import dev.usher.booking.PendingSagaReader.PendingSaga;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.Settled;
@@ -42,6 +45,8 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
 
   private static final Logger log = LoggerFactory.getLogger(OrphanAuthorizationCleanup.class);
 
+  private static final int MAX_WATCHED_SAGAS = 10_000;
+
   private final SeatGroups seats;
   private final PaymentProvider payments;
   private final Duration timeout;
@@ -49,6 +54,17 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   private final Timing timing;
   private final Duration minAge;
   private final LongSupplier wallClock;
+  private final OrphanSearchSchedule schedule;
+
+  /** Searches at every interval. */
+  public OrphanAuthorizationCleanup(
+      BookingDependencies backend,
+      PendingSagaReader sagas,
+      Timing timing,
+      Duration minAge,
+      LongSupplier wallClock) {
+    this(backend, sagas, timing, minAge, wallClock, OrphanSearchSchedule.always());
+  }
 
   /**
    * @param minAge age at which an authorization without a booking is voided
@@ -59,7 +75,9 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
       PendingSagaReader sagas,
       Timing timing,
       Duration minAge,
-      LongSupplier wallClock) {
+      LongSupplier wallClock,
+      OrphanSearchSchedule schedule) {
+    this.schedule = schedule;
     this.seats = backend.seats();
     this.payments = backend.payments();
     this.timeout = backend.timeout();
@@ -77,19 +95,32 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   /** The leader of the first group does this for all. */
   @Override
   public CompletionStage<List<Payment>> find(Set<String> waiting) {
-    if (!seats.all().getFirst().isLeader()) {
-      return CompletableFuture.completedFuture(List.of());
-    }
+    CompletionStage<Boolean> isDue =
+        seats.all().getFirst().isLeader()
+            ? sagas
+                .list(MAX_WATCHED_SAGAS)
+                .thenApply(saved -> saved.stream().map(PendingSaga::bookingId).collect(toSet()))
+                .thenApply(schedule::isDueOnLeader)
+            : CompletableFuture.completedFuture(schedule.isDueOnFollower());
+    return isDue.thenCompose(
+        due -> due ? search(waiting) : CompletableFuture.completedFuture(List.of()));
+  }
+
+  private CompletionStage<List<Payment>> search(Set<String> waiting) {
+    schedule.searched();
     return payments
         .uncapturedAuthorizations(latestOrphanMs())
         .thenApply(
             lookup ->
-                lookup
-                    .orElse(reason -> log.warn("orphan-cleanup=postponed reason={}", reason))
-                    .stream()
+                lookup.orElse(this::postpone).stream()
                     .flatMap(List::stream)
                     .filter(payment -> !waiting.contains(key(payment)))
                     .toList());
+  }
+
+  private void postpone(String reason) {
+    log.warn("orphan-cleanup=postponed reason={}", reason);
+    schedule.failed();
   }
 
   private long latestOrphanMs() {
@@ -98,7 +129,8 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
 
   /**
    * Whether a saga may still commit this authorization, or the cleanup has not had time to void it.
-   * The cleanup gets two intervals: one to find it and one to void it.
+   * The cleanup gets two intervals: one to find it and one to void it. It searches at every
+   * interval after whatever can leave an orphan.
    */
   public boolean isRecent(Payment payment) {
     return payment.createTimeMs() > latestOrphanMs() - 2 * timing.interval().toMillis();
@@ -165,6 +197,11 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
         .thenApply(
             outcome -> {
               boolean isVoided = outcome instanceof Settled;
+              if (isVoided) {
+                schedule.voided();
+              } else {
+                schedule.failed();
+              }
               log.info(
                   "booking={} orphan-authorization={}",
                   payment.bookingName(),

@@ -113,18 +113,6 @@ final class StripeRules {
           Map.entry("sek", 300L),
           Map.entry("thb", 1_000L));
 
-  /** Eight digits, as in Stripe's API reference. Some card networks allow more. */
-  private static final long USUAL_MAXIMUM = 99_999_999;
-
-  private static final Map<String, Long> MAXIMUMS =
-      Map.of(
-          "idr", 999_999_999_999L,
-          "lbp", 99_999_999_999L,
-          "cop", 9_999_999_999L,
-          "huf", 9_999_999_999L,
-          "jpy", 9_999_999_999L,
-          "inr", 999_999_999L);
-
   private static final Pattern DIGITS = Pattern.compile("[0-9][0-9 -]{5,}");
 
   private StripeRules() {}
@@ -169,7 +157,7 @@ final class StripeRules {
   static long requireChargeable(FormParams params, String currency) {
     long amount = requireAmount(params, "amount", currency);
     long minimum = MINIMUMS.getOrDefault(currency, USUAL_MINIMUM);
-    long maximum = MAXIMUMS.getOrDefault(currency, USUAL_MAXIMUM);
+    long maximum = StripeCurrency.MAX_AMOUNT;
     if (amount < minimum || amount > maximum) {
       throw StripeApiError.invalidRequest(
               400,

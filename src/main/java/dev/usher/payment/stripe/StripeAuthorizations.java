@@ -12,6 +12,7 @@ import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.PaymentProvider.NotSent;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
 import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult;
@@ -43,6 +44,14 @@ final class StripeAuthorizations {
   private static final Duration CLOCK_MARGIN = Duration.ofMinutes(5);
 
   private static final int MAX_PAGES = 50;
+
+  /** Without a search, orphans are looked for among the newest 1,000 payments. */
+  private static final int MAX_ORPHAN_PAGES = 10;
+
+  private static final int MAX_ORPHANS = 100;
+
+  /** Card authorizations expire after this time. */
+  private static final Duration AUTHORIZATION_LIFETIME = Duration.ofDays(7);
 
   private static final RequestRejected ATTEMPT_FAILED =
       new RequestRejected(
@@ -301,7 +310,8 @@ final class StripeAuthorizations {
     var attempt = Integer.toString(request.attempt());
     if (found.stream().anyMatch(intent -> metadata(intent, "attempt").equals(attempt))
         || !page.path("has_more").asBoolean()
-        || (customer.isEmpty() && endsBefore(request, page))) {
+        || (customer.isEmpty()
+            && oldestMs(page) < request.firstRequestedMs() - CLOCK_MARGIN.toMillis())) {
       return done(new Found<>(found));
     }
     if (pageNumber == MAX_PAGES) {
@@ -312,10 +322,42 @@ final class StripeAuthorizations {
         next -> readFrom(request, customer, next, pageNumber + 1));
   }
 
-  private static boolean endsBefore(AuthorizationRequest request, JsonNode page) {
+  CompletionStage<Lookup<List<Payment>>> uncaptured(long createdBeforeMs) {
+    return queries
+        .uncapturedAuthorizations(createdBeforeMs)
+        .thenCompose(
+            result ->
+                result instanceof Found<?>
+                    ? done(result)
+                    : listUncaptured(createdBeforeMs, new ArrayList<>(), "", 1));
+  }
+
+  private CompletionStage<Lookup<List<Payment>>> listUncaptured(
+      long createdBeforeMs, List<Payment> found, String startingAfter, int pageNumber) {
+    return ifFound(
+        queries.listIntents("", startingAfter),
+        page -> {
+          queries.reader().toPayments(page).stream()
+              .filter(payment -> payment.state() == PaymentState.AUTHORIZED)
+              .filter(payment -> payment.ownCluster() && !payment.bookingName().isEmpty())
+              // Stripe counts whole seconds.
+              .filter(payment -> payment.createTimeMs() + 1000 <= createdBeforeMs)
+              .limit((long) MAX_ORPHANS - found.size())
+              .forEach(found::add);
+          boolean isLast =
+              !page.path("has_more").asBoolean()
+                  || pageNumber == MAX_ORPHAN_PAGES
+                  || oldestMs(page) < createdBeforeMs - AUTHORIZATION_LIFETIME.toMillis();
+          return isLast
+              ? done(new Found<>(List.copyOf(found)))
+              : listUncaptured(
+                  createdBeforeMs, found, PaymentIntentReader.lastId(page), pageNumber + 1);
+        });
+  }
+
+  private static long oldestMs(JsonNode page) {
     var data = page.path("data");
-    long oldestMs = data.path(data.size() - 1).path("created").asLong() * 1000;
-    return oldestMs < request.firstRequestedMs() - CLOCK_MARGIN.toMillis();
+    return data.path(data.size() - 1).path("created").asLong() * 1000;
   }
 
   private static List<JsonNode> ofBooking(AuthorizationRequest request, JsonNode page) {

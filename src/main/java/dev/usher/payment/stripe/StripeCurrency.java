@@ -48,7 +48,10 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
   /** The largest amount of a card payment, as Stripe writes it. */
   public static final long MAX_AMOUNT = 999_999_999_999L;
 
-  /** Stripe's smallest payments, as it writes amounts. It names none for other currencies. */
+  /** For currencies that Stripe converts, and for which it therefore names no minimum. */
+  private static final long USUAL_MINIMUM = 50;
+
+  /** Stripe's smallest payments, as it writes amounts. */
   private static final Map<Long, String> MINIMUMS =
       Map.of(
           30L, "GBP",
@@ -114,7 +117,7 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
       }
     }
     return EXCEPTIONS.containsKey(upperCase) || WITHOUT_MINIMUM.contains(upperCase)
-        ? OptionalLong.of(1)
+        ? OptionalLong.of(USUAL_MINIMUM)
         : OptionalLong.empty();
   }
 

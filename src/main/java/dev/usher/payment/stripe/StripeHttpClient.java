@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.usher.payment.PaymentProvider.Declined;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
 import dev.usher.payment.PaymentProvider.RequestRejected;
+import dev.usher.payment.RequestBudget;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
@@ -83,10 +84,13 @@ final class StripeHttpClient implements AutoCloseable {
   private final Map<Series, Timer> timers = new ConcurrentHashMap<>();
   private final StripeProvider.StripeSettings settings;
   private final MeterRegistry registry;
+  private final RequestBudget budget;
   private final CloseableHttpClient client;
   private long nextReadLogNanos = System.nanoTime();
 
-  StripeHttpClient(StripeProvider.StripeSettings settings, MeterRegistry registry) {
+  StripeHttpClient(
+      StripeProvider.StripeSettings settings, MeterRegistry registry, RequestBudget budget) {
+    this.budget = budget;
     this.settings = settings;
     this.registry = registry;
     var timeout = Timeout.of(settings.requestTimeout());
@@ -239,6 +243,7 @@ final class StripeHttpClient implements AutoCloseable {
   private record Attempt(HttpResult result, boolean retryable) {}
 
   private Attempt attempt(HttpUriRequestBase request) {
+    awaitSlot();
     request.setHeader("Authorization", "Bearer " + settings.secretKey());
     request.setHeader("Stripe-Version", API_VERSION);
     var started = Timer.start(registry);
@@ -256,6 +261,17 @@ final class StripeHttpClient implements AutoCloseable {
       // A closed client throws IllegalStateException.
       boolean retryable = e instanceof IOException && !(e instanceof InterruptedIOException);
       return new Attempt(new HttpResult.Inconclusive(describe(e), false, false), retryable);
+    }
+  }
+
+  private void awaitSlot() {
+    long waitNanos = budget.startRequest();
+    try {
+      if (waitNanos > 0) {
+        Thread.sleep(Duration.ofNanos(waitNanos));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -2,6 +2,7 @@ package dev.usher.payment.stripe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.RequestBudget;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -113,7 +114,15 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
    * @param registry gets {@code usher_provider_requests_seconds}
    */
   public StripeProvider(StripeSettings settings, InstantSource clock, MeterRegistry registry) {
-    this.http = new StripeHttpClient(settings, registry);
+    this(settings, clock, registry, RequestBudget.unlimited());
+  }
+
+  /**
+   * @param budget the one of the {@code PaymentActor} that calls this provider
+   */
+  public StripeProvider(
+      StripeSettings settings, InstantSource clock, MeterRegistry registry, RequestBudget budget) {
+    this.http = new StripeHttpClient(settings, registry, budget);
     this.methods = new StripePaymentMethods(http);
     this.queries = new StripeQueries(http, settings.clusterName());
     this.authorizations = new StripeAuthorizations(http, queries, settings.returnUrl(), clock);
@@ -315,7 +324,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
 
   @Override
   public CompletionStage<Lookup<List<Payment>>> uncapturedAuthorizations(long createdBeforeMs) {
-    return queries.uncapturedAuthorizations(createdBeforeMs);
+    return authorizations.uncaptured(createdBeforeMs);
   }
 
   private static <T> CompletionStage<T> done(T outcome) {

@@ -294,6 +294,11 @@ public final class ReplicaNode implements ClusterControl {
     return replicas.transport().isConnected(peer);
   }
 
+  /** How often a link to another node has ended. */
+  public long lostLinks() {
+    return replicas.transport().lostLinks();
+  }
+
   /** Stops the server, the links and the groups, then closes the log. */
   public CompletionStage<Done> stop() {
     server.shutdown();

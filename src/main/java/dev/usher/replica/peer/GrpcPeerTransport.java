@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -32,6 +33,8 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
 
   /** Changed by the link keeper only. */
   private final Map<NodeId, Link> links = new ConcurrentHashMap<>();
+
+  private final AtomicLong lostLinks = new AtomicLong();
 
   private final KnownNodes nodes;
   private final PeerIdentity identity;
@@ -92,6 +95,11 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
     return new Link(address, actor, activeStream);
   }
 
+  @Override
+  public long lostLinks() {
+    return lostLinks.get();
+  }
+
   /** Sets the listener for lost links. */
   public void setReceiver(Receiver target) {
     receiver = target;
@@ -105,6 +113,9 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
   @Override
   public void linkDown(NodeId peer, PeerLinkActor.LinkLoss loss) {
     nodes.linkDown(peer, loss.notMember());
+    if (loss.wasUp()) {
+      lostLinks.incrementAndGet();
+    }
     Receiver target = receiver;
     if (loss.wasUp() && target != null) {
       target.disconnected(peer, loss.closedByPeer());

@@ -16,6 +16,11 @@ public interface PeerTransport {
   /** False if a frame sent now would certainly be lost. */
   boolean isConnected(NodeId to);
 
+  /** How often a link to another node has ended; 0 for a transport without links. */
+  default long lostLinks() {
+    return 0;
+  }
+
   /**
    * Newest {@link dev.usher.replica.ClusterVersion} that a node supports, this one included; 0
    * while it is not connected.

@@ -266,6 +266,18 @@ class CatalogServiceTest {
   }
 
   @Test
+  void aPriceBelowStripesMinimumIsRefusedWithTheMinimum() {
+    var request = event("tempest");
+    var price = Money.newBuilder().setCurrencyCode("EUR").setNanos(300_000_000);
+    request
+        .getEventBuilder()
+        .clearPrices()
+        .addPrices(CategoryPrice.newBuilder().setCategory("stalls").setPrice(price));
+
+    assertThat(refused("CreateEvent", request.build()).message()).contains("at least 0.50 EUR");
+  }
+
+  @Test
   void anEventNeedsItsVenue() {
     var request = event("nowhere");
     request.getEventBuilder().setVenue("venues/atlantis");

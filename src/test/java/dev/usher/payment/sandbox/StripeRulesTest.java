@@ -135,7 +135,7 @@ class StripeRulesTest {
     "50, eur, requires_payment_method",
     "30, gbp, requires_payment_method",
     "1499, czk, amount_too_small",
-    "100000000, eur, amount_too_large",
+    "1000000000000, eur, amount_too_large",
     "100000000, idr, requires_payment_method",
     "5000, kpw, Invalid currency"
   })

@@ -14,6 +14,7 @@ import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.EnteredAtProvider;
+import dev.usher.payment.PaymentProvider.MethodCreated;
 import dev.usher.payment.PaymentProvider.MethodOutcome;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.RequestRejected;
@@ -120,6 +121,18 @@ class StripeAuthorizationsTest {
     assertThat(save(request.paymentMethodId(), "ann", "k")).isInstanceOf(RequestRejected.class);
   }
 
+  @Test
+  void aCardThatAPaymentSavedBelongsToItsPayer() throws Exception {
+    var request = request(CardUse.SAVE);
+    var customer = atStripe(authorize(request)).getCustomer();
+    var saved = (MethodCreated) save(request.paymentMethodId(), "ann", "k");
+
+    assertThat(saved.paymentMethodId()).isEqualTo(request.paymentMethodId() + "." + customer);
+    assertThat(save(request.paymentMethodId(), "ann", "k")).isEqualTo(saved);
+    assertThat(save(request.paymentMethodId(), "bob", "k2")).isInstanceOf(RequestRejected.class);
+    assertThat(fixture.authorize("b2", 1, saved.paymentMethodId())).isInstanceOf(Authorized.class);
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"ONCE", "SAVE"})
   void theSavedCardOfAnotherUserDoesNotPayAsANewCard(CardUse use) {
@@ -197,5 +210,11 @@ class StripeAuthorizationsTest {
     var first = stripe.v1().paymentIntents().create(params.build(), key);
 
     assertThat(authorize(request)).isEqualTo(new Authorized(first.getId()));
+  }
+
+  @Test
+  void theDescriptionNamesTheEventAndTheBooking() throws Exception {
+    assertThat(atStripe(authorize(request(CardUse.ONCE))).getDescription())
+        .isEqualTo("Tickets for hamlet, booking b1");
   }
 }

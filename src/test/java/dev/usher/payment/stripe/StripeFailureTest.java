@@ -315,6 +315,18 @@ class StripeFailureTest {
   }
 
   @Test
+  void anAccountWithoutSearchFindsItsOrphansInItsList() {
+    var own = intent("pi_2", "1").replace("\"attempt\"", "\"cluster\": \"usher\", \"attempt\"");
+    willAnswer(400, error("invalid_request_error", "search_unavailable"));
+    willAnswer(200, list(true, otherIntent("pi_4", 0)));
+    willAnswer(200, list(false, intent("pi_3", "1") + "," + own));
+
+    assertThat(SandboxFixture.found(provider.uncapturedAuthorizations(System.currentTimeMillis())))
+        .extracting(Payment::paymentId)
+        .containsExactly("pi_2");
+  }
+
+  @Test
   void theListIsNotReadBeyondTheTimeOfTheFirstRequest() {
     willAnswer(200, list(true, otherIntent("pi_3", 3_600)));
     willAnswer(400, error("invalid_request_error", "search_unavailable"));
