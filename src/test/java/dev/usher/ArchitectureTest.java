@@ -181,6 +181,29 @@ class ArchitectureTest {
     allow("tools.raftbench", "cli..", "tools.scenario", "node", "raft..", "replica..", "tls");
     allow("tools.statebench", "cli..", "seats..", "raft", "replica..");
     allow("", "cli", "cli.command", "node", "tools..");
+
+    // Earlier releases, and the places that read or print what they stored or offered
+    allow("upgrade", "raft", "raft.log", "seats.proto", "directory.proto");
+    Stream.of(
+            "seats.state",
+            "directory",
+            "journal",
+            "backup",
+            "payment.sandbox",
+            "node",
+            "cli",
+            "cli.operations",
+            "cli.term",
+            "tools.bench",
+            "tools.demo",
+            "tools.load",
+            "tools.raftbench")
+        .forEach(
+            name ->
+                ALLOWED.merge(
+                    name,
+                    List.of("upgrade"),
+                    (a, b) -> Stream.concat(a.stream(), b.stream()).toList()));
   }
 
   private static JavaClasses production;

@@ -16,7 +16,11 @@ import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.UnsupportedFormatException;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.upgrade.FirstReleaseBackup;
+import dev.usher.upgrade.FirstReleaseSnapshots;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,9 +33,16 @@ import java.util.stream.Collectors;
 
 /**
  * One group's snapshot in a backup. A backup is a directory with snapshot files, in the format that
- * the nodes use themselves, and a manifest: one line for each snapshot with its header as JSON.
+ * the nodes use themselves, and a manifest: one line for each snapshot with its header as JSON. A
+ * backup that is one file is a {@link FirstReleaseBackup}.
  */
-public record SavedSnapshot(Path backup, SnapshotHeader header, SnapshotMeta meta) {
+public record SavedSnapshot(
+    Path backup, SnapshotHeader header, SnapshotMeta meta, ContentSource source) {
+  /** Where the content is stored. */
+  public interface ContentSource {
+    InputStream open() throws IOException;
+  }
+
   static final String MANIFEST = "manifest.jsonl";
 
   /** Version of the header and the snapshot files; see SnapshotHeader.format_version. */
@@ -47,6 +58,9 @@ public record SavedSnapshot(Path backup, SnapshotHeader header, SnapshotMeta met
    * @throws UnsupportedFormatException if a newer version wrote the backup
    */
   public static List<SavedSnapshot> readAll(Path backup) throws IOException {
+    if (Files.isRegularFile(backup)) {
+      return readFile(backup);
+    }
     Path manifest = backup.resolve(MANIFEST);
     if (Files.size(manifest) > MAX_MANIFEST_BYTES) {
       throw new IOException(manifest + " is not the manifest of a backup");
@@ -62,10 +76,35 @@ public record SavedSnapshot(Path backup, SnapshotHeader header, SnapshotMeta met
         if (!reader.meta().withContent(0, 0).equals(meta(header))) {
           throw new IOException(manifest + " does not match the snapshot of " + header.getGroup());
         }
-        snapshots.add(new SavedSnapshot(backup, header, reader.meta()));
+        snapshots.add(
+            new SavedSnapshot(
+                backup, header, reader.meta(), () -> content(open(backup, meta(header)))));
       }
     }
     return List.copyOf(snapshots);
+  }
+
+  private static List<SavedSnapshot> readFile(Path backup) throws IOException {
+    List<SavedSnapshot> snapshots = new ArrayList<>();
+    for (FirstReleaseBackup.Group group : FirstReleaseBackup.readAll(backup)) {
+      SnapshotHeader header = group.header();
+      if (header.getFormatVersion() != FORMAT_VERSION) {
+        throw new UnsupportedFormatException(backup, header.getFormatVersion(), FORMAT_VERSION);
+      }
+      SnapshotMeta meta = meta(header).withContent(group.bytes(), group.checksum());
+      snapshots.add(new SavedSnapshot(backup, header, meta, group::content));
+    }
+    return List.copyOf(snapshots);
+  }
+
+  /** A stream that closes its reader. */
+  private static InputStream content(SnapshotReader reader) {
+    return new FilterInputStream(reader.content()) {
+      @Override
+      public void close() throws IOException {
+        reader.close();
+      }
+    };
   }
 
   private static SnapshotHeader parse(Path manifest, String line) throws IOException {
@@ -119,8 +158,8 @@ public record SavedSnapshot(Path backup, SnapshotHeader header, SnapshotMeta met
   }
 
   /** Opens the content. Checksums are verified again while it is read. */
-  public SnapshotReader open() throws IOException {
-    return open(backup, meta);
+  public InputStream open() throws IOException {
+    return source.open();
   }
 
   /**
@@ -130,15 +169,18 @@ public record SavedSnapshot(Path backup, SnapshotHeader header, SnapshotMeta met
    */
   public SequencedMap<String, Long> countContents() throws IOException {
     SequencedMap<String, Long> counts = new LinkedHashMap<>();
-    try (SnapshotReader reader = open()) {
-      SnapshotContent read = SnapshotContent.read(reader.content());
+    try (InputStream content = open()) {
+      SnapshotContent read = SnapshotContent.read(content);
       counts.put("request results", (long) read.requestCount());
-      while (read.stateMachinePieces().hasNext()) {
-        byte[] piece = read.stateMachinePieces().next().unsafeArray();
-        if (group().equals(AccountDirectoryState.group().id())) {
-          count(DirectorySnapshotPiece.parseFrom(piece), counts);
-        } else if (group().value().startsWith("seats-")) {
-          count(SeatSnapshotPiece.parseFrom(piece), counts);
+      if (group().equals(AccountDirectoryState.group().id())) {
+        for (var pieces = FirstReleaseSnapshots.directory(read.stateMachinePieces());
+            pieces.hasNext(); ) {
+          count(DirectorySnapshotPiece.parseFrom(pieces.next().unsafeArray()), counts);
+        }
+      } else if (group().value().startsWith("seats-")) {
+        for (var pieces = FirstReleaseSnapshots.seats(read.stateMachinePieces());
+            pieces.hasNext(); ) {
+          count(SeatSnapshotPiece.parseFrom(pieces.next().unsafeArray()), counts);
         }
       }
     } catch (InvalidProtocolBufferException e) {

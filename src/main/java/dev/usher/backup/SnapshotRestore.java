@@ -12,7 +12,6 @@ import dev.usher.raft.Output;
 import dev.usher.raft.RecoveredState;
 import dev.usher.raft.SnapshotMeta;
 import dev.usher.raft.log.FileDisk;
-import dev.usher.raft.log.SnapshotReader;
 import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.SnapshotWriter;
 import dev.usher.raft.log.WriteAheadLog;
@@ -21,7 +20,9 @@ import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.seats.state.SeatStateMachine;
 import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -173,8 +174,8 @@ public final class SnapshotRestore {
   /** Restores the state, to make sure that a node can start with it. */
   private static RestoredGroup verify(GroupSpec<?> spec, SavedSnapshot saved)
       throws IOException, RestoreException {
-    try (SnapshotReader reader = saved.open()) {
-      Bytes digest = SnapshotContent.digest(spec.stateMachine().get(), reader.content());
+    try (InputStream content = saved.open()) {
+      Bytes digest = SnapshotContent.digest(spec.stateMachine().get(), content);
       return new RestoredGroup(
           spec.id().value(),
           saved.meta().lastIndex(),
@@ -240,9 +241,11 @@ public final class SnapshotRestore {
             0,
             0);
     try (SnapshotWriter writer = snapshots.write(meta);
-        SnapshotReader reader = saved.open()) {
-      for (long at = 0; at < old.bytes(); at = writer.contentBytes()) {
-        writer.write(reader.read(at, BUFFER_BYTES).asByteBuffer());
+        InputStream content = saved.open()) {
+      for (byte[] chunk = content.readNBytes(BUFFER_BYTES);
+          chunk.length > 0;
+          chunk = content.readNBytes(BUFFER_BYTES)) {
+        writer.write(ByteBuffer.wrap(chunk));
       }
       return writer.finish();
     }

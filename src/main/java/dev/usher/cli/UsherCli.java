@@ -17,6 +17,7 @@ import dev.usher.cli.operations.SandboxFaultCommand;
 import dev.usher.cli.operations.SnapshotCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.tls.TlsException;
+import dev.usher.upgrade.OldArguments;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -97,12 +98,13 @@ public final class UsherCli {
     var terminal = context.terminal();
     var out = writer(terminal.out());
     var err = writer(terminal.err());
+    String[] current = OldArguments.upgrade(args, note -> err.println("usher: " + note));
     int code =
-        commandLine(context, neededFor(args, commands(context, tools)))
+        commandLine(context, neededFor(current, commands(context, tools)))
             .setOut(out)
             .setErr(err)
             .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF))
-            .execute(args);
+            .execute(current);
     out.flush();
     err.flush();
     terminal.out().flush();

@@ -15,6 +15,7 @@ import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.upgrade.FirstReleaseSnapshots;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -172,7 +173,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   }
 
   @Override
-  public void restore(Iterator<Bytes> pieces) {
+  public void restore(Iterator<Bytes> stored) {
+    var pieces = FirstReleaseSnapshots.directory(stored);
     users.clear();
     sessions.clear();
     paymentMethods.clear();
@@ -217,7 +219,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     users.digest(digest, clusterVersion);
     sessions.digest(digest, clusterVersion);
     paymentMethods.digest(digest);
-    journal.digest(digest);
+    journal.digest(digest, clusterVersion);
     ticketKeys.digest(digest);
     return digest.finish();
   }

@@ -14,10 +14,12 @@ import dev.usher.directory.proto.JournalPendingState;
 import dev.usher.directory.proto.JournalRowState;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.SaveSnapshot;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -392,13 +394,13 @@ final class JournalTable implements AccountDirectoryView.JournalView {
     restoringId = null;
   }
 
-  void digest(StateDigest digest) {
+  void digest(StateDigest digest, int clusterVersion) {
     digest.add(rows.size());
     rows.values().forEach(row -> row.digest(digest));
     digest.add(pendingActors.size());
     pendingActors.forEach(digest::add);
-    longLived.digest(digest);
-    shortLived.digest(digest);
+    longLived.digest(digest, clusterVersion);
+    shortLived.digest(digest, clusterVersion);
   }
 
   /**
@@ -649,11 +651,14 @@ final class JournalTable implements AccountDirectoryView.JournalView {
       bytes = 0;
     }
 
-    void digest(StateDigest digest) {
+    void digest(StateDigest digest, int clusterVersion) {
       digest.add(actors.size());
-      actors
-          .values()
-          .forEach(a -> digest.add(a.id()).add(a.highestSequenceNumber()).add(a.sinceMs()));
+      var ordered = new ArrayList<>(actors.values());
+      if (clusterVersion >= ClusterVersion.V5) {
+        // Converted snapshots do not have the order of actors that became empty at the same time.
+        ordered.sort(Comparator.comparingLong(EmptyActor::sinceMs).thenComparing(EmptyActor::id));
+      }
+      ordered.forEach(a -> digest.add(a.id()).add(a.highestSequenceNumber()).add(a.sinceMs()));
     }
   }
 }

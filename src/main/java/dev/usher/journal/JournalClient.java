@@ -101,6 +101,11 @@ final class JournalClient {
             : new JournalFullException(refusal.getMessage()));
   }
 
+  /** Of the system group. */
+  int clusterVersion() {
+    return directory.replica().clusterVersion();
+  }
+
   /** A linearizable read. */
   <R> CompletionStage<R> read(Function<AccountDirectoryView.JournalView, R> query) {
     return directory.read(view -> query.apply(view.journal()), timeout);

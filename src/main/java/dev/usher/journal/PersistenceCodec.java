@@ -4,8 +4,15 @@ import com.google.protobuf.ByteString;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.JournalValue;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.upgrade.OldJournalValues;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.PersistentRepr;
@@ -19,12 +26,31 @@ import org.apache.pekko.serialization.Serializers;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.jdk.javaapi.OptionConverters;
 
-/** Converts events and snapshots with the serializers of the actor system. */
+/**
+ * Converts events and snapshots with the serializers of the actor system. Usher's own types are
+ * stored under the names in {@code usher.stored-types}, so that their classes can be renamed.
+ */
 final class PersistenceCodec {
+  /** Pekko's identifier of the serializer {@code jackson-cbor}. */
+  private static final int JACKSON_CBOR = 33;
+
   private final ExtendedActorSystem system;
   private final Serialization serialization;
 
-  PersistenceCodec(ExtendedActorSystem system) {
+  private final IntSupplier clusterVersion;
+  private final Map<String, String> classesByName = new HashMap<>();
+  private final Map<String, String> namesByClass = new HashMap<>();
+
+  /**
+   * @param clusterVersion of the system group
+   */
+  PersistenceCodec(ExtendedActorSystem system, IntSupplier clusterVersion) {
+    this.clusterVersion = clusterVersion;
+    var types = system.settings().config().getConfig("usher.stored-types");
+    for (String name : types.root().keySet()) {
+      classesByName.put(name, types.getString(name));
+      namesByClass.put(types.getString(name), name);
+    }
     this.system = system;
     this.serialization = SerializationExtension.get(system);
   }
@@ -53,10 +79,19 @@ final class PersistenceCodec {
     return payload instanceof Tagged tagged ? tagged.payload() : payload;
   }
 
-  PersistentRepr decode(String persistenceId, JournalEvent event) {
+  /** Decodes consecutive events of one actor. */
+  List<PersistentRepr> decode(String persistenceId, List<JournalEvent> events) {
+    var stored = events.stream().map(JournalEvent::getPayload).toList();
+    return IntStream.range(0, events.size())
+        .mapToObj(i -> decode(persistenceId, events.get(i), stored.subList(0, i)))
+        .toList();
+  }
+
+  private PersistentRepr decode(
+      String persistenceId, JournalEvent event, List<JournalValue> earlier) {
     var repr =
         PersistentRepr.apply(
-                decodeValue(event.getPayload()),
+                decodeValue(OldJournalValues.upgrade(event.getPayload(), earlier)),
                 event.getSequenceNumber(),
                 persistenceId,
                 event.getManifest(),
@@ -89,7 +124,8 @@ final class PersistenceCodec {
                 snapshot.hasMetadata()
                     ? Optional.of(decodeValue(snapshot.getMetadata()))
                     : Optional.empty()));
-    return SelectedSnapshot.create(metadata, decodeValue(snapshot.getValue()));
+    return SelectedSnapshot.create(
+        metadata, decodeValue(OldJournalValues.upgrade(snapshot.getValue(), List.of())));
   }
 
   /** With transport information, so that other nodes can resolve its actor references. */
@@ -101,14 +137,38 @@ final class PersistenceCodec {
     var serializer = serialization.findSerializerFor(object);
     return JournalValue.newBuilder()
         .setSerializerId(serializer.identifier())
-        .setManifest(Serializers.manifestFor(serializer, object))
+        .setManifest(
+            serializer.identifier() == JACKSON_CBOR
+                ? storedName(object)
+                : Serializers.manifestFor(serializer, object))
         .setData(ByteString.copyFrom(serializer.toBinary(object)))
         .build();
   }
 
+  private String storedName(Object object) {
+    String name = namesByClass.get(object.getClass().getName());
+    if (name == null) {
+      throw new IllegalArgumentException(
+          object.getClass().getName() + " has no name in usher.stored-types; add it there");
+    }
+    return clusterVersion.getAsInt() >= ClusterVersion.V5
+        ? name
+        : OldJournalValues.version4Manifest(name);
+  }
+
   private Object decodeValue(JournalValue value) {
+    String manifest =
+        value.getSerializerId() == JACKSON_CBOR
+            ? classesByName.get(value.getManifest())
+            : value.getManifest();
+    if (manifest == null) {
+      throw new IllegalArgumentException(
+          "the journal has a '"
+              + value.getManifest()
+              + "', which was written by a newer release. Upgrade this node.");
+    }
     return serialization
-        .deserialize(value.getData().toByteArray(), value.getSerializerId(), value.getManifest())
+        .deserialize(value.getData().toByteArray(), value.getSerializerId(), manifest)
         .get();
   }
 }

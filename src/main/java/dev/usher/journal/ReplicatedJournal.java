@@ -57,8 +57,8 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
   /** Called by Pekko with the configuration of the plugin. */
   public ReplicatedJournal(Config config) {
     var system = context().system();
-    this.codec = new PersistenceCodec((ExtendedActorSystem) system);
     this.log = JournalClient.create(JournalSetup.directoryOf(system), config);
+    this.codec = new PersistenceCodec((ExtendedActorSystem) system, log::clusterVersion);
     this.deletions = new Batcher<>(MAX_DELETIONS_PER_ENTRY, this::delete);
     this.executor = context().dispatcher();
     this.pageEvents = config.getInt("replay-page-events");
@@ -281,7 +281,7 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
     return log.readStale(journal -> journal.events(id, from, to, limit, PAGE_BYTES))
         .thenComposeAsync(
             page -> {
-              page.forEach(event -> callback.accept(codec.decode(id, event)));
+              codec.decode(id, page).forEach(callback);
               return page.isEmpty()
                   ? CompletableFuture.completedFuture(Done.getInstance())
                   : replay(

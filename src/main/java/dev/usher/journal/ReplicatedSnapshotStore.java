@@ -24,8 +24,8 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
   /** Called by Pekko with the configuration of the plugin. */
   public ReplicatedSnapshotStore(Config config) {
     var system = context().system();
-    this.codec = new PersistenceCodec((ExtendedActorSystem) system);
     this.log = JournalClient.create(JournalSetup.directoryOf(system), config);
+    this.codec = new PersistenceCodec((ExtendedActorSystem) system, log::clusterVersion);
     this.executor = context().dispatcher();
   }
 

@@ -7,6 +7,7 @@ import dev.usher.replica.cluster.ReplicaNode;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.tls.TlsCredentials;
+import dev.usher.upgrade.OldMetrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -150,7 +151,7 @@ public final class Metrics implements AutoCloseable {
         gauges.values().forEach(gauge -> gauge.register(List.of(), true));
       }
     }
-    return registry.scrape();
+    return OldMetrics.addTo(registry.scrape());
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.raft.NodeId;
+import dev.usher.upgrade.OldSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.slf4j.LoggerFactory;
 
 /**
  * The configuration of one node, checked completely before anything is started. conf/usher.conf
@@ -267,10 +269,13 @@ public record NodeSettings(
         var defaults = ConfigFactory.parseResources("usher.conf");
         var all =
             ConfigFactory.systemProperties().withFallback(own).withFallback(defaults).resolve();
-        UnknownSettingCheck.check(
-            own.withFallback(defaults).resolveWith(all).getConfig("usher"),
-            defaults.resolve().getConfig("usher"));
-        return new ConfigReader(file, all.getConfig("usher"));
+        var known = defaults.resolve();
+        var ofFile =
+            OldSettings.upgrade(own.withFallback(defaults).resolveWith(all), known, warning -> {});
+        UnknownSettingCheck.check(ofFile.getConfig("usher"), known.getConfig("usher"));
+        var log = LoggerFactory.getLogger(NodeSettings.class);
+        var current = OldSettings.upgrade(all, known, warning -> log.warn("{}: {}", file, warning));
+        return new ConfigReader(file, current.getConfig("usher"));
       } catch (ConfigException | ConfigurationException e) {
         throw new ConfigurationException(file + ": " + e.getMessage());
       }

@@ -49,7 +49,7 @@ class BackupWriterTest {
     assertThat(found.getFirst().meta().lastTimeMs()).isEqualTo(TIME_MS);
     try (var reader = found.getFirst().open()) {
       // The piece follows its length.
-      assertThat(reader.content().readAllBytes()).hasSize(400_004).startsWith(0, 6, 0x1a, 0x80);
+      assertThat(reader.readAllBytes()).hasSize(400_004).startsWith(0, 6, 0x1a, 0x80);
     }
   }
 

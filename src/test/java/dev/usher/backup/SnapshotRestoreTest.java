@@ -249,7 +249,7 @@ class SnapshotRestoreTest {
 
   private static List<Bytes> rows(SavedSnapshot group) throws IOException {
     try (var reader = group.open()) {
-      return rows(reader.content());
+      return rows(reader);
     }
   }
 

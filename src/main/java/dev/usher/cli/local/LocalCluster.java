@@ -122,8 +122,9 @@ public final class LocalCluster implements AutoCloseable {
       }
       long end = System.nanoTime() + startTimeout.toNanos();
       for (ProcessSpec spec : processes) {
-        await(spec, level, end, progress);
+        await(spec, processes, level, end, progress);
       }
+      requireRunning(processes);
       complete = true;
     } finally {
       if (!complete) {
@@ -140,7 +141,23 @@ public final class LocalCluster implements AutoCloseable {
     PidFile.write(spec.pidFile(), process.toHandle());
   }
 
-  private void await(ProcessSpec spec, HealthLevel level, long end, Consumer<String> progress) {
+  private void requireRunning(List<ProcessSpec> processes) {
+    for (ProcessSpec spec : processes) {
+      if (running(spec).isEmpty()) {
+        throw new LocalClusterException(isClosed() ? STOPPING : exitedMessage(spec));
+      }
+    }
+  }
+
+  /**
+   * @param all processes that start together; one may be unable to get ready without the others
+   */
+  private void await(
+      ProcessSpec spec,
+      List<ProcessSpec> all,
+      HealthLevel level,
+      long end,
+      Consumer<String> progress) {
     ProcessHandle process =
         running(spec).orElseThrow(() -> new LocalClusterException(exitedMessage(spec)));
     while (true) {
@@ -148,6 +165,7 @@ public final class LocalCluster implements AutoCloseable {
       if (reason.isEmpty()) {
         return;
       }
+      requireRunning(all);
       progress.accept(spec.name() + ": " + reason.get());
       if (System.nanoTime() >= end) {
         throw new LocalClusterException(

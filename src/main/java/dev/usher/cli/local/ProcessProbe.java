@@ -4,8 +4,6 @@ import dev.usher.tls.TlsCredentials;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,7 +37,7 @@ final class ProcessProbe {
 
   /** Why the process has not reached the level yet; empty once it has. */
   static Optional<String> notReadyReason(ProcessSpec process, HealthLevel level) {
-    return process.isSandbox() ? connect(process) : get(process, level);
+    return process.isSandbox() ? askSandbox(process) : get(process, level);
   }
 
   /** Value of a metric without labels; 0 if unavailable. */
@@ -58,10 +56,20 @@ final class ProcessProbe {
     }
   }
 
-  private static Optional<String> connect(ProcessSpec process) {
-    try (var socket = new Socket()) {
-      socket.connect(new InetSocketAddress(process.host(), process.clientPort()), TIMEOUT_MS);
-      return Optional.empty();
+  /** An open port is not enough: the sandbox binds it before it reads its ledger. */
+  private static Optional<String> askSandbox(ProcessSpec process) {
+    try {
+      var connection =
+          (HttpURLConnection)
+              URI.create("http://" + process.clientAddress() + "/").toURL().openConnection();
+      connection.setConnectTimeout(TIMEOUT_MS);
+      connection.setReadTimeout(TIMEOUT_MS);
+      try {
+        connection.getResponseCode();
+        return Optional.empty();
+      } finally {
+        connection.disconnect();
+      }
     } catch (IOException e) {
       return Optional.of("port " + process.clientPort() + " is not answering yet");
     }

@@ -24,6 +24,8 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
+import dev.usher.upgrade.FirstReleaseBackup;
+import dev.usher.upgrade.OldJsonKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -103,6 +105,21 @@ public final class SnapshotCommands {
       Path data = Path.of("");
     }
 
+    // These three are of the first release, whose backup is one file.
+    @Option(names = "--all", hidden = true)
+    boolean all;
+
+    @Option(names = "--group", hidden = true)
+    List<String> namedGroups = new ArrayList<>();
+
+    @Option(names = "--force", hidden = true)
+    boolean force;
+
+    private interface PartWriter {
+      /** Returns the bytes written so far. */
+      long write(ExportSnapshotResponse part) throws IOException;
+    }
+
     Save(CliContext cli) {
       super(cli);
     }
@@ -110,6 +127,46 @@ public final class SnapshotCommands {
     @Override
     protected int run(UsherClient client) {
       var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
+      try {
+        if (all || force || !namedGroups.isEmpty()) {
+          saveFile(client, progress);
+        } else {
+          saveDirectory(client, progress);
+        }
+        return ExitCode.OK;
+      } catch (FileAlreadyExistsException e) {
+        throw CliException.usage(backup + " already exists; choose another name");
+      } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
+        throw new CliException(
+            ExitCode.FAILED, "cannot save to " + backup + ": " + rootCauseMessage(e));
+      }
+    }
+
+    private void saveFile(UsherClient client, ProgressDisplay progress) throws IOException {
+      if (stoppedNode != null || (all && !namedGroups.isEmpty())) {
+        throw CliException.usage(
+            "--all, --group and --offline exclude each other, and --offline takes no --force");
+      }
+      try (var writer = new FirstReleaseBackup.FileWriter(backup, force)) {
+        List<String> groups =
+            namedGroups.isEmpty()
+                ? allGroups(client)
+                : namedGroups.stream().map(id -> "groups/" + ShortNames.id(id)).distinct().toList();
+        save(
+            client,
+            groups,
+            part -> {
+              writer.write(part);
+              return writer.bytes();
+            },
+            progress);
+        writer.finish();
+        progress.clear();
+        print(groups, writer.bytes());
+      }
+    }
+
+    private void saveDirectory(UsherClient client, ProgressDisplay progress) throws IOException {
       try (BackupWriter writer = new BackupWriter(backup)) {
         if (stoppedNode != null) {
           progress.begin("Reading " + stoppedNode.data);
@@ -119,20 +176,18 @@ public final class SnapshotCommands {
           cli.terminal().out().println(common.json() ? json(groups) : text(groups));
         } else {
           List<String> groups = allGroups(client);
-          for (String group : groups) {
-            progress.begin("Saving " + ShortNames.id(group));
-            save(client, group, writer, progress);
-          }
+          save(
+              client,
+              groups,
+              part -> {
+                writer.write(part);
+                return writer.bytes();
+              },
+              progress);
           writer.finish();
           progress.clear();
           print(groups, writer.bytes());
         }
-        return ExitCode.OK;
-      } catch (FileAlreadyExistsException e) {
-        throw CliException.usage(backup + " already exists; choose another name");
-      } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-        throw new CliException(
-            ExitCode.FAILED, "cannot save to " + backup + ": " + rootCauseMessage(e));
       }
     }
 
@@ -154,14 +209,21 @@ public final class SnapshotCommands {
     }
 
     private static void save(
-        UsherClient client, String group, BackupWriter writer, ProgressDisplay progress) {
+        UsherClient client, List<String> groups, PartWriter writer, ProgressDisplay progress) {
+      for (String group : groups) {
+        progress.begin("Saving " + ShortNames.id(group));
+        save(client, group, writer, progress);
+      }
+    }
+
+    private static void save(
+        UsherClient client, String group, PartWriter writer, ProgressDisplay progress) {
       client.stream(
           ClusterServiceGrpc.getExportSnapshotMethod(),
           ExportSnapshotRequest.newBuilder().setGroup(group).build(),
           (ExportSnapshotResponse part) -> {
             try {
-              writer.write(part);
-              progress.update(formatBytes(writer.bytes()));
+              progress.update(formatBytes(writer.write(part)));
               return true;
             } catch (IOException e) {
               throw new UncheckedIOException(e);
@@ -176,7 +238,7 @@ public final class SnapshotCommands {
         root.put("backup", backup.toString()).put("bytes", bytes);
         var names = root.putArray("groups");
         groups.forEach(names::add);
-        out.println(root.toPrettyString());
+        out.println(OldJsonKeys.ofBackup(root).toPrettyString());
       } else {
         out.println(
             "Saved %s to %s (%s)"
@@ -325,7 +387,7 @@ public final class SnapshotCommands {
           contents.put(count.getKey(), count.getValue());
         }
       }
-      return root.toPrettyString();
+      return OldJsonKeys.ofBackup(root).toPrettyString();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.usher.cli.term;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import dev.usher.upgrade.OldJsonKeys;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -15,7 +16,7 @@ public final class ProtoJson {
 
   public static String of(Message message) {
     try {
-      return PRINTER.print(message);
+      return OldJsonKeys.ofMessage(message.getDescriptorForType(), PRINTER.print(message));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("unexpected google.protobuf.Any in an API message", e);
     }
@@ -24,7 +25,8 @@ public final class ProtoJson {
   /** On one line. */
   public static String line(Message message) {
     try {
-      return PRINTER.omittingInsignificantWhitespace().print(message);
+      return OldJsonKeys.ofMessage(
+          message.getDescriptorForType(), PRINTER.omittingInsignificantWhitespace().print(message));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("unexpected google.protobuf.Any in an API message", e);
     }

@@ -2,10 +2,14 @@ package dev.usher.payment.sandbox;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.exc.InvalidFormatException;
+import com.fasterxml.jackson.databind.exc.InvalidTypeIdException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.usher.payment.sandbox.PaymentSandbox.SandboxException;
 import dev.usher.payment.sandbox.SandboxLedger.LedgerEntry;
 import dev.usher.payment.sandbox.SandboxSettings.WebhookEndpoint;
+import dev.usher.upgrade.FirstReleaseLedger;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -161,7 +165,14 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
   }
 
   private List<LedgerEntry> parse(byte[] line) throws IOException {
-    return MAPPER.readValue(line, CRC_DIGITS + 1, line.length - CRC_DIGITS - 2, BATCH);
+    byte[] json = Arrays.copyOfRange(line, CRC_DIGITS + 1, line.length - 1);
+    try {
+      return MAPPER.readValue(FirstReleaseLedger.upgrade(json), BATCH);
+    } catch (UnrecognizedPropertyException | InvalidTypeIdException | InvalidFormatException e) {
+      // The checksum is right, so this is not damage.
+      throw new SandboxException(
+          "the payment ledger " + file + " was written by a newer release: start that one", e);
+    }
   }
 
   private static String checksum(byte[] json) {

@@ -266,7 +266,10 @@ final class StripeQueries {
           intent.path("created").asLong() * 1000,
           state == PaymentState.DECLINED ? declineCode(intent) : Optional.empty(),
           state == PaymentState.REQUIRES_ACTION ? nextActionUri(intent) : Optional.empty(),
-          metadata.path("cluster").asText().equals(clusterName));
+          // Payments of the first release name no cluster.
+          metadata.has("cluster")
+              ? metadata.path("cluster").asText().equals(clusterName)
+              : metadata.has("attempt"));
     }
 
     static Optional<String> nextActionUri(JsonNode intent) {

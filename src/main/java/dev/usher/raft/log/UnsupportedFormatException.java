@@ -10,6 +10,7 @@ public final class UnsupportedFormatException extends IOException {
   public UnsupportedFormatException(Path file, int found, int supported) {
     super(
         file
+            + (found > supported ? " was written by a newer release: it" : "")
             + " has format version "
             + found
             + ", but this program supports only up to "

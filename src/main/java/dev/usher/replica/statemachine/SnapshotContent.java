@@ -124,9 +124,11 @@ public record SnapshotContent(
       SnapshotHeader header =
           UnknownFieldCheck.requireKnown(
               "a snapshot", SnapshotHeader.parseFrom(nextPiece(pieces).unsafeArray()));
+      UnknownFieldCheck.requireKnownVersion(header.getClusterVersion());
       if (header.getFormatVersion() != FORMAT_VERSION) {
         throw new IllegalArgumentException(
-            "unsupported snapshot format version "
+            (header.getFormatVersion() > FORMAT_VERSION ? "written by a newer release: " : "")
+                + "unsupported snapshot format version "
                 + header.getFormatVersion()
                 + ", this program reads version "
                 + FORMAT_VERSION);

@@ -39,6 +39,11 @@ public interface StateMachine<V> {
    */
   default void clusterVersion(int version) {}
 
+  /** Whether every result is kept for repeated requests: refusals too, and without a limit. */
+  default boolean keepsAllResults() {
+    return false;
+  }
+
   /** Advances log time, which never goes back: expires everything due at {@code timeMs}. */
   void advance(long index, long timeMs);
 

@@ -71,13 +71,7 @@ public final class StateMachineHost<V> {
   }
 
   private void setClusterVersion(int version) {
-    if (version > ClusterVersion.NEWEST) {
-      throw new UnknownFieldCheck.NewerVersionException(
-          "the group has cluster version "
-              + version
-              + ", this program supports up to "
-              + ClusterVersion.NEWEST);
-    }
+    UnknownFieldCheck.requireKnownVersion(version);
     clusterVersion = version;
     stateMachine.clusterVersion(version);
   }
@@ -93,11 +87,11 @@ public final class StateMachineHost<V> {
     if (earlier.isPresent()) {
       return earlierOutcome(earlier.get(), proposal);
     }
-    if (!requests.hasRoom(proposal.requestKey())) {
+    if (!requests.hasRoom(proposal.requestKey()) && !stateMachine.keepsAllResults()) {
       return new ProposalOutcome.Rejected(ProposalOutcome.Reason.OVERLOADED);
     }
     Bytes result = applyCommand(proposal);
-    if (!stateMachine.isRefusal(result)) {
+    if (stateMachine.keepsAllResults() || !stateMachine.isRefusal(result)) {
       requests.put(
           proposal.requestKey(),
           new RequestTable.RequestResult(proposal.fingerprint(), appliedIndex, result, timeMs));

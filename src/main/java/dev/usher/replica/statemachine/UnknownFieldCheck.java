@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
+import dev.usher.replica.ClusterVersion;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,6 +63,19 @@ public final class UnknownFieldCheck {
           what + " was written by a newer version and has fields that this one does not know");
     }
     return message;
+  }
+
+  /**
+   * @throws NewerVersionException if this program does not support the cluster version
+   */
+  static void requireKnownVersion(int clusterVersion) {
+    if (clusterVersion > ClusterVersion.NEWEST) {
+      throw new NewerVersionException(
+          "the data is of a newer release: the group has cluster version "
+              + clusterVersion
+              + ", this program supports up to "
+              + ClusterVersion.NEWEST);
+    }
   }
 
   private static boolean hasUnknownFields(Message message) {

@@ -2,6 +2,7 @@ package dev.usher.seats.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
@@ -561,7 +562,7 @@ final class BookingTable {
   }
 
   /** Excludes archived bookings. */
-  void digest(StateDigest digest) {
+  void digest(StateDigest digest, int clusterVersion) {
     digest.add(rows.size());
     rows.values().stream()
         .sorted(Comparator.comparing(Row::key))
@@ -569,7 +570,12 @@ final class BookingTable {
             row -> {
               add(digest, row.key());
               digest.add(row.encoded()).add(row.open().purgeMs()).add(row.open().pendingSinceMs());
-              row.open().refusal().ifPresent(digest::add);
+              if (clusterVersion >= ClusterVersion.V5) {
+                // Its message has the wording of the release that applied the entry.
+                row.open().refusal().map(Refusal::getReason).ifPresent(digest::add);
+              } else {
+                row.open().refusal().ifPresent(digest::add);
+              }
             });
     digest.add(pendingSettlements.size());
     pendingSettlements.forEach(key -> add(digest, key));

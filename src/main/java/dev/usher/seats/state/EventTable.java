@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -47,9 +48,20 @@ final class EventTable {
   private int restoredSeats;
   private final List<SeatPlan> restoredPlans = new ArrayList<>();
 
+  private boolean followsFirstRelease;
+
   EventTable(SeatPlan.Plans plans, SeatStateMachine.SeatWatches watches) {
     this.plans = plans;
     this.watches = watches;
+  }
+
+  /** While this is on, sales and cancellations do not end; see {@code FirstReleaseLog}. */
+  void followFirstRelease(boolean follows) {
+    followsFirstRelease = follows;
+  }
+
+  boolean followsFirstRelease() {
+    return followsFirstRelease;
   }
 
   SeatResult create(long index, CreateEvent command) {
@@ -77,7 +89,12 @@ final class EventTable {
   private LiveEvent add(CreateEvent definition, SeatPlan plan, long revision) {
     var id = definition.getEventId();
     var event =
-        new LiveEvent(definition, plan, revision, position -> watches.recordChange(id, position));
+        new LiveEvent(
+            definition,
+            plan,
+            revision,
+            position -> watches.recordChange(id, position),
+            this::followsFirstRelease);
     events.put(id, event);
     archiveQueue.add(event.archiveMs, id);
     return event;
@@ -263,6 +280,7 @@ final class EventTable {
 
     private final SeatPlan plan;
     private final SeatInventory seats;
+    private final BooleanSupplier neverEnds;
     private boolean published;
     private boolean isArchived;
     private long revision;
@@ -270,7 +288,13 @@ final class EventTable {
     /** Log time from which its settled bookings are archived. */
     private long archiveMs;
 
-    LiveEvent(CreateEvent definition, SeatPlan plan, long revision, IntConsumer changed) {
+    LiveEvent(
+        CreateEvent definition,
+        SeatPlan plan,
+        long revision,
+        IntConsumer changed,
+        BooleanSupplier neverEnds) {
+      this.neverEnds = neverEnds;
       this.definition = definition;
       this.plan = plan;
       this.revision = revision;
@@ -360,14 +384,14 @@ final class EventTable {
         return Optional.of(
             refusal(SeatRefusalReason.SALE_NOT_STARTED, "The sale of %s has not started."));
       }
-      return timeMs < saleEndMs()
+      return timeMs < saleEndMs() || neverEnds.getAsBoolean()
           ? Optional.empty()
           : Optional.of(refusal(SeatRefusalReason.SALE_ENDED, "The sale of %s has ended."));
     }
 
     /** At log time {@code timeMs}. */
     Optional<Refusal> checkRefundable(long timeMs) {
-      return timeMs < refundEndMs()
+      return timeMs < refundEndMs() || neverEnds.getAsBoolean()
           ? Optional.empty()
           : Optional.of(
               refusal(

@@ -23,6 +23,8 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.upgrade.FirstReleaseLog;
+import dev.usher.upgrade.FirstReleaseSnapshots;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +86,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   @Override
   public void clusterVersion(int version) {
     clusterVersion = version;
+    if (version > ClusterVersion.V1) {
+      events.followFirstRelease(false);
+    }
     if (version >= ClusterVersion.V2) {
       holds.limitUsers();
     }
@@ -122,6 +127,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     return SeatOutcome.parse(result).hasRefusal();
   }
 
+  @Override
+  public boolean keepsAllResults() {
+    return events.followsFirstRelease();
+  }
+
   private SeatResult execute(long index, long timeMs, Bytes bytes) {
     SeatCommand command;
     try {
@@ -130,6 +140,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               "a seat command", SeatCommand.parseFrom(bytes.unsafeArray()));
     } catch (InvalidProtocolBufferException e) {
       return SeatResults.refused(SeatResults.malformed("command", "not a seat command"));
+    }
+    if (clusterVersion == ClusterVersion.V1 && FirstReleaseLog.wrote(command)) {
+      events.followFirstRelease(true);
     }
     return switch (command.getCommandCase()) {
       case CREATE_VENUE -> venues.create(index, command.getCreateVenue());
@@ -178,7 +191,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
    */
   @Override
   public Iterator<Bytes> snapshot() {
-    var clock = SeatClock.newBuilder().setRevision(revision).setTimeMillis(timeMs);
+    var clock =
+        SeatClock.newBuilder()
+            .setRevision(revision)
+            .setTimeMillis(timeMs)
+            .setFirstReleaseRules(events.followsFirstRelease());
     return Stream.of(
             encoded(Stream.of(SeatSnapshotPiece.newBuilder().setClock(clock).build())),
             encoded(venues.snapshot()),
@@ -204,7 +221,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     bookings.clear();
     revision = 0;
     timeMs = 0;
-    pieces.forEachRemaining(piece -> restore(piece, parse(piece)));
+    FirstReleaseSnapshots.seats(pieces).forEachRemaining(piece -> restore(piece, parse(piece)));
     bookings.rebuildIndexes();
     events.markChangedAfter(before);
   }
@@ -214,6 +231,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CLOCK -> {
         revision = piece.getClock().getRevision();
         timeMs = piece.getClock().getTimeMillis();
+        events.followFirstRelease(piece.getClock().getFirstReleaseRules());
       }
       case VENUE -> venues.restore(piece.getVenue());
       case PLAN -> events.restore(piece.getPlan());
@@ -291,7 +309,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       holds.digest(digest);
       archive.snapshot().forEachOrdered(digest::add);
     }
-    bookings.digest(digest);
+    bookings.digest(digest, clusterVersion);
     return digest.finish();
   }
 

@@ -14,6 +14,7 @@ import dev.usher.cli.term.Terminal.Style;
 import dev.usher.tools.scenario.CheckList;
 import dev.usher.tools.scenario.LocalClusterOptions;
 import dev.usher.tools.scenario.SaleClusterFixture;
+import dev.usher.upgrade.OldJsonKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -142,6 +143,6 @@ public final class DemoCommand implements Callable<Integer> {
   private static String json(List<CheckList.Check> checks, boolean passed) {
     var root = new ObjectMapper().createObjectNode().put("passed", passed);
     CheckList.writeJson(checks, root.putArray("checks"));
-    return root.toPrettyString();
+    return OldJsonKeys.ofChecks(root).toPrettyString();
   }
 }
