@@ -16,7 +16,7 @@ const texts = {
     expired: 'This card has expired.',
     invalid_cvc: 'Enter 3 or 4 digits.',
     card_declined: 'Only test cards work here, for example 4242 4242 4242 4242.',
-    failed: 'The card could not be saved. Nothing was charged. Try again.',
+    failed: 'The card could not be sent to the payment provider. Try again.',
   },
   de: {
     title: 'Kartendaten',
@@ -31,7 +31,7 @@ const texts = {
     expired: 'Diese Karte ist abgelaufen.',
     invalid_cvc: 'Bitte 3 oder 4 Ziffern eingeben.',
     card_declined: 'Hier gelten nur Testkarten, zum Beispiel 4242 4242 4242 4242.',
-    failed: 'Die Karte konnte nicht gespeichert werden. Es wurde nichts abgebucht. Bitte versuchen Sie es noch einmal.',
+    failed: 'Die Karte ließ sich nicht an den Zahlungsdienst senden. Bitte versuchen Sie es noch einmal.',
   },
 }[document.documentElement.lang];
 

@@ -5,8 +5,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -15,14 +13,9 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 
-/**
- * The plain HTTP routes of the client port: the payment provider's webhook, and the page to which
- * buyers return after 3-D Secure. Both are called from outside, so they are not on the operations
- * port.
- */
+/** The payment provider's webhook. It is called from outside, so it is on the client port. */
 public final class PaymentHttpRoutes {
   static final String WEBHOOK_PATH = "/webhooks/stripe";
-  static final String RETURN_PATH = "/payments/returned";
 
   private static final long BODY_TIMEOUT_MS = 10_000;
 
@@ -36,11 +29,9 @@ public final class PaymentHttpRoutes {
 
   /** Empty for all other paths. */
   public Optional<CompletionStage<HttpResponse>> handle(HttpRequest request) {
-    return switch (request.getUri().path()) {
-      case WEBHOOK_PATH -> Optional.of(receive(request));
-      case RETURN_PATH -> Optional.of(returnPage(request));
-      default -> Optional.empty();
-    };
+    return request.getUri().path().equals(WEBHOOK_PATH)
+        ? Optional.of(receive(request))
+        : Optional.empty();
   }
 
   private CompletionStage<HttpResponse> receive(HttpRequest request) {
@@ -68,25 +59,6 @@ public final class PaymentHttpRoutes {
             .withSizeLimit(PaymentWebhookHandler.MAX_BODY_BYTES)
             // Without the second limit Pekko reads one from its configuration for every request.
             .toStrict(BODY_TIMEOUT_MS, PaymentWebhookHandler.MAX_BODY_BYTES, system);
-  }
-
-  /** Says nothing about the payment: its outcome is in the booking. */
-  private CompletionStage<HttpResponse> returnPage(HttpRequest request) {
-    request.discardEntityBytes(system);
-    return CompletableFuture.completedFuture(
-        HttpResponse.create()
-            .withEntity(
-                HttpEntities.create(
-                    ContentTypes.TEXT_HTML_UTF8,
-                    """
-                    <!doctype html>
-                    <html lang="en">
-                    <meta charset="utf-8">
-                    <meta name="viewport" content="width=device-width">
-                    <title>Usher</title>
-                    <p>Thank you. You can close this page; your booking continues automatically.</p>
-                    </html>
-                    """)));
   }
 
   private CompletionStage<HttpResponse> reject(

@@ -212,6 +212,7 @@ final class ApplicationActors {
         () -> replication.clientAddresses().stream().map(settings.ports()::clientUrl).toList(),
         settings.chatZone(),
         settings.payment().cardForm(),
+        settings.payment().returnUrl(),
         web.allowedOrigins(),
         web.directory());
   }

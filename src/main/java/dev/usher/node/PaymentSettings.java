@@ -3,6 +3,7 @@ package dev.usher.node;
 import com.typesafe.config.Config;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.NodeSettings.ConfigurationException;
+import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.payment.stripe.StripeMode;
 import java.net.URI;
 import java.nio.file.Path;
@@ -171,7 +172,8 @@ public record PaymentSettings(
 
   WebSettings.CardForm cardForm() {
     return publishableKey
-        .<WebSettings.CardForm>map(WebSettings.CardForm.Stripe::new)
+        .<WebSettings.CardForm>map(
+            key -> new WebSettings.CardForm.Stripe(key, StripeCurrency.unusualDecimals()))
         .orElseGet(() -> new WebSettings.CardForm.Sandbox(baseUrl.resolve("/card-form")));
   }
 }

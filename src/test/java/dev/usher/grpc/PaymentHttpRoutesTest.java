@@ -76,12 +76,4 @@ class PaymentHttpRoutesTest {
   void eventsAreOnlyPosted() throws Exception {
     assertThat(send(request(PaymentHttpRoutes.WEBHOOK_PATH).build()).statusCode()).isEqualTo(405);
   }
-
-  @Test
-  void aBuyerComesBackToAPage() throws Exception {
-    var page = send(request(PaymentHttpRoutes.RETURN_PATH + "?payment_intent=pi_1").build());
-
-    assertThat(page.statusCode()).isEqualTo(200);
-    assertThat(page.body()).contains("close this page").doesNotContain("pi_1");
-  }
 }

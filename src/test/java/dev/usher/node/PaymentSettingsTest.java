@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.NodeSettings.ConfigurationException;
 import dev.usher.node.PaymentSettings.Rates;
+import dev.usher.payment.stripe.StripeCurrency;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +127,8 @@ class PaymentSettingsTest {
             Files.writeString(dir.resolve("node.conf"), edited + host + secretFiles()));
 
     node.payment().requireUsable("sk_live_1", WEBHOOK_SECRET, node.own().client().host());
-    assertThat(node.payment().cardForm()).isEqualTo(new WebSettings.CardForm.Stripe("pk_live_1"));
+    assertThat(node.payment().cardForm())
+        .isEqualTo(new WebSettings.CardForm.Stripe("pk_live_1", StripeCurrency.unusualDecimals()));
     assertThat(node.payment().rates("sk_live_1", node.members().size()))
         .isEqualTo(new Rates(6, 24));
     assertThat(node.limits().trustedNetworks().contains("10.0.0.0/8"))

@@ -28,6 +28,9 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 public final class WebRouter {
   static final String CONFIG_PATH = "/page/config.json";
 
+  /** Where a bank sends the buyer after 3-D Secure, also within the checkout's frame. */
+  static final String RETURN_PATH = "/payments/returned";
+
   /** {@code /package.Service/Method}. */
   private static final Pattern METHOD_PATH = Pattern.compile("/\\w+\\.[\\w.]+/\\w+");
 
@@ -39,6 +42,7 @@ public final class WebRouter {
   private final ConnectProtocol connect;
   private final Cors cors = new Cors(this::isAllowedOrigin);
   private final WebSettings settings;
+  private final PagePolicy policy;
   private final WebFiles files;
   private final ActorSystem<?> system;
 
@@ -56,6 +60,7 @@ public final class WebRouter {
     this.grpc = grpc;
     this.connect = new ConnectProtocol(services, grpc, exceptionMapper, system);
     this.settings = settings;
+    this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
     this.system = system;
   }
@@ -96,7 +101,7 @@ public final class WebRouter {
           "Pages can only be read. Calls have the path /package.Service/Method.\n");
     }
     var path = request.getUri().path();
-    var file = files.find(path);
+    var file = files.find(path.equals(RETURN_PATH) ? "/returned.html" : path);
     // A page has dozens of immutable files, and sending one costs no more than refusing it.
     if (file.filter(WebFiles.WebFile::isImmutable).isPresent()) {
       return asset(request, file.get());
@@ -112,7 +117,7 @@ public final class WebRouter {
           .withEntity(ContentTypes.APPLICATION_JSON, config(nodes(request)).toString())
           .addHeader(RawHeader.create("Cache-Control", "no-cache"));
     }
-    return file.map(found -> response(found, nodes(request)))
+    return file.map(found -> response(request, found))
         .orElseGet(() -> text(StatusCodes.NOT_FOUND, "There is no file " + path + ".\n"));
   }
 
@@ -120,37 +125,13 @@ public final class WebRouter {
     return HttpResponse.create().withStatus(status).withEntity(ContentTypes.TEXT_PLAIN_UTF8, text);
   }
 
-  private HttpResponse response(WebFiles.WebFile file, List<String> nodes) {
+  private HttpResponse response(HttpRequest request, WebFiles.WebFile file) {
     var caching = file.isImmutable() ? "public, max-age=31536000, immutable" : "no-cache";
+    boolean mayBeFramed = request.getUri().path().equals(RETURN_PATH);
     return HttpResponse.create()
         .withEntity(ContentTypes.parse(file.contentType()), file.content())
-        .addHeaders(
-            List.of(
-                RawHeader.create("Cache-Control", caching),
-                RawHeader.create("Content-Security-Policy", contentSecurityPolicy(nodes)),
-                RawHeader.create("Cross-Origin-Opener-Policy", "same-origin"),
-                RawHeader.create("Referrer-Policy", "strict-origin"),
-                RawHeader.create("X-Content-Type-Options", "nosniff")));
-  }
-
-  /** Frames show the card form, then the bank's page, which leads back to a page of a node. */
-  private String contentSecurityPolicy(List<String> nodes) {
-    var own = "'self' " + String.join(" ", nodes);
-    return "default-src 'none'; style-src 'self'; img-src 'self' data: blob:; font-src 'self';"
-        + " manifest-src 'self'; base-uri 'none'; form-action 'self'; frame-ancestors 'none';"
-        + (" connect-src " + own)
-        + switch (settings.cardForm()) {
-          case WebSettings.CardForm.Sandbox sandbox ->
-              "; script-src 'self'; frame-src " + own + " " + origin(sandbox);
-          case WebSettings.CardForm.Stripe stripe ->
-              " https://api.stripe.com; script-src 'self' https://js.stripe.com; frame-src "
-                  + own
-                  + " https://js.stripe.com https://hooks.stripe.com";
-        };
-  }
-
-  private static String origin(WebSettings.CardForm.Sandbox sandbox) {
-    return sandbox.url().getScheme() + "://" + sandbox.url().getRawAuthority();
+        .addHeader(RawHeader.create("Cache-Control", caching))
+        .addHeaders(policy.headers(nodes(request), mayBeFramed));
   }
 
   private ObjectNode config(List<String> nodes) {
@@ -162,8 +143,10 @@ public final class WebRouter {
     switch (settings.cardForm()) {
       case WebSettings.CardForm.Sandbox sandbox ->
           cardForm.put("kind", "sandbox").put("url", sandbox.url().toString());
-      case WebSettings.CardForm.Stripe stripe ->
-          cardForm.put("kind", "stripe").put("publishableKey", stripe.publishableKey());
+      case WebSettings.CardForm.Stripe stripe -> {
+        cardForm.put("kind", "stripe").put("publishableKey", stripe.publishableKey());
+        stripe.decimals().forEach(cardForm.putObject("decimals")::put);
+      }
     }
     return config;
   }
@@ -184,8 +167,7 @@ public final class WebRouter {
   }
 
   private HttpResponse asset(HttpRequest request, WebFiles.WebFile file) {
-    var response =
-        response(file, nodes(request)).addHeader(RawHeader.create("Vary", "Accept-Encoding"));
+    var response = response(request, file).addHeader(RawHeader.create("Vary", "Accept-Encoding"));
     return acceptsGzip(request)
         ? gzipped(response, file.gzipped().orElseThrow().toArrayUnsafe())
         : response;

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  *
  * @param nodes the members' addresses for clients, for example {@code http://127.0.0.1:7101}
  * @param timeZone time zone of the venues, in which the pages show start times
+ * @param returnUrl where banks send buyers after 3-D Secure; empty: a page of a node
  * @param allowedOrigins other addresses whose pages may call this node with a buyer's session
  * @param directory replaces the packaged files, see {@link WebFiles}
  */
@@ -21,6 +23,7 @@ public record WebSettings(
     Supplier<List<String>> nodes,
     ZoneId timeZone,
     CardForm cardForm,
+    Optional<URI> returnUrl,
     Set<String> allowedOrigins,
     Optional<Path> directory) {
   /** Where buyers enter their cards: at the provider, never at a node. */
@@ -28,7 +31,12 @@ public record WebSettings(
     /** A page of the payment sandbox, shown in a frame. */
     record Sandbox(URI url) implements CardForm {}
 
-    /** Stripe's Elements. */
-    record Stripe(String publishableKey) implements CardForm {}
+    /**
+     * Stripe's Elements.
+     *
+     * @param decimals of Stripe's amounts by currency, where they are not two; wallets show the
+     *     amount
+     */
+    record Stripe(String publishableKey, Map<String, Integer> decimals) implements CardForm {}
   }
 }

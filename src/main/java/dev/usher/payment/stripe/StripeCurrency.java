@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /**
  * How Stripe writes amounts of a currency (docs.stripe.com/currencies). Usually in minor units of
@@ -75,6 +76,13 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
 
   private static Map.Entry<String, long[]> exception(String code, long decimals, long step) {
     return Map.entry(code, new long[] {decimals, step});
+  }
+
+  /** The decimals of Stripe's amounts by currency, where they are not two. */
+  public static Map<String, Integer> unusualDecimals() {
+    return EXCEPTIONS.entrySet().stream()
+        .filter(currency -> currency.getValue()[0] != USUAL_DECIMALS)
+        .collect(Collectors.toMap(Map.Entry::getKey, currency -> (int) currency.getValue()[0]));
   }
 
   /**

@@ -87,6 +87,7 @@ public final class EdgeFixture implements AutoCloseable {
           () -> List.of("http://127.0.0.1:7101", "http://127.0.0.1:7102"),
           ZoneId.of("Europe/Amsterdam"),
           new WebSettings.CardForm.Sandbox(URI.create("http://127.0.0.1:7500/card-form")),
+          Optional.empty(),
           Set.of("https://tickets.example.org"),
           Optional.empty());
 

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -70,6 +71,44 @@ class WebRouterTest {
         .contains("connect-src 'self' http://127.0.0.1:7101 http://127.0.0.1:7102;")
         .endsWith(
             "frame-src 'self' http://127.0.0.1:7101 http://127.0.0.1:7102 http://127.0.0.1:7500")
+        .doesNotContain("unsafe");
+  }
+
+  @Test
+  void onlyThePageThatABankReturnsToMayBeFramed() throws Exception {
+    var returned = browser.get(WebRouter.RETURN_PATH + "?payment_intent=pi_1");
+
+    assertThat(returned.body()).contains("page.css", "href=\"/bookings\"").doesNotContain("pi_1");
+    assertThat(returned.headers().firstValue("content-security-policy").orElseThrow())
+        .contains("script-src 'self';")
+        .doesNotContain("frame-ancestors");
+    assertThat(
+            browser.get("/bookings").headers().firstValue("content-security-policy").orElseThrow())
+        .contains("frame-ancestors 'none'");
+  }
+
+  @Test
+  void withStripeThePageMayLoadItsFramesAndTheReturnPageAndOpenWallets() {
+    var settings =
+        new WebSettings(
+            "usher",
+            List::of,
+            EdgeFixture.WEB.timeZone(),
+            new WebSettings.CardForm.Stripe("pk_test_1", Map.of()),
+            Optional.of(URI.create("https://tickets.example.org/back?from=bank")),
+            Set.of(),
+            Optional.empty());
+
+    var headers = new PagePolicy(settings).headers(List.of("https://node-1.example.org"), false);
+
+    assertThat(headers)
+        .map(header -> header.name() + ": " + header.value())
+        .contains("Cross-Origin-Opener-Policy: same-origin-allow-popups");
+    assertThat(headers.getFirst().value())
+        .contains("script-src 'self' https://js.stripe.com https://*.js.stripe.com;")
+        .contains(
+            "frame-src 'self' https://node-1.example.org https://tickets.example.org"
+                + " https://js.stripe.com https://*.js.stripe.com https://hooks.stripe.com")
         .doesNotContain("unsafe");
   }
 
