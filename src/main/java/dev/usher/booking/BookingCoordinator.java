@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelBooking;
 import dev.usher.seats.proto.Refusal;
@@ -19,7 +20,10 @@ public interface BookingCoordinator {
    */
   CompletionStage<Result> book(BookingRequest request, Duration timeout);
 
-  /** Frees the seats of a booking, then refunds what was captured. Idempotent. */
+  /**
+   * Frees the seats of a booking, then refunds what was captured; or ends an unfinished payment.
+   * Idempotent.
+   */
   CompletionStage<Result> cancel(CancellationRequest request, Duration timeout);
 
   /**
@@ -44,7 +48,34 @@ public interface BookingCoordinator {
       OptionalLong expectedTotalMinor,
       String expectedCurrency,
       boolean interactive,
-      BookingRecord.State waitFor) {
+      BookingRecord.State waitFor,
+      CardUse cardUse) {
+    /** With a saved card. */
+    public BookingRequest(
+        Principal buyer,
+        String requestId,
+        String eventId,
+        List<String> seatIds,
+        String holdId,
+        String paymentMethodId,
+        OptionalLong expectedTotalMinor,
+        String expectedCurrency,
+        boolean interactive,
+        BookingRecord.State waitFor) {
+      this(
+          buyer,
+          requestId,
+          eventId,
+          seatIds,
+          holdId,
+          paymentMethodId,
+          expectedTotalMinor,
+          expectedCurrency,
+          interactive,
+          waitFor,
+          CardUse.SAVED);
+    }
+
     public BookingRequest {
       seatIds = List.copyOf(seatIds);
     }
@@ -57,13 +88,19 @@ public interface BookingCoordinator {
   /**
    * @param caller the owner, or a staff member who gives a reason
    * @param staffReason empty for the owner
+   * @param unfinishedOnly whether a booking that is committed is left as it is
    */
   record CancellationRequest(
-      Principal caller, String requestId, String eventId, String bookingId, String staffReason) {
+      Principal caller,
+      String requestId,
+      String eventId,
+      String bookingId,
+      String staffReason,
+      boolean unfinishedOnly) {
     /** For the owner. */
     public CancellationRequest(
         Principal owner, String requestId, String eventId, String bookingId) {
-      this(owner, requestId, eventId, bookingId, "");
+      this(owner, requestId, eventId, bookingId, "", false);
     }
 
     public SeatCommand command() {
@@ -71,6 +108,7 @@ public interface BookingCoordinator {
           CancelBooking.newBuilder()
               .setEventId(eventId)
               .setBookingId(bookingId)
+              .setUnfinishedOnly(unfinishedOnly)
               .setUserId(caller.userId());
       if (!staffReason.isEmpty()) {
         command.setStaff(
@@ -82,11 +120,21 @@ public interface BookingCoordinator {
 
   sealed interface Result {}
 
-  /** The booking is COMMITTED, CONFIRMED or CANCELLED; see its state. */
+  /**
+   * The booking is COMMITTED, CONFIRMED or CANCELLED; REJECTED if an unfinished payment was
+   * cancelled.
+   */
   record Booked(BookingRecord booking) implements Result {}
 
-  /** Final: nothing was captured, and any authorization is voided. */
-  record Refused(Refusal refusal) implements Result {}
+  /** If it {@linkplain #isOutcome is the outcome}, no node captures anything for the order. */
+  record Refused(Refusal refusal) implements Result {
+    /**
+     * False if only this call was refused, for its form or by a limit: an earlier one may go on.
+     */
+    public boolean isOutcome() {
+      return !BookingRefusals.isOfCall(refusal);
+    }
+  }
 
   /**
    * The payment's outcome is not known yet. The saga continues; repeat the request with the same

@@ -2,13 +2,19 @@ package dev.usher.booking;
 
 import com.google.protobuf.ByteString;
 import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.ExtendHold;
+import dev.usher.seats.proto.Fence;
+import dev.usher.seats.proto.RecordAttempt;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.RefuseBooking;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShortenHold;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 
 /**
@@ -28,7 +34,10 @@ public record BookingOrder(
     OptionalLong expectedTotalMinor,
     String expectedCurrency) {
   /** The total of the seats, in minor units of the event's currency. */
-  public record Price(long totalMinor, String currency) {}
+  public record Price(long totalMinor, String currency) {
+    /** Of an order that was refused before it had a price. */
+    static final Price NONE = new Price(0, "");
+  }
 
   /**
    * An order and the known state of its payment: everything a saga needs to continue.
@@ -48,20 +57,27 @@ public record BookingOrder(
       String paymentId,
       String nextActionUri,
       long holdExpireMs,
-      boolean holdExtended) {
+      boolean holdExtended,
+      CardUse cardUse) {
+    /** A saga that an earlier release saved has no {@code cardUse}. */
+    public BookingIntent {
+      cardUse = Objects.requireNonNullElse(cardUse, CardUse.SAVED);
+    }
+
     /** An intent whose payment has not been requested. */
     public BookingIntent(
         BookingOrder order,
         Price price,
         long firstRequestedMs,
         boolean interactive,
-        long holdExpireMs) {
-      this(order, price, firstRequestedMs, interactive, "", "", holdExpireMs, false);
+        long holdExpireMs,
+        CardUse cardUse) {
+      this(order, price, firstRequestedMs, interactive, "", "", holdExpireMs, false, cardUse);
     }
 
-    /** For a booking that is in the log. */
-    BookingIntent(BookingOrder order, Price price, String paymentId) {
-      this(order, price, 0, false, paymentId, "", 0, false);
+    /** For an order that this saga has not paid. */
+    BookingIntent(BookingOrder order, Price price) {
+      this(order, price, 0, false, 0, CardUse.SAVED);
     }
 
     BookingIntent withPayment(String newPaymentId, String newNextActionUri) {
@@ -73,7 +89,8 @@ public record BookingOrder(
           newPaymentId,
           newNextActionUri,
           holdExpireMs,
-          holdExtended);
+          holdExtended,
+          cardUse);
     }
 
     BookingIntent withHoldExtended() {
@@ -85,7 +102,8 @@ public record BookingOrder(
           paymentId,
           nextActionUri,
           holdExpireMs,
-          !order.holdId().isEmpty());
+          !order.holdId().isEmpty(),
+          cardUse);
     }
 
     String bookingId() {
@@ -136,13 +154,46 @@ public record BookingOrder(
 
   /** The command that books the seats. */
   SeatCommand commitCommand(Price price, String paymentId) {
+    return SeatCommand.newBuilder().setCommitBooking(priced(price, paymentId)).build();
+  }
+
+  private CommitBooking priced(Price price, String paymentId) {
+    return selection().toBuilder()
+        .setTotalMinor(price.totalMinor())
+        .setCurrency(price.currency())
+        .setPaymentId(paymentId)
+        .setOrderDigest(digest(price))
+        .build();
+  }
+
+  /**
+   * The command that shows the unfinished payment to its buyer, and gives it {@code ttl} to end.
+   */
+  SeatCommand attemptCommand(BookingIntent intent, Duration ttl) {
     return SeatCommand.newBuilder()
-        .setCommitBooking(
-            selection().toBuilder()
-                .setTotalMinor(price.totalMinor())
-                .setCurrency(price.currency())
-                .setPaymentId(paymentId)
-                .setOrderDigest(digest(price)))
+        .setRecordAttempt(
+            RecordAttempt.newBuilder()
+                .setOrder(priced(intent.price(), intent.paymentId()))
+                .setNextActionUri(intent.nextActionUri())
+                .setTtlMillis(ttl.toMillis())
+                .setHoldExpireTimeMillis(intent.holdExpireMs()))
+        .build();
+  }
+
+  /** The command that makes a refusal final. */
+  SeatCommand refuseCommand(BookingIntent intent, Refusal refusal) {
+    return SeatCommand.newBuilder()
+        .setRefuseBooking(
+            RefuseBooking.newBuilder()
+                .setOrder(priced(intent.price(), intent.paymentId()))
+                .setRefusal(refusal))
+        .build();
+  }
+
+  /** The same before cluster version 5: the log keeps no reason. */
+  SeatCommand fenceCommand() {
+    return SeatCommand.newBuilder()
+        .setFence(Fence.newBuilder().setEventId(eventId).setBookingId(bookingId))
         .build();
   }
 

@@ -8,6 +8,7 @@ import java.time.Duration;
 /** Refusals of bookings that are decided before the log: by the preflight check or the payment. */
 public final class BookingRefusals {
   private static final String LATER_MILLIS = "laterMillis";
+  private static final String THROTTLED = "PAYMENT_THROTTLED";
 
   private BookingRefusals() {}
 
@@ -26,6 +27,13 @@ public final class BookingRefusals {
         "This request_id was already used for another order; use a new one.",
         "field",
         "request_id");
+  }
+
+  /** Whether a refusal is about the call's form or a limit, and so says nothing about the order. */
+  static boolean isOfCall(Refusal refusal) {
+    return refusal.getReason().equals(SeatRefusalReason.REQUEST_ID_REUSED.name())
+        || refusal.getReason().equals(SeatRefusalReason.MALFORMED_COMMAND.name())
+        || refusal.getReason().equals(THROTTLED);
   }
 
   static Refusal paymentMethodMissing() {
@@ -60,10 +68,26 @@ public final class BookingRefusals {
     return of("PAYMENT_DECLINED", message, "declineCode", declineCode);
   }
 
+  /** The provider refused the request whatever the card, for example because of the amount. */
+  static Refusal rejectedByProvider(String code, String message) {
+    return of(
+        "PAYMENT_REJECTED",
+        "The payment provider did not accept the payment; the card's bank was not asked. "
+            + message,
+        "code",
+        code);
+  }
+
+  static Refusal notAuthenticated() {
+    return declined(
+        "authentication_required",
+        "The card was not authenticated in time; book again with a new request_id.");
+  }
+
   /** For an account with too many declined cards. */
   public static Refusal tooManyDeclines(Duration waitingTime) {
     return of(
-        "PAYMENT_THROTTLED",
+        THROTTLED,
         "Too many cards of this account were declined; try again in "
             + (waitingTime.toMinutes() + 1)
             + " minutes.",

@@ -68,6 +68,7 @@ public final class BookingSaga {
       var waitFor = book.request().waitFor();
       return step.isLast()
           || step.awaitsBuyer()
+          || step.isAfterResult()
           || (step.kind() == StepKind.CAPTURE && waitFor == BookingRecord.State.STATE_COMMITTED);
     }
   }
@@ -143,7 +144,11 @@ public final class BookingSaga {
               case Book book -> {
                 var caller = new Caller(book);
                 var first =
-                    flow.check(caller.order(), book.request().interactive(), book.timeout());
+                    flow.check(
+                        caller.order(),
+                        book.request().interactive(),
+                        book.request().cardUse(),
+                        book.timeout());
                 addCaller(caller, first);
                 yield start(first);
               }
@@ -159,8 +164,8 @@ public final class BookingSaga {
     return state(
         command ->
             switch (command) {
-              case PauseEnded ended -> execute(step);
-              case PaymentChanged changed when step.awaitsBuyer() -> execute(step);
+              case PauseEnded ended -> execute(step, false);
+              case PaymentChanged changed when step.awaitsBuyer() -> execute(step, true);
               case Command other -> duringStep(step, other);
             });
   }
@@ -238,16 +243,17 @@ public final class BookingSaga {
     replyIfDue(step);
     boolean mayHaveAuthenticated = step.awaitsBuyer() && paymentChanged;
     if (step.pause().isZero() || mayHaveAuthenticated) {
-      return execute(step);
+      return execute(step, mayHaveAuthenticated);
     }
     // Replaces the timer of an earlier pause that was cut short.
     timers.startSingleTimer(new PauseEnded(), step.pause());
     return pausing(step);
   }
 
-  private Behavior<Command> execute(SagaStep step) {
+  private Behavior<Command> execute(SagaStep step, boolean paymentChanged) {
     context.pipeToSelf(
-        trace.step(step.kind().name(), step.order().bookingId(), step.action()),
+        trace.step(
+            step.kind().name(), step.order().bookingId(), () -> step.action().run(paymentChanged)),
         (next, failure) -> {
           if (failure != null) {
             throw new IllegalStateException("step " + step.kind() + " must not fail", failure);

@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingOrder.Price;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Refusal;
@@ -23,8 +24,13 @@ final class PreflightCheck {
    */
   record Passed(Price price, long holdExpireMs) implements PreflightResult {}
 
-  /** The booking is already in the log. */
-  record KnownBooking(BookingRecord booking) implements PreflightResult {}
+  /**
+   * The booking is already in the log.
+   *
+   * @param refusal if it is rejected or fenced
+   */
+  record KnownBooking(BookingRecord booking, Optional<Refusal> refusal)
+      implements PreflightResult {}
 
   record PreflightFailed(Refusal refusal) implements PreflightResult {}
 
@@ -52,7 +58,7 @@ final class PreflightCheck {
    * Checks a new request. This node's own copies may lag behind, so they are trusted only if the
    * check passes; any other result is confirmed by a linearizable read.
    */
-  CompletionStage<PreflightResult> check(BookingOrder order, Duration timeout) {
+  CompletionStage<PreflightResult> check(BookingOrder order, CardUse cardUse, Duration timeout) {
     return backend
         .directory()
         .replica()
@@ -60,7 +66,9 @@ final class PreflightCheck {
             view ->
                 new BuyerCheck(
                     PendingSagaReader.isKnown(view, order.bookingId()),
-                    view.ownsPaymentMethod(order.userId(), order.paymentMethodId())))
+                    // The provider refuses a new card that is saved for somebody.
+                    cardUse != CardUse.SAVED
+                        || view.ownsPaymentMethod(order.userId(), order.paymentMethodId())))
         .thenCompose(
             buyer ->
                 buyer.hasSavedSaga()
@@ -101,7 +109,7 @@ final class PreflightCheck {
                         BookingRefusals.notFound("paymentMethods/" + order.paymentMethodId())));
   }
 
-  /** Checks the seats of a saved saga, linearizably. */
+  /** Checks the seats again, linearizably. */
   CompletionStage<PreflightResult> recheck(BookingOrder order) {
     return backend
         .seats()
@@ -113,7 +121,7 @@ final class PreflightCheck {
   private PreflightResult check(SeatGroupView view, BookingOrder order) {
     var existing = view.booking(order.eventId(), order.bookingId());
     if (existing.isPresent()) {
-      return new KnownBooking(existing.get());
+      return new KnownBooking(existing.get(), view.refusal(order.eventId(), order.bookingId()));
     }
     if (isBookedAtAnotherEvent(view, order)) {
       return new PreflightFailed(BookingRefusals.requestIdReused());

@@ -87,6 +87,24 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
         .resumeAfter(limitInFlight(() -> book(request, sagaTimeout, timeout)));
   }
 
+  /** The log ends a payment that is cancelled or late; its saga learns that with its next step. */
+  private CompletionStage<Result> unlessRefused(Result result) {
+    return switch (result) {
+      case Authorizing(var eventId, var bookingId, var uri) ->
+          refusalOr(result, eventId, bookingId);
+      case PaymentUnknown(var eventId, var bookingId) -> refusalOr(result, eventId, bookingId);
+      case Result other -> done(other);
+    };
+  }
+
+  private CompletionStage<Result> refusalOr(Result result, String eventId, String bookingId) {
+    return seats
+        .groupOf(eventId)
+        .readStale(
+            view -> view.refusal(eventId, bookingId).<Result>map(Refused::new).orElse(result))
+        .exceptionally(failure -> result);
+  }
+
   /**
    * @param sagaTimeout after which the saga replies with an interim result
    * @param timeout for the reply
@@ -105,7 +123,10 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
                     timeout,
                     scheduler)));
     // Without an executor, stages of AskPattern continue on the JDK's common pool.
-    return result.get().exceptionallyAsync(failure -> SagaFlow.OUTCOME_UNKNOWN, Runnable::run);
+    return result
+        .get()
+        .exceptionallyAsync(failure -> SagaFlow.OUTCOME_UNKNOWN, Runnable::run)
+        .thenCompose(this::unlessRefused);
   }
 
   /**
@@ -162,8 +183,9 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
 
   private CompletionStage<Result> proposeCancellation(
       CancellationRequest request, Duration timeout) {
-    if (!request.staffReason().isEmpty()
-        && seats.groupOf(request.eventId()).clusterVersion() < ClusterVersion.V2) {
+    int version = seats.groupOf(request.eventId()).clusterVersion();
+    if ((!request.staffReason().isEmpty() && version < ClusterVersion.V2)
+        || (request.unfinishedOnly() && version < ClusterVersion.V5)) {
       return done(
           new Unavailable("NOT_READY", "Some nodes run an older version; upgrade them first."));
     }

@@ -15,12 +15,14 @@ import dev.usher.booking.PreflightCheck.PreflightFailed;
 import dev.usher.booking.PreflightCheck.PreflightResult;
 import dev.usher.booking.PreflightCheck.PreflightUnavailable;
 import dev.usher.booking.PreflightCheck.SavedSagaExists;
+import dev.usher.booking.RefusalSteps.Reserved;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.booking.SagaStore.SavedSaga;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.Authorized;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.Declined;
 import dev.usher.payment.PaymentProvider.NotSent;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
@@ -28,7 +30,6 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
-import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.ProposalOutcome.Reason;
 import dev.usher.seats.SeatOutcome;
@@ -36,17 +37,14 @@ import dev.usher.seats.SeatOutcome.Applied;
 import dev.usher.seats.SeatOutcome.Rejected;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Refusal;
-import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The steps of a saga and their order (docs/booking.md §2). Each step returns the next one; {@link
@@ -55,25 +53,26 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * check ─→ authorize ─→ commit ─→ capture ─→ end       a card that answers promptly
- *   │          │           ├────→ void ─────→ end      the seats were taken meanwhile
- *   │          ├────────── │ ───→ decline ──→ end
- *   │          └─→ save ←──┘                           no answer, or 3-D Secure
- *   │               └─→ query ⇄ awaitBuyer ─→ stopWaiting, commit
+ *   │          │           └────→ void ─────→ end      the seats were taken meanwhile
+ *   │          ├────────────────────────────→ end      declined
+ *   │          └─→ save ─→ recordAttempt               no answer, or 3-D Secure
+ *   │                        └─→ query ⇄ awaitBuyer ─→ commit
  *   ├─→ capture, end                                   the booking is in the log
- *   └─→ load ─→ recheck ─→ query                       a saved saga, here or from another node
+ *   └─→ load ─→ recheck ─→ recordAttempt               a saved saga, here or from another node
  * </pre>
  *
- * A saga is saved in the journal only before a step that may take long. If the node dies earlier, a
- * repeated request finds the payment by its key; without one, recovery voids the authorization.
+ * Any step before the commit can lead to {@link RefusalSteps}.
  *
- * <p>Before it waits for the buyer or queries an unknown outcome, and before it pays a hold that is
- * about to expire, the saga extends the hold, so that it lives as long as the payment can still
- * succeed. Keys are derived from the booking, so a repeated step has no further effect. Safe for
- * any thread.
+ * <p>A saga is saved in the journal only before a step that may take long. If the node dies
+ * earlier, a repeated request finds the payment by its key; without one, recovery voids the
+ * authorization.
+ *
+ * <p>A saved saga records its payment attempt in the seat log, which shows it to the buyer, extends
+ * the hold, and ends both at a deadline. An authorization is sent again only after the log has said
+ * that the order can still be booked. Keys are derived from the booking, so a repeated step has no
+ * further effect. Safe for any thread.
  */
 public final class SagaFlow {
-  private static final Logger log = LoggerFactory.getLogger(SagaFlow.class);
-
   private static final Unavailable NO_LEADER =
       new Unavailable("NO_LEADER", "The seat group has no leader at the moment; try again.");
   static final Unavailable OUTCOME_UNKNOWN =
@@ -91,6 +90,9 @@ public final class SagaFlow {
   /** The provider's rejection if the key belongs to the payment of another order. */
   private static final String OTHER_ORDERS_PAYMENT = "request_id_reused";
 
+  /** The provider's rejections that a new request id overcomes. */
+  private static final Set<String> FAILED_ATTEMPTS = Set.of("attempt_failed", "attempt_too_old");
+
   /** A hold that ends sooner is extended before the payment: a card payment can take this long. */
   private static final Duration MIN_HOLD_TIME = Duration.ofMinutes(1);
 
@@ -98,6 +100,7 @@ public final class SagaFlow {
   private final PaymentProvider payments;
   private final PreflightCheck preflight;
   private final PendingSettlementExecutor settlements;
+  private final SavedCards cards;
   private final SagaStore store;
   private final DeclineLimiter declines;
   private final SagaSettings settings;
@@ -117,6 +120,7 @@ public final class SagaFlow {
     this.payments = backend.payments();
     this.preflight = new PreflightCheck(backend, wallClock);
     this.settlements = settlements;
+    this.cards = new SavedCards(backend);
     this.store = store;
     this.declines = declines;
     this.settings = settings;
@@ -128,13 +132,13 @@ public final class SagaFlow {
   }
 
   /** The first step of a request. */
-  SagaStep check(BookingOrder order, boolean interactive, Duration timeout) {
-    return new Saga(order).check(interactive, timeout);
+  SagaStep check(BookingOrder order, boolean interactive, CardUse cardUse, Duration timeout) {
+    return new Saga(order).check(interactive, cardUse, timeout);
   }
 
   /** The first step of a saved saga. */
   SagaStep resume(BookingIntent intent) {
-    return new Saga(intent.order()).recheck(intent, Duration.ZERO, false);
+    return new Saga(intent.order()).resume(intent);
   }
 
   /** Forgets a saga that has ended. */
@@ -154,131 +158,116 @@ public final class SagaFlow {
         order.paymentMethodId(),
         intent.interactive(),
         intent.firstRequestedMs(),
-        HexFormat.of().formatHex(order.digest(intent.price()).toByteArray()));
+        HexFormat.of().formatHex(order.digest(intent.price()).toByteArray()),
+        intent.cardUse());
   }
 
   CompletionStage<SeatOutcome> commitSeats(BookingOrder order, Price price, String paymentId) {
-    return propose("commit/", order, order.commitCommand(price, paymentId));
+    return new OrderSteps(order, backend).propose("commit/", order.commitCommand(price, paymentId));
   }
 
-  private CompletionStage<SeatOutcome> propose(
-      String keyPrefix, BookingOrder order, SeatCommand command) {
-    return backend
-        .seats()
-        .propose(order.userId() + "/" + keyPrefix + order.bookingId(), command, backend.timeout())
-        .exceptionally(failure -> new SeatOutcome.Unknown());
+  /** How long a payment can stay unfinished. */
+  private Duration attemptTtl() {
+    return settings.authenticationTimeout().plus(COMMIT_MARGIN);
   }
 
   /** The steps of one booking. */
   private final class Saga {
     private final BookingOrder order;
+    private final OrderSteps steps;
+    private final RefusalSteps refusals;
     private final Result paymentUnknown;
 
     Saga(BookingOrder order) {
       this.order = order;
+      this.steps = new OrderSteps(order, backend);
+      this.refusals = new RefusalSteps(steps, settlements, settings.backoff(), this::repeat);
       this.paymentUnknown = new PaymentUnknown(order.eventId(), order.bookingId());
     }
 
-    /**
-     * @param action its stage never fails
-     */
-    private <R> SagaStep step(
-        StepKind kind,
-        Result interim,
-        Duration pause,
-        Supplier<CompletionStage<R>> action,
-        Function<R, SagaStep> next) {
-      return new SagaStep(kind, order, interim, pause, () -> action.get().thenApply(next));
+    private SagaStep refuseUnpaid(Refusal refusal) {
+      return refusals.refuse(new BookingIntent(order, Price.NONE), refusal, Reserved.NOTHING);
     }
 
-    /** Ends a saga whose remaining work is all recorded in the seat log. */
-    private SagaStep end(Result result) {
-      return SagaStep.last(StepKind.END, order, result);
+    private SagaStep requestIdReused() {
+      return steps.end(new Refused(BookingRefusals.requestIdReused()));
     }
 
-    /** Ends without touching the journal: the journal holds a decline or an unfinished saga. */
-    private SagaStep suspend(Result result) {
-      return SagaStep.last(StepKind.SUSPEND, order, result);
-    }
-
-    private SagaStep refuse(Refusal refusal) {
-      return end(new Refused(refusal));
-    }
-
-    private void logUnknown(StepKind step, String reason) {
-      log.warn("booking={} step={} reason={}", order.name(), step, reason);
-    }
-
-    SagaStep check(boolean interactive, Duration timeout) {
-      return step(
+    SagaStep check(boolean interactive, CardUse cardUse, Duration timeout) {
+      return steps.step(
           StepKind.CHECK,
           NO_LEADER,
           Duration.ZERO,
-          () -> preflight.check(order, timeout),
+          () -> preflight.check(order, cardUse, timeout),
           result ->
               switch (result) {
-                case Passed passed -> pay(passed, interactive);
-                case SavedSagaExists saved -> load(interactive, timeout);
-                case KnownBooking(var booking) -> repeat(booking);
-                case PreflightFailed(var refusal) -> refuse(refusal);
-                case PreflightUnavailable unavailable -> suspend(NO_LEADER);
+                case Passed(var price, var holdExpireMs) ->
+                    pay(
+                        new BookingIntent(
+                            order,
+                            price,
+                            wallClock.getAsLong(),
+                            interactive,
+                            holdExpireMs,
+                            cardUse));
+                case SavedSagaExists saved -> load(() -> check(interactive, cardUse, timeout));
+                case KnownBooking(var booking, var refusal) ->
+                    refusal
+                        .map(kept -> repeatRefusal(booking, kept))
+                        .orElseGet(() -> repeat(booking));
+                case PreflightFailed(var refusal) -> refuseUnpaid(refusal);
+                case PreflightUnavailable unavailable -> steps.suspend(NO_LEADER);
               });
     }
 
-    private SagaStep pay(Passed passed, boolean interactive) {
-      long nowMs = wallClock.getAsLong();
-      var intent =
-          new BookingIntent(order, passed.price(), nowMs, interactive, passed.holdExpireMs());
+    private SagaStep pay(BookingIntent intent) {
       if (intent.isFree()) {
         return commit(intent);
       }
       var waitingTime = declines.waitingTime(order.userId());
       if (waitingTime.isPresent()) {
-        return refuse(BookingRefusals.tooManyDeclines(waitingTime.get()));
+        return refuseUnpaid(BookingRefusals.tooManyDeclines(waitingTime.get()));
       }
-      return passed.holdExpireMs() - nowMs < MIN_HOLD_TIME.toMillis()
-          ? keepHoldBefore(
-              authorize(intent.withHoldExtended(), Duration.ZERO, settings.backoff().first()))
-          : authorize(intent, Duration.ZERO, settings.backoff().first());
+      return intent.holdExpireMs() - intent.firstRequestedMs() < MIN_HOLD_TIME.toMillis()
+          ? keepHoldAndAuthorize(intent.withHoldExtended())
+          : authorize(intent, Reserved.NOTHING, settings.backoff().first());
     }
 
-    private SagaStep load(boolean interactive, Duration timeout) {
+    private SagaStep keepHoldAndAuthorize(BookingIntent intent) {
+      var authorize = authorize(intent, Reserved.NOTHING, settings.backoff().first());
+      return steps.step(
+          StepKind.KEEP_HOLD,
+          paymentUnknown,
+          Duration.ZERO,
+          () -> steps.propose("extend/", order.extendHoldCommand(attemptTtl())),
+          outcome ->
+              outcome instanceof Applied
+                  ? authorize
+                  : recheck(intent, Reserved.NOTHING, Duration.ZERO, authorize));
+    }
+
+    /**
+     * @param ifEnded the step if the saga ended meanwhile
+     */
+    private SagaStep load(Supplier<SagaStep> ifEnded) {
       return journalStep(
           StepKind.LOAD,
           OUTCOME_UNKNOWN,
           Duration.ZERO,
           () -> store.load(order.bookingId()),
-          stored ->
-              stored
-                  .map(saga -> afterStored(saga, resume(saga.intent())))
-                  // The saga ended meanwhile.
-                  .orElseGet(() -> check(interactive, timeout)),
-          () -> suspend(OUTCOME_UNKNOWN));
+          stored -> stored.map(saga -> afterStored(saga, resume(saga.intent()))).orElseGet(ifEnded),
+          () -> steps.suspend(OUTCOME_UNKNOWN));
     }
 
     /** Saves the saga before a step that may take long. */
-    private SagaStep saveBefore(BookingIntent intent, SagaStep slowStep) {
-      return save(StepKind.SAVE, SavedSaga.pending(intent), slowStep, Duration.ZERO);
-    }
-
-    /**
-     * Saves a decline that the provider would not repeat, so that a repeated request gets it too.
-     */
-    private SagaStep decline(BookingIntent intent, String code, String message) {
-      var declined = new SavedSaga(intent, code, message);
-      return restoreHoldBefore(
-          intent, save(StepKind.DECLINE, declined, suspend(declined.refusal()), Duration.ZERO));
-    }
-
-    private SagaStep save(StepKind kind, SavedSaga saga, SagaStep then, Duration pause) {
+    private SagaStep saveBefore(BookingIntent intent, SagaStep slowStep, Duration pause) {
       return journalStep(
-          kind,
-          // Buyers are sent to their card's issuer once the saga is saved.
-          then.interim() instanceof Authorizing ? paymentUnknown : then.interim(),
+          StepKind.SAVE,
+          slowStep.interim(),
           pause,
-          () -> store.save(saga),
-          stored -> afterStored(stored, then),
-          () -> save(kind, saga, then, settings.backoff().next(pause)));
+          () -> store.save(SavedSaga.pending(intent)),
+          stored -> afterStored(stored, slowStep),
+          () -> saveBefore(intent, slowStep, settings.backoff().next(pause)));
     }
 
     /**
@@ -291,7 +280,7 @@ public final class SagaFlow {
         Supplier<CompletionStage<R>> action,
         Function<R, SagaStep> next,
         Supplier<SagaStep> ifUnavailable) {
-      return step(
+      return steps.step(
           kind,
           interim,
           pause,
@@ -303,7 +292,7 @@ public final class SagaFlow {
                         if (failure == null) {
                           return next.apply(result);
                         }
-                        logUnknown(kind, "the journal did not answer");
+                        steps.logUnknown(kind, "the journal did not answer");
                         return ifUnavailable.get();
                       }),
           Function.identity());
@@ -312,171 +301,187 @@ public final class SagaFlow {
     /** Continues unless the journal has a decline, or the saga of another order. */
     private SagaStep afterStored(SavedSaga stored, SagaStep then) {
       if (!stored.intent().order().equals(order)) {
-        return suspend(new Refused(BookingRefusals.requestIdReused()));
+        return steps.suspend(new Refused(BookingRefusals.requestIdReused()));
       }
-      return stored.declined() ? suspend(stored.refusal()) : then;
+      return stored.declined() ? steps.suspend(stored.refusal()) : then;
     }
 
-    /**
-     * The first step of a saved saga.
-     *
-     * @param voided whether the provider said that the payment is voided: then a booking that is
-     *     not in the log is declined
-     */
-    SagaStep recheck(BookingIntent intent, Duration pause, boolean voided) {
-      return step(
+    /** The first step of a saved saga, which may have authorized the payment already. */
+    SagaStep resume(BookingIntent intent) {
+      var open = intent.withHoldExtended();
+      var then =
+          intent.isFree()
+              ? commit(intent)
+              : recordAttempt(open, query(open, Duration.ZERO), Duration.ZERO);
+      return recheck(intent, Reserved.MAYBE, Duration.ZERO, then);
+    }
+
+    /** Continues with {@code then} only if the order can still be booked. */
+    private SagaStep recheck(
+        BookingIntent intent, Reserved reserved, Duration pause, SagaStep then) {
+      return steps.step(
           StepKind.RECHECK,
-          OUTCOME_UNKNOWN,
+          then.interim(),
           pause,
           () -> preflight.recheck(order),
           result ->
               switch (result) {
-                case KnownBooking(var booking) -> repeat(booking);
-                case PreflightUnavailable unavailable ->
-                    recheck(intent, settings.backoff().next(pause), voided);
-                case PreflightResult missing when voided -> declineUnauthenticated(intent);
-                case PreflightResult missing when intent.isFree() -> commit(intent);
-                // The saga may have authorized the payment already.
-                case PreflightResult missing ->
-                    keepHoldBefore(query(intent.withHoldExtended(), Duration.ZERO));
+                case Passed passed -> then;
+                case KnownBooking(var booking, var refusal) ->
+                    refusal
+                        .map(kept -> refusals.refuse(intent, kept, reserved))
+                        .orElseGet(() -> repeat(booking));
+                case PreflightFailed(var refusal) -> refusals.refuse(intent, refusal, reserved);
+                case PreflightResult unavailable ->
+                    recheck(intent, reserved, settings.backoff().next(pause), then);
               });
     }
 
-    /** A voided payment without a booking in the log means that the buyer did not authenticate. */
-    private SagaStep declineUnauthenticated(BookingIntent intent) {
-      return decline(
-          intent,
-          "authentication_required",
-          "The card was not authenticated in time; book again with a new request_id.");
-    }
-
-    /** T3. After a decline the saga ends without a command in the seat log (G5). */
-    private SagaStep authorize(BookingIntent intent, Duration pause, Duration backoff) {
-      return step(
+    /**
+     * T3. A card that is declined immediately puts nothing into the seat log (G5).
+     *
+     * @param before what earlier requests of this saga may have reserved
+     */
+    private SagaStep authorize(BookingIntent intent, Reserved before, Duration backoff) {
+      return steps.step(
           StepKind.AUTHORIZE,
           paymentUnknown,
-          pause,
+          Duration.ZERO,
           () -> payments.authorize(authorizationRequest(intent)),
           outcome ->
               switch (outcome) {
                 case Authorized(var paymentId) -> commit(intent.withPayment(paymentId, ""));
-                // The provider repeats the decline for the same key for 24 hours, so nothing is
-                // saved here.
                 case Declined(var code, var message) -> {
                   declines.recordDecline(order.userId());
-                  yield restoreHoldBefore(intent, refuse(BookingRefusals.declined(code, message)));
+                  var refusal = BookingRefusals.declined(code, message);
+                  // The provider repeats the decline to every attempt for 24 hours.
+                  yield before == Reserved.NOTHING
+                      ? refusals.restoreHoldBefore(intent, steps.end(new Refused(refusal)))
+                      : refusals.refuse(intent, refusal, Reserved.NOTHING);
                 }
                 case RequestRejected(var code, var message) ->
-                    code.equals(OTHER_ORDERS_PAYMENT)
-                        ? refuse(BookingRefusals.requestIdReused())
-                        : decline(intent, code, message);
+                    refusals.refuse(intent, refusalOf(code, message), before);
                 case RequiresAction(var paymentId, var uri) -> {
                   var waiting = intent.withPayment(paymentId, uri).withHoldExtended();
-                  yield saveBefore(waiting, keepHoldBefore(awaitBuyer(waiting)));
+                  yield openBefore(waiting, awaitBuyer(waiting, authenticationEndMs()));
                 }
-                case NotSent(var retryAfter) -> authorize(intent, retryAfter, backoff);
+                case NotSent(var retryAfter) ->
+                    recheck(intent, before, retryAfter, authorize(intent, before, backoff));
                 case OutcomeUnknown(var message) -> {
-                  logUnknown(StepKind.AUTHORIZE, message);
+                  steps.logUnknown(StepKind.AUTHORIZE, message);
                   var open = intent.withHoldExtended();
-                  yield saveBefore(open, keepHoldBefore(query(open, backoff)));
+                  yield before == Reserved.NOTHING
+                      ? openBefore(open, query(open, backoff))
+                      : query(open, backoff);
                 }
               });
     }
 
-    private SagaStep keepHoldBefore(SagaStep slowStep) {
-      return order.holdId().isEmpty() ? slowStep : keepHold(slowStep, Duration.ZERO);
-    }
-
-    /** The payment continues even if the hold has expired: its seats may still be free (row 14). */
-    private SagaStep keepHold(SagaStep then, Duration pause) {
-      var extend = order.extendHoldCommand(settings.authenticationTimeout().plus(COMMIT_MARGIN));
-      return step(
-          StepKind.KEEP_HOLD,
-          then.interim(),
-          pause,
-          () -> propose("extend/", order, extend),
-          // Before the payment one attempt is enough: the hold has not expired yet.
-          outcome ->
-              isDecided(outcome) || then.kind() == StepKind.AUTHORIZE
-                  ? then
-                  : keepHold(then, settings.backoff().next(pause)));
-    }
-
-    private static boolean isDecided(SeatOutcome outcome) {
-      return switch (outcome) {
-        case Applied applied -> true;
-        case SeatOutcome.Refused refused -> true;
-        case Rejected(var reason) -> reason == Reason.REQUEST_ID_REUSED;
-        case SeatOutcome.Unknown unknown -> false;
-      };
+    private static Refusal refusalOf(String code, String message) {
+      if (code.equals(OTHER_ORDERS_PAYMENT)) {
+        return BookingRefusals.requestIdReused();
+      }
+      return FAILED_ATTEMPTS.contains(code)
+          ? BookingRefusals.declined(code, message)
+          : BookingRefusals.rejectedByProvider(code, message);
     }
 
     /**
-     * After a decline, restores the deadline the hold had, so that its seats are not kept from
-     * others. Tried once: if that fails, the hold ends when the payment would have timed out.
+     * Buyers are sent to their card's issuer only after the journal and the log know the payment.
      */
-    private SagaStep restoreHoldBefore(BookingIntent intent, SagaStep then) {
-      boolean canShorten =
-          backend.seats().groupOf(order.eventId()).clusterVersion() >= ClusterVersion.V2;
-      return intent.holdExtended() && canShorten
-          ? step(
-              StepKind.RESTORE_HOLD,
-              then.interim(),
-              Duration.ZERO,
-              () -> propose("shorten/", order, order.shortenHoldCommand(intent.holdExpireMs())),
-              outcome -> then)
-          : then;
+    private SagaStep openBefore(BookingIntent intent, SagaStep slowStep) {
+      return saveBefore(intent, recordAttempt(intent, slowStep, Duration.ZERO), Duration.ZERO);
+    }
+
+    /** Before cluster version 5 the log knows no attempts, and only the hold is extended. */
+    private SagaStep recordAttempt(BookingIntent intent, SagaStep then, Duration pause) {
+      boolean hasAttempts = steps.clusterVersion() >= ClusterVersion.V5;
+      if (!hasAttempts && order.holdId().isEmpty()) {
+        return then;
+      }
+      var command =
+          hasAttempts
+              ? order.attemptCommand(intent, attemptTtl())
+              : order.extendHoldCommand(attemptTtl());
+      return steps.step(
+          StepKind.RECORD_ATTEMPT,
+          paymentUnknown,
+          pause,
+          () -> steps.propose("extend/", command),
+          outcome ->
+              switch (outcome) {
+                case Applied(var revision, var done) when done.hasRefusal() ->
+                    refusals.refuse(intent, done.getRefusal(), Reserved.MAYBE);
+                case Applied(var revision, var done) ->
+                    done.hasBooking() ? repeat(done.getBooking()) : then;
+                case SeatOutcome.Refused refused ->
+                    refusals.refuse(intent, refused.refusal(), Reserved.MAYBE);
+                case Rejected(var reason) when reason == Reason.REQUEST_ID_REUSED -> then;
+                case SeatOutcome undecided ->
+                    recordAttempt(intent, then, settings.backoff().next(pause));
+              });
     }
 
     private SagaStep query(BookingIntent intent, Duration pause) {
-      return step(
+      return steps.step(
           StepKind.QUERY,
           paymentUnknown,
           pause,
-          () -> findPayments(StepKind.QUERY, intent),
+          () -> steps.findPayments(StepKind.QUERY, intent),
           found ->
               found
                   .map(payments -> afterQuery(intent, payments, pause, authenticationEndMs()))
-                  .orElseGet(() -> query(intent, settings.backoff().next(pause))));
-    }
-
-    private SagaStep awaitBuyer(BookingIntent intent) {
-      return awaitBuyer(intent, settings.authenticationPollInterval(), authenticationEndMs());
+                  .orElseGet(
+                      () ->
+                          recheck(
+                              intent,
+                              Reserved.MAYBE,
+                              Duration.ZERO,
+                              query(intent, settings.backoff().next(pause)))));
     }
 
     /**
+     * Polls never come faster because they fail. Only a read that the provider's event asked for is
+     * repeated soon.
+     *
      * @param endMs by this node's clock
      */
-    private SagaStep awaitBuyer(BookingIntent intent, Duration pause, long endMs) {
-      return step(
+    private SagaStep awaitBuyer(BookingIntent intent, long endMs) {
+      return awaitBuyer(intent, endMs, settings.authenticationPollInterval(), false);
+    }
+
+    private SagaStep awaitBuyer(
+        BookingIntent intent, long endMs, Duration pause, boolean wasChanged) {
+      return new SagaStep(
           StepKind.AWAIT_BUYER,
+          order,
           new Authorizing(order.eventId(), order.bookingId(), intent.nextActionUri()),
           pause,
-          () -> findPayments(StepKind.AWAIT_BUYER, intent),
-          found ->
-              found
-                  .map(payments -> afterQuery(intent, payments, pause, endMs))
-                  .orElseGet(() -> awaitBuyer(intent, settings.backoff().next(pause), endMs)));
+          changed -> {
+            boolean isUrgent = changed || wasChanged;
+            var found =
+                isUrgent
+                    ? steps.findPayments(StepKind.AWAIT_BUYER, intent)
+                    : steps.pollPayment(intent);
+            return found.thenApply(
+                answer ->
+                    answer
+                        .map(payments -> afterQuery(intent, payments, pause, endMs))
+                        .orElseGet(
+                            () ->
+                                isUrgent
+                                    ? awaitBuyer(
+                                        intent,
+                                        endMs,
+                                        settings.backoff().next(wasChanged ? pause : Duration.ZERO),
+                                        true)
+                                    : awaitBuyer(intent, endMs)));
+          });
     }
 
     /** For a wait that begins now, on this node: the clocks of two nodes are not compared. */
     private long authenticationEndMs() {
       return wallClock.getAsLong() + settings.authenticationTimeout().toMillis();
-    }
-
-    /**
-     * Reads a known payment by its id: the search by booking lags behind. Empty if the provider
-     * does not answer.
-     */
-    private CompletionStage<Optional<List<Payment>>> findPayments(
-        StepKind step, BookingIntent intent) {
-      var lookup =
-          intent.paymentId().isEmpty()
-              ? payments.findByBooking(authorizationRequest(intent))
-              : payments
-                  .find(intent.paymentId())
-                  .thenApply(known -> known.map(payment -> payment.stream().toList()));
-      return lookup.thenApply(found -> found.orElse(reason -> logUnknown(step, reason)));
     }
 
     /**
@@ -487,11 +492,15 @@ public final class SagaFlow {
     private SagaStep afterQuery(
         BookingIntent intent, List<Payment> found, Duration pause, long authenticationEndMs) {
       if (found.isEmpty()) {
-        return authorize(intent, Duration.ZERO, settings.backoff().next(pause));
+        return recheck(
+            intent,
+            Reserved.MAYBE,
+            Duration.ZERO,
+            authorize(intent, Reserved.MAYBE, settings.backoff().next(pause)));
       }
       var own = found.stream().filter(intent::isPaidBy).toList();
       if (own.isEmpty()) {
-        return refuse(BookingRefusals.requestIdReused());
+        return requestIdReused();
       }
       var payment =
           own.stream()
@@ -501,33 +510,25 @@ public final class SagaFlow {
       return switch (payment.state()) {
         case REQUIRES_ACTION -> {
           var waiting = intent.withPayment(payment.paymentId(), payment.nextActionUri().orElse(""));
-          var wait =
-              wallClock.getAsLong() > authenticationEndMs
-                  ? stopWaiting(waiting)
-                  : awaitBuyer(waiting, settings.authenticationPollInterval(), authenticationEndMs);
-          yield intent.paymentId().equals(payment.paymentId()) ? wait : saveBefore(waiting, wait);
+          if (wallClock.getAsLong() > authenticationEndMs) {
+            yield refusals.refuse(waiting, BookingRefusals.notAuthenticated(), Reserved.MAYBE);
+          }
+          var wait = awaitBuyer(waiting, authenticationEndMs);
+          yield intent.paymentId().equals(payment.paymentId()) ? wait : openBefore(waiting, wait);
         }
         case DECLINED -> {
           declines.recordDecline(order.userId());
           var code = payment.declineCode().orElse("generic_decline");
-          yield decline(intent, code, BookingRefusals.declinedMessage(code));
+          yield refusals.refuse(
+              intent,
+              BookingRefusals.declined(code, BookingRefusals.declinedMessage(code)),
+              Reserved.NOTHING);
         }
-        // Voided after a refused commit, which is in the log, or because the buyer took too long.
-        case VOIDED -> recheck(intent, Duration.ZERO, true);
+        // If Usher voided it, the log has the reason, which wins over this one.
+        case VOIDED ->
+            refusals.refuse(intent, BookingRefusals.notAuthenticated(), Reserved.NOTHING);
         case AUTHORIZED, CAPTURED, REFUNDED -> commit(intent.withPayment(payment.paymentId(), ""));
       };
-    }
-
-    private SagaStep stopWaiting(BookingIntent intent) {
-      return step(
-          StepKind.STOP_WAITING,
-          paymentUnknown,
-          Duration.ZERO,
-          () -> payments.voidAuthorization(intent.paymentId(), order.bookingId()),
-          outcome ->
-              outcome instanceof Settled
-                  ? declineUnauthenticated(intent)
-                  : query(intent, settings.backoff().first()));
     }
 
     private SagaStep commit(BookingIntent intent) {
@@ -536,76 +537,68 @@ public final class SagaFlow {
 
     /** T4. Repeated until the outcome is known. */
     private SagaStep commit(BookingIntent intent, Duration pause, Duration backoff) {
-      return step(
+      return steps.step(
           StepKind.COMMIT,
           OUTCOME_UNKNOWN,
           pause,
           () -> commitSeats(order, intent.price(), intent.paymentId()),
           outcome ->
               switch (outcome) {
-                case Applied(var revision, var done) -> afterBooked(done.getBooking());
+                case Applied(var revision, var done) ->
+                    keepCardAfter(intent, afterBooked(done.getBooking()));
                 case SeatOutcome.Refused(var revision, var refusal) ->
-                    afterRefusedCommit(intent, refusal, revision);
+                    intent.paymentId().isEmpty()
+                        ? steps.end(new Refused(refusal))
+                        : keepCardAfter(intent, refusals.voidPayment(intent.paymentId(), refusal));
                 case Rejected(var reason) when reason == Reason.REQUEST_ID_REUSED ->
-                    refuse(BookingRefusals.requestIdReused());
-                case Rejected rejected -> retryCommit(intent, backoff);
-                case SeatOutcome.Unknown unknown -> retryCommit(intent, backoff);
+                    requestIdReused();
+                case SeatOutcome undecided ->
+                    saveBefore(
+                        intent,
+                        commit(intent, backoff, settings.backoff().next(backoff)),
+                        Duration.ZERO);
               });
     }
 
-    private SagaStep retryCommit(BookingIntent intent, Duration backoff) {
-      return saveBefore(intent, commit(intent, backoff, settings.backoff().next(backoff)));
-    }
-
-    /** As for a capture, recovery makes the void if this attempt fails. */
-    private SagaStep afterRefusedCommit(BookingIntent intent, Refusal refusal, long revision) {
-      if (intent.paymentId().isEmpty()) {
-        return refuse(refusal);
+    /** The provider keeps a card that its bank has accepted, whatever becomes of the seats. */
+    private SagaStep keepCardAfter(BookingIntent intent, SagaStep settlement) {
+      if (intent.cardUse() != CardUse.SAVE || intent.isFree()) {
+        return settlement;
       }
-      var booking =
-          BookingRecord.newBuilder()
-              .setEventId(order.eventId())
-              .setBookingId(order.bookingId())
-              .setPaymentId(intent.paymentId())
-              .setRevision(revision)
-              .build();
-      return step(
-          StepKind.VOID,
-          new Refused(refusal),
-          Duration.ZERO,
-          () -> settlements.voidAuthorization(booking),
-          settled -> refuse(refusal));
+      if (settlement.isLast()) {
+        return steps.step(
+            StepKind.KEEP_CARD,
+            settlement.interim(),
+            Duration.ZERO,
+            () -> cards.keep(order),
+            kept -> settlement);
+      }
+      return new SagaStep(
+          settlement.kind(),
+          order,
+          settlement.interim(),
+          settlement.pause(),
+          changed ->
+              settlement.action().run(changed).thenApply(next -> keepCardAfter(intent, next)));
     }
 
-    /** The booking is in the log: the request is a repetition, or for another order (G7). */
+    /** The log has refused this request id. */
+    private SagaStep repeatRefusal(BookingRecord booking, Refusal refusal) {
+      return steps.end(new Refused(PreflightCheck.findMismatch(booking, order).orElse(refusal)));
+    }
+
+    /** The booking was committed: the request is a repetition, or for another order (G7). */
     private SagaStep repeat(BookingRecord booking) {
-      var mismatch = PreflightCheck.findMismatch(booking, order);
-      if (mismatch.isPresent()) {
-        return refuse(mismatch.get());
-      }
-      return switch (booking.getState()) {
-        // The log has the refusal.
-        case STATE_REJECTED, STATE_FENCED ->
-            commit(
-                new BookingIntent(
-                    order,
-                    new Price(booking.getTotalMinor(), booking.getCurrency()),
-                    booking.getVoidPending() ? booking.getPaymentId() : ""));
-        case STATE_COMMITTED,
-            STATE_CONFIRMED,
-            STATE_CANCELLED,
-            STATE_RELEASED,
-            STATE_UNSPECIFIED,
-            UNRECOGNIZED ->
-            afterBooked(booking);
-      };
+      return PreflightCheck.findMismatch(booking, order).isPresent()
+          ? requestIdReused()
+          : afterBooked(booking);
     }
 
     private SagaStep afterBooked(BookingRecord booking) {
       return switch (booking.getState()) {
         case STATE_COMMITTED -> capture(booking);
-        case STATE_CONFIRMED, STATE_CANCELLED -> end(new Booked(booking));
-        case STATE_RELEASED -> refuse(BookingRefusals.captureFailed());
+        case STATE_CONFIRMED, STATE_CANCELLED -> steps.end(new Booked(booking));
+        case STATE_RELEASED -> steps.end(new Refused(BookingRefusals.captureFailed()));
         case STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
             throw new IllegalStateException(
                 "the commit of "
@@ -617,12 +610,13 @@ public final class SagaFlow {
 
     /** T5, T6: tried once. A settlement that stays pending is in the log, for recovery. */
     private SagaStep capture(BookingRecord booking) {
-      return step(
+      return steps.step(
           StepKind.CAPTURE,
           new Booked(booking),
           Duration.ZERO,
           () -> settlements.capture(booking),
-          settled -> settled.map(this::afterBooked).orElseGet(() -> end(new Booked(booking))));
+          settled ->
+              settled.map(this::afterBooked).orElseGet(() -> steps.end(new Booked(booking))));
     }
   }
 }

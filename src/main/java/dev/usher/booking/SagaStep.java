@@ -6,7 +6,6 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * One action of a saga. Every step can be repeated.
@@ -15,14 +14,17 @@ import java.util.function.Supplier;
  * @param interim the result for callers that time out before the step is completed; the saga's
  *     result if this is its end
  * @param pause how long to wait before the step
- * @param action executes the step and returns the next one; its stage never fails
  */
-record SagaStep(
-    StepKind kind,
-    BookingOrder order,
-    Result interim,
-    Duration pause,
-    Supplier<CompletionStage<SagaStep>> action) {
+record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration pause, Action action) {
+  /** Executes a step and returns the next one. Its stage never fails. */
+  @FunctionalInterface
+  interface Action {
+    /**
+     * @param paymentChanged whether the provider has reported a change, so that a poll is urgent
+     */
+    CompletionStage<SagaStep> run(boolean paymentChanged);
+  }
+
   /** The steps by name, for logs and for the crash matrix (docs/booking.md §2). */
   enum StepKind {
     /** Reads seats, price and payment method before anything is paid (T2). */
@@ -31,36 +33,39 @@ record SagaStep(
     LOAD,
     /** Saves the saga in the journal: from here on it continues when this node dies. */
     SAVE,
-    /** Reads whether the booking is in the log, when a saga is resumed. */
+    /** Reads whether the order can still be booked, before a saga resumes or pays again. */
     RECHECK,
     /** Authorizes the payment (T3). */
     AUTHORIZE,
-    /** Extends the hold before a step that may take long. */
+    /** Extends a hold that is about to end, before the payment. */
     KEEP_HOLD,
+    /** Records in the seat log that the payment is unfinished, and extends the hold. */
+    RECORD_ATTEMPT,
     /** Restores the deadline the hold had, after a decline. */
     RESTORE_HOLD,
     /** Looks the payment up after an unknown outcome. */
     QUERY,
     /** Looks up whether the buyer has authenticated. */
     AWAIT_BUYER,
-    /** Voids a payment whose buyer did not authenticate in time. */
-    STOP_WAITING,
-    /** Saves in the journal that the payment was declined, so that a repeated request fails too. */
-    DECLINE,
+    /** Records a refusal in the seat log, so that no other attempt can book the order. */
+    REFUSE,
+    /** Looks for the payment of a refused order, to void it. */
+    FIND_REFUSED,
     /** Commits the seats (T4). */
     COMMIT,
     /** Captures the payment and records it (T5, T6). */
     CAPTURE,
-    /** Voids the authorization after the commit was refused. */
+    /** Voids the authorization of a refused order. */
     VOID,
+    /** Stores a new card for the buyer, who asked for that. */
+    KEEP_CARD,
     /** The saga has ended, and the journal can forget it (T7). */
     END,
     /** The saga has ended here, but not in the journal: it is declined, or continues later. */
     SUSPEND
   }
 
-  private static final Set<StepKind> JOURNAL_STEPS =
-      EnumSet.of(StepKind.LOAD, StepKind.SAVE, StepKind.RECHECK, StepKind.DECLINE);
+  private static final Set<StepKind> JOURNAL_STEPS = EnumSet.of(StepKind.LOAD, StepKind.SAVE);
 
   /** The last step of a saga. */
   static SagaStep last(StepKind kind, BookingOrder order, Result result) {
@@ -69,7 +74,8 @@ record SagaStep(
         order,
         result,
         Duration.ZERO,
-        () -> CompletableFuture.failedStage(new IllegalStateException("no step follows " + kind)));
+        paymentChanged ->
+            CompletableFuture.failedStage(new IllegalStateException("no step follows " + kind)));
   }
 
   boolean isLast() {
@@ -78,6 +84,11 @@ record SagaStep(
 
   boolean awaitsBuyer() {
     return kind == StepKind.AWAIT_BUYER;
+  }
+
+  /** Whether callers need not wait for this step: it cannot change their result. */
+  boolean isAfterResult() {
+    return kind == StepKind.FIND_REFUSED || kind == StepKind.KEEP_CARD;
   }
 
   /** Whether the journal has the saga after this step. */

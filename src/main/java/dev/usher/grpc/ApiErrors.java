@@ -115,7 +115,8 @@ public final class ApiErrors {
       case DISK_FULL ->
           of(
               ErrorReason.DISK_FULL,
-              "The disks of most nodes are full. Nothing was done; try again when there is space.");
+              "The disks of most nodes are full. This call did nothing; try again when there is"
+                  + " space.");
       case REQUEST_ID_REUSED ->
           invalidField(
               ErrorReason.REQUEST_ID_REUSED,
@@ -137,7 +138,7 @@ public final class ApiErrors {
 
   public static CallException overloaded() {
     return of(
-        ErrorReason.OVERLOADED, "Too many requests are pending. Nothing was done; try again.");
+        ErrorReason.OVERLOADED, "Too many requests are pending. This call did nothing; try again.");
   }
 
   static CallException unavailable(GroupUnavailableException failure) {
@@ -147,7 +148,7 @@ public final class ApiErrors {
   public static CallException noLeader(Optional<NodeId> leader) {
     return of(
         ErrorReason.NO_LEADER,
-        "No leader could be reached in time. Nothing was done; try again.",
+        "No leader could be reached in time. This call did nothing; try again.",
         leader.map(node -> Map.of("leader", "nodes/" + node)).orElse(Map.of()));
   }
 

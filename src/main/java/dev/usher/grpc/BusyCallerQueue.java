@@ -23,7 +23,8 @@ public final class BusyCallerQueue implements RequestRouter.Handler {
       HttpResponse.create()
           .withStatus(StatusCodes.TOO_MANY_REQUESTS)
           .addHeader(RawHeader.create("Retry-After", "1"))
-          .withEntity("Too many requests from your network. Nothing was done; try again in 1 s.\n");
+          .withEntity(
+              "Too many requests from your network. This call did nothing; try again in 1 s.\n");
 
   private final Semaphore permits = new Semaphore(MAX_WAITING);
   private final RequestRouter.Handler handler;

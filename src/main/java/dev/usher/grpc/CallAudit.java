@@ -56,7 +56,7 @@ public final class CallAudit {
     if (!log.reserve()) {
       throw ApiErrors.of(
           ErrorReason.DISK_FULL,
-          "This node cannot write its audit log. Nothing was done; try another node.");
+          "This node cannot write its audit log. This call did nothing; try another node.");
     }
     return started(body)
         .<CompletionStage<T>>handle(

@@ -335,7 +335,7 @@ public final class CallAuthorizer {
     return failure instanceof TimeoutException
         ? ApiErrors.of(
             ErrorReason.NOT_READY,
-            "The session could not be checked in time. Nothing was done; try again.")
+            "The session could not be checked in time. This call did nothing; try again.")
         : new CompletionException(failure);
   }
 

@@ -3,6 +3,7 @@ package dev.usher.seats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
@@ -50,7 +51,24 @@ public interface SeatGroupView {
   /** A hold that has not expired. */
   Optional<HoldRecord> hold(String eventId, String holdId);
 
+  /**
+   * What became of a user's hold. Empty if the log does not know: the hold is another user's, or
+   * ended long ago or before cluster version 5.
+   */
+  Optional<HoldStatus> holdStatus(String eventId, String holdId, String userId);
+
+  /** A user's holds in this group that have not ended, in no particular order. */
+  List<HoldStatus.Live> holdsOf(String userId);
+
+  Optional<PaymentAttempt> attempt(String eventId, String bookingId);
+
+  /** A user's unfinished payments in this group, oldest first. */
+  List<PaymentAttempt> attemptsOf(String userId);
+
   Optional<BookingRecord> booking(String eventId, String bookingId);
+
+  /** Why a booking can never be committed; empty unless it is rejected or fenced. */
+  Optional<Refusal> refusal(String eventId, String bookingId);
 
   /** The booking with this id, at any event of the group, unless it was rejected or fenced. */
   Optional<BookingRecord> findSoldBooking(String bookingId);
@@ -130,6 +148,19 @@ public interface SeatGroupView {
       return new SettlementBacklog(
           count + other.count, Math.min(oldestSinceMs, other.oldestSinceMs));
     }
+  }
+
+  /** The state of a hold, also after its end. */
+  sealed interface HoldStatus {
+    /**
+     * @param attempt the newest unfinished payment
+     */
+    record Live(HoldRecord hold, Optional<PaymentAttempt> attempt) implements HoldStatus {}
+
+    record Booked(BookingRecord booking) implements HoldStatus {}
+
+    /** Expired or deleted: it can never be booked. */
+    record Ended(HoldRecord hold) implements HoldStatus {}
   }
 
   sealed interface Quote {}

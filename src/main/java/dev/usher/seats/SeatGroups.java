@@ -137,6 +137,8 @@ public final class SeatGroups {
           RECORD_REFUND,
           CANCEL_BOOKING,
           FENCE,
+          RECORD_ATTEMPT,
+          REFUSE_BOOKING,
           RELEASE_UNPAID,
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
@@ -170,6 +172,8 @@ public final class SeatGroups {
       case RECORD_REFUND -> command.getRecordRefund().getEventId();
       case RECORD_FAILED_REFUND -> command.getRecordFailedRefund().getEventId();
       case WRITE_OFF_SETTLEMENT -> command.getWriteOffSettlement().getEventId();
+      case RECORD_ATTEMPT -> command.getRecordAttempt().getOrder().getEventId();
+      case REFUSE_BOOKING -> command.getRefuseBooking().getOrder().getEventId();
       case FENCE -> command.getFence().getEventId();
       case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();

@@ -56,10 +56,7 @@ public final class SeatLimits {
   /** Minimum time left on a hold after a decline, so that the buyer can try another card. */
   public static final Duration MIN_HOLD_AFTER_DECLINE = Duration.ofMinutes(2);
 
-  /**
-   * How long an expired hold is kept. A payment that took longer than the hold still gets the seats
-   * if they are free (docs/booking.md §2, row 14).
-   */
+  /** How long a hold that ended without a booking is kept, so that its owner can learn that. */
   public static final Duration EXPIRED_HOLD_RETENTION = Duration.ofHours(24);
 
   /** Above this, the hold that expired first is purged early. */
@@ -70,6 +67,18 @@ public final class SeatLimits {
    * lifetime of proposals and request ids (24 h).
    */
   public static final Duration REFUSED_BOOKING_RETENTION = Duration.ofDays(7);
+
+  /** Above this, the rejected or fenced booking that changed least recently is purged early. */
+  public static final int MAX_REFUSED_BOOKINGS = 50_000;
+
+  /** A larger refusal of an order that was never committed is kept without its details. */
+  public static final int MAX_REFUSAL_BYTES = 1024;
+
+  /** Unfinished payments. Further ones are rejected. */
+  public static final int MAX_ATTEMPTS = 50_000;
+
+  /** Characters in the address of a bank's page. */
+  public static final int MAX_URI_LENGTH = 2048;
 
   /**
    * How long after an event its settled bookings are archived. Most refunds that a bank returns

@@ -13,7 +13,7 @@ public enum SeatRefusalReason {
   VENUE_EXISTS,
   /** The event id is in use for another event; name. */
   EVENT_EXISTS,
-  /** The group has the maximum number of venues or events; limit. */
+  /** The group has the maximum number of venues, events or payment attempts; limit. */
   GROUP_FULL,
   /** The event is not published; name. */
   SALE_NOT_STARTED,
@@ -39,7 +39,9 @@ public enum SeatRefusalReason {
   NOT_ENOUGH_ADJACENT_SEATS,
   /** The hold would last too long; limit, in milliseconds. */
   HOLD_MAX_TTL,
-  /** The hold has expired, and its seats are unknown or taken; hold, seats, revision. */
+  /**
+   * The hold has ended; hold, seats (those that are taken), revision, and booking if it became one.
+   */
   HOLD_EXPIRED,
   /** The id of the hold or booking is in use for another order; name. */
   REQUEST_ID_REUSED,
@@ -47,6 +49,10 @@ public enum SeatRefusalReason {
   PRICE_CHANGED,
   /** The booking id was fenced, so it can never be committed; name. */
   BOOKING_FENCED,
+  /** The buyer or staff cancelled the unfinished payment, or deleted its hold; name. */
+  PAYMENT_CANCELLED,
+  /** The payment was still unfinished at its deadline; name. */
+  PAYMENT_TIMED_OUT,
   /** The captured amount differs from the total; captured, total. */
   CAPTURE_MISMATCH,
   /** The voided payment is not the booking's; payment. */

@@ -25,6 +25,7 @@ import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
@@ -284,7 +285,7 @@ public final class BookingFixture implements AutoCloseable {
   public CompletionStage<AuthorizeOutcome> authorize(BookingOrder order) {
     return payments.authorize(
         SagaFlow.authorizationRequest(
-            new BookingIntent(order, new Price(PRICE, "EUR"), 0, false, 0)));
+            new BookingIntent(order, new Price(PRICE, "EUR"), 0, false, 0, CardUse.SAVED)));
   }
 
   /** Another node with sagas of its own. */

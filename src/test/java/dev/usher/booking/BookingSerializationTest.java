@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.booking.SagaStore.SavedSaga;
+import dev.usher.payment.PaymentProvider.CardUse;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -36,7 +37,7 @@ class BookingSerializationTest {
             "ann", "b1", "show", List.of("a-1", "a-2"), "", "pm_1", OptionalLong.of(5000), "EUR");
     return SavedSaga.pending(
         new BookingOrder.BookingIntent(
-            order, new BookingOrder.Price(5000, "EUR"), 7, true, holdExpireMs));
+            order, new BookingOrder.Price(5000, "EUR"), 7, true, holdExpireMs, CardUse.SAVE));
   }
 
   /** The journal has sagas of the release before. */

@@ -39,13 +39,10 @@ class CrashMatrixCoverageTest {
           Row.at(9, SagaStep.StepKind.CAPTURE),
           Row.at(10, SagaStep.StepKind.CAPTURE),
           Row.in(11, SagaFaultsTest.class, "row11ACaptureThatFailsForGoodFreesTheSeats"),
-          Row.at(12, SagaStep.StepKind.END, SagaStep.StepKind.SUSPEND),
-          Row.at(13, SagaStep.StepKind.AWAIT_BUYER, SagaStep.StepKind.STOP_WAITING),
+          Row.at(12, SagaStep.StepKind.KEEP_CARD, SagaStep.StepKind.END, SagaStep.StepKind.SUSPEND),
+          Row.at(13, SagaStep.StepKind.AWAIT_BUYER, SagaStep.StepKind.RECORD_ATTEMPT),
           Row.at(14, SagaStep.StepKind.KEEP_HOLD),
-          Row.in(
-              14,
-              SagaFaultsTest.class,
-              "row14AHoldThatExpiredWhileThePaymentWasOnItsWayIsStillHonoured"),
+          Row.in(14, SagaFaultsTest.class, "row14APaymentThatOutlastsItsHoldIsVoided"),
           Row.in(
               15,
               PaymentRecoveryTest.class,
@@ -57,11 +54,17 @@ class CrashMatrixCoverageTest {
               17,
               CrashMatrixTest.class,
               "row17AProviderThatIsDownForHoursIsPaidOrFreedWhenItIsBack"),
-          Row.in(19, SagaRecoveryTest.class, "aDeclineIsRememberedForADayAndThenForgotten"),
+          Row.in(
+              19,
+              SagaRecoveryTest.class,
+              "aDeclineAfterAuthenticationIsRememberedWithoutTheJournal"),
           Row.in(
               19, CrashMatrixTest.class, "row19SnapshotsThatAreInstalledAtEveryStepChangeNothing"),
-          Row.at(21, SagaStep.StepKind.DECLINE, SagaStep.StepKind.RESTORE_HOLD),
-          Row.in(22, TicketRedemptionRaceTest.class, "row22WhicheverIsFirstInTheLogWins"));
+          Row.at(21, SagaStep.StepKind.RESTORE_HOLD),
+          Row.in(22, TicketRedemptionRaceTest.class, "row22WhicheverIsFirstInTheLogWins"),
+          Row.at(23, SagaStep.StepKind.REFUSE),
+          Row.in(23, CrashMatrixTest.class, "row23ARefusalAtAnotherNodeStopsTheAttemptThatWaits"),
+          Row.at(24, SagaStep.StepKind.FIND_REFUSED));
 
   /**
    * Row 18 is about the log: {@code ReplicationTest.logTimeNeverDecreases}. Row 20 is about the
@@ -71,7 +74,7 @@ class CrashMatrixCoverageTest {
 
   @Test
   void everyRowIsTestedSomewhere() {
-    assertThat(IntStream.rangeClosed(1, 22).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
+    assertThat(IntStream.rangeClosed(1, 24).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
         .allMatch(number -> ROWS.stream().anyMatch(row -> row.number() == number));
     assertThat(ROWS.stream().flatMap(row -> row.elsewhere().stream()))
         .allSatisfy(

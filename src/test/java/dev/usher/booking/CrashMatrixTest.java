@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The crash matrix (docs/booking.md §2) in a deterministic simulation. At every step of a saga,
  * before and after it, the coordinator, the leader of the seat group, a follower or the provider
- * fails. Then every saga must end, and the audit must find no difference.
+ * fails, or the order is refused or cancelled at another node. Then every saga must end, and the
+ * audit must find no difference.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
@@ -75,6 +76,21 @@ class CrashMatrixTest {
     reinstalled.play();
 
     assertThat(reinstalled.trace()).isEqualTo(run.trace());
+  }
+
+  /** The scenarios above accept a booking too; this one must end in the refusal. */
+  @Test
+  void row23ARefusalAtAnotherNodeStopsTheAttemptThatWaits() {
+    var run =
+        new CrashScenarioRun(
+            new CrashScenario(
+                Plot.PLAIN, FailingPart.REFUSED_ELSEWHERE, SagaStep.StepKind.AUTHORIZE, When.AFTER),
+            0);
+    run.play();
+
+    assertThat(run.answers())
+        .isNotEmpty()
+        .allMatch(answer -> BookingFixture.reasonOf(answer).equals("SEAT_UNAVAILABLE"));
   }
 
   /** Fails when no plot reaches a new step. */

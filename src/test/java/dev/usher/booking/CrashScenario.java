@@ -10,7 +10,14 @@ record CrashScenario(Plot plot, FailingPart failingPart, SagaStep.StepKind step,
     SEAT_LEADER,
     /** The replica that stale reads use; it lags behind when it is back. */
     FOLLOWER,
-    PROVIDER
+    PROVIDER,
+    /**
+     * The coordinator pauses. Meanwhile somebody holds the seat, the buyer repeats the request at
+     * another node, and the seat is given back.
+     */
+    REFUSED_ELSEWHERE,
+    /** The coordinator pauses, and meanwhile the buyer cancels the payment. */
+    CANCELLED_ELSEWHERE
   }
 
   /** What happens apart from the failure. */
@@ -28,6 +35,12 @@ record CrashScenario(Plot plot, FailingPart failingPart, SagaStep.StepKind step,
     ABANDONED,
     /** The buyer pays a hold and authenticates after its expiry; another buyer books the seat. */
     HELD,
+    /** The buyer pays a hold in its last minute, with a card that is declined. */
+    HURRIED,
+    /** The buyer pays a hold, and the provider is silent for longer than the hold can last. */
+    SILENT,
+    /** The buyer wants to keep a new card. */
+    NEW_CARD,
     /** The same request reaches two nodes at once. */
     TWICE
   }

@@ -2,13 +2,19 @@ package dev.usher.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.CrashScenario.FailingPart;
 import dev.usher.booking.CrashScenario.Plot;
 import dev.usher.booking.SimulatedBookingNode.When;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class CrashScenarioRun {
   private static final Duration HOLD = Duration.ofMinutes(2);
 
+  private static final Duration PAUSE = Duration.ofSeconds(8);
+
+  /** Longer than a payment can stay unfinished. */
+  private static final Duration SILENCE = Duration.ofMinutes(17);
+
   /** When a client asks again. */
   private static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(10);
 
@@ -28,6 +39,12 @@ final class CrashScenarioRun {
   private final SimulatedBookingSystem system;
   private final List<SimulatedBookingNode> nodes = new ArrayList<>();
   private final List<String> trace = new ArrayList<>();
+
+  /** Everything that the buyer was told about the order. */
+  private final List<Result> answers = new ArrayList<>();
+
+  private final BookingOrder order;
+  private boolean isCancelled;
   private boolean hasFailed;
   private boolean isReinstalling;
   private SagaStep.@Nullable StepKind reinstalledAt;
@@ -48,6 +65,13 @@ final class CrashScenarioRun {
       nodes.add(new SimulatedBookingNode(system, this::at));
     }
     system.clock.every(Duration.ofSeconds(1), this::resumeSagas);
+    order =
+        switch (scenario.plot()) {
+          case HELD, ABANDONED, SILENT -> held(HOLD);
+          case HURRIED -> held(Duration.ofSeconds(50));
+          case PLAIN, GONE, RIVAL, DECLINED, AUTHENTICATED, NEW_CARD, TWICE ->
+              order("ann", card(), "a-1");
+        };
   }
 
   /** Restores all replicated state from a snapshot at every new step (row 19). */
@@ -59,6 +83,10 @@ final class CrashScenarioRun {
   /** Whether the scenario's step was reached, so that the failure happened. */
   boolean hasFailed() {
     return hasFailed;
+  }
+
+  List<Result> answers() {
+    return List.copyOf(answers);
   }
 
   List<String> trace() {
@@ -87,7 +115,35 @@ final class CrashScenarioRun {
         system.directoryReplica.crashFollower();
       }
       case PROVIDER -> system.payments.goDown(outage);
+      case REFUSED_ELSEWHERE -> {
+        node.pause(PAUSE);
+        inLog(BookingFixture.holdCommand("bob", "h2", "a-1"));
+        var other = nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+        book(other, order);
+        var giveBack = SeatCommand.newBuilder();
+        giveBack
+            .getDeleteHoldBuilder()
+            .setEventId(BookingTestData.EVENT)
+            .setHoldId("h2")
+            .setUserId("bob");
+        system.clock.after(PAUSE.dividedBy(2), () -> inLog(giveBack.build()));
+      }
+      case CANCELLED_ELSEWHERE -> {
+        node.pause(PAUSE);
+        var cancel =
+            new BookingCoordinator.CancellationRequest(
+                TestPrincipal.customer("ann"), "c1", order.eventId(), order.bookingId(), "", true);
+        isCancelled =
+            inLog(cancel.command()) instanceof SeatOutcome.Applied applied
+                && applied.done().getBooking().getAttemptEnd()
+                    == BookingRecord.AttemptEnd.ATTEMPT_END_CANCELLED;
+      }
     }
+  }
+
+  private SeatOutcome inLog(SeatCommand command) {
+    return BookingTestData.await(
+        new SeatGroups(List.of(system.seatLog)).propose("", command, PAUSE));
   }
 
   /** Some steps occur only after a crash: makes the node crash at an earlier step first. */
@@ -102,8 +158,10 @@ final class CrashScenarioRun {
               KEEP_HOLD,
               RESTORE_HOLD,
               AWAIT_BUYER,
-              STOP_WAITING,
-              DECLINE,
+              RECORD_ATTEMPT,
+              REFUSE,
+              FIND_REFUSED,
+              KEEP_CARD,
               COMMIT,
               CAPTURE,
               VOID,
@@ -127,11 +185,9 @@ final class CrashScenarioRun {
   }
 
   void play() {
-    var order =
-        switch (scenario.plot()) {
-          case HELD, ABANDONED -> held();
-          case PLAIN, GONE, RIVAL, DECLINED, AUTHENTICATED, TWICE -> order("ann", card(), "a-1");
-        };
+    if (scenario.plot() == Plot.SILENT) {
+      system.payments.goDown(SILENCE);
+    }
     ask(0, order);
     if (scenario.plot() != Plot.GONE) {
       system.clock.after(CLIENT_TIMEOUT, () -> askAgain(order));
@@ -146,25 +202,29 @@ final class CrashScenarioRun {
         system.clock.after(HOLD.multipliedBy(2), () -> ask(1, rival));
         system.clock.after(HOLD.multipliedBy(3), () -> system.fakeProvider.authenticate(true));
       }
-      case PLAIN, GONE, DECLINED, ABANDONED -> {}
+      case PLAIN, GONE, DECLINED, ABANDONED, HURRIED, SILENT, NEW_CARD -> {}
     }
-    // A buyer who has to authenticate gets 15 minutes more from a node that takes over.
-    boolean waitsForBuyer = card().equals(FakePaymentProvider.THREE_D_SECURE_CARD);
-    system.clock.run(outage.plusMinutes(waitsForBuyer ? 35 : 5));
+    boolean waits =
+        card().equals(FakePaymentProvider.THREE_D_SECURE_CARD) || scenario.plot() == Plot.SILENT;
+    system.clock.run(outage.plusMinutes(waits ? 22 : 5));
 
     var report = system.audit();
     assertThat(report.differences()).as("%s%n%s", scenario, trace).isEmpty();
     assertThat(report.pendingSettlements()).as("pending settlements after %s", scenario).isZero();
     assertThat(report.pendingSagas()).as("pending sagas after %s", scenario).isZero();
     assertThat(system.fakeProvider.count(PaymentState.AUTHORIZED)).isZero();
+    var unfinished =
+        BookingTestData.await(system.seatLog.readStale(view -> view.attemptsOf("ann")));
+    assertThat(unfinished).as("unfinished payments").isEmpty();
     checkResult(order);
   }
 
   private String card() {
     return switch (scenario.plot()) {
-      case DECLINED -> FakePaymentProvider.DECLINED_CARD;
+      case NEW_CARD -> "pm_new";
+      case DECLINED, HURRIED -> FakePaymentProvider.DECLINED_CARD;
       case AUTHENTICATED, ABANDONED, HELD -> FakePaymentProvider.THREE_D_SECURE_CARD;
-      case PLAIN, GONE, RIVAL, TWICE -> "pm-ann";
+      case PLAIN, GONE, RIVAL, SILENT, TWICE -> "pm-ann";
     };
   }
 
@@ -173,21 +233,54 @@ final class CrashScenarioRun {
     Optional<Result> result = resultOf(order);
     assertThat(result).isPresent();
     assertThat(resultOf(order)).isEqualTo(result);
-    switch (scenario.plot()) {
-      case PLAIN, TWICE, AUTHENTICATED -> assertThat(stateOf(result.get())).isEqualTo("CONFIRMED");
-      case GONE -> assertThat(stateOf(result.get())).isIn("CONFIRMED", voided());
-      case HELD ->
-          assertThat(stateOf(result.get()))
-              .isEqualTo(paymentsOf(order) == 0 ? "HOLD_EXPIRED" : "CONFIRMED");
-      case RIVAL ->
-          assertThat(stateOf(result.get()))
-              .isIn("CONFIRMED", "SEAT_UNAVAILABLE", "HOLD_EXPIRED", voided());
-      case DECLINED, ABANDONED -> {
-        assertThat(stateOf(result.get())).isEqualTo("PAYMENT_DECLINED");
-        assertThat(bookings(order)).as("G5").isZero();
-      }
-    }
     assertThat(paymentsOf(order)).as("G4").isLessThanOrEqualTo(1);
+    if (isCancelled || answers.stream().anyMatch(Refused.class::isInstance)) {
+      assertThat(answers)
+          .as("a final no is final: %s%n%s", scenario, trace)
+          .allMatch(Refused.class::isInstance);
+      assertThat(system.fakeProvider.payments())
+          .filteredOn(payment -> payment.bookingId().equals(order.bookingId()))
+          .allMatch(
+              payment ->
+                  payment.capturedMinor() == 0 && payment.state() != PaymentState.REQUIRES_ACTION);
+    }
+    var state = stateOf(result.get());
+    if (isCancelled) {
+      assertThat(state).isEqualTo("PAYMENT_CANCELLED");
+    } else if (scenario.failingPart() != FailingPart.REFUSED_ELSEWHERE
+        || !state.equals("SEAT_UNAVAILABLE")) {
+      checkPlot(state);
+    }
+  }
+
+  private void checkPlot(String state) {
+    switch (scenario.plot()) {
+      case PLAIN, TWICE, AUTHENTICATED, NEW_CARD -> assertThat(state).isEqualTo("CONFIRMED");
+      case GONE -> assertThat(state).isIn("CONFIRMED", voided());
+      case HELD ->
+          assertThat(state).isEqualTo(paymentsOf(order) == 0 ? "HOLD_EXPIRED" : "CONFIRMED");
+      case RIVAL ->
+          assertThat(state).isIn("CONFIRMED", "SEAT_UNAVAILABLE", "HOLD_EXPIRED", voided());
+      case DECLINED -> {
+        assertThat(state).isEqualTo("PAYMENT_DECLINED");
+        assertThat(soldBookings()).as("G5").isZero();
+      }
+      // Without an entry in the log, the decline of a hold that has ended is not remembered.
+      case HURRIED -> assertThat(state).isIn("PAYMENT_DECLINED", "HOLD_EXPIRED");
+      // The log's deadline comes first if the saga moved to another node.
+      case ABANDONED -> {
+        assertThat(state).isIn("PAYMENT_DECLINED", "PAYMENT_TIMED_OUT");
+        assertThat(soldBookings()).as("G5").isZero();
+      }
+      // Unless the provider's failure shortened its silence.
+      case SILENT ->
+          assertThat(state)
+              .isIn(
+                  "PAYMENT_TIMED_OUT",
+                  hasFailed && scenario.failingPart() == FailingPart.PROVIDER
+                      ? "CONFIRMED"
+                      : "PAYMENT_TIMED_OUT");
+    }
   }
 
   /**
@@ -204,12 +297,9 @@ final class CrashScenarioRun {
         .count();
   }
 
-  private long bookings(BookingOrder order) {
-    return system
-        .seatLog
-        .readStale(view -> view.booking(order.eventId(), order.bookingId()))
-        .toCompletableFuture()
-        .join()
+  private long soldBookings() {
+    return BookingTestData.await(
+            system.seatLog.readStale(view -> view.findSoldBooking(order.bookingId())))
         .stream()
         .count();
   }
@@ -218,28 +308,41 @@ final class CrashScenarioRun {
     var results = new ArrayList<Result>();
     var node = new SimulatedBookingNode(system, (same, step, when) -> {});
     nodes.add(node);
-    node.book(order, results::add);
+    node.book(order, cardUse(), results::add);
     system.clock.run(Duration.ofSeconds(30));
     // No request got as far as the payment (row 1), so this is a new one.
     if (results.isEmpty()) {
       system.fakeProvider.authenticate(scenario.plot() == Plot.AUTHENTICATED);
       system.clock.run(Duration.ofMinutes(1));
     }
+    answers.addAll(results);
     return results.stream().findFirst();
   }
 
   /** The client asks another node that is alive. */
   private void askAgain(BookingOrder order) {
-    nodes.stream()
-        .skip(1)
-        .filter(SimulatedBookingNode::isAlive)
-        .findFirst()
-        .orElseThrow()
-        .book(order, result -> {});
+    book(
+        nodes.stream().skip(1).filter(SimulatedBookingNode::isAlive).findFirst().orElseThrow(),
+        order);
   }
 
-  private void ask(int node, BookingOrder order) {
-    system.clock.soon(() -> nodes.get(node).book(order, result -> {}));
+  private void ask(int node, BookingOrder wanted) {
+    system.clock.soon(() -> book(nodes.get(node), wanted));
+  }
+
+  private void book(SimulatedBookingNode node, BookingOrder wanted) {
+    node.book(
+        wanted,
+        cardUse(),
+        result -> {
+          if (wanted.equals(order) && (result instanceof Booked || result instanceof Refused)) {
+            answers.add(result);
+          }
+        });
+  }
+
+  private CardUse cardUse() {
+    return scenario.plot() == Plot.NEW_CARD ? CardUse.SAVE : CardUse.SAVED;
   }
 
   private static String stateOf(Result result) {
@@ -250,8 +353,8 @@ final class CrashScenarioRun {
     };
   }
 
-  private BookingOrder held() {
-    system.hold("ann", "h1", HOLD);
+  private BookingOrder held(Duration ttl) {
+    system.hold("ann", "h1", ttl);
     return paying("ann", card(), List.of(), "h1");
   }
 

@@ -372,7 +372,8 @@ public final class FakePaymentProvider implements PaymentProvider {
   @Override
   public CompletionStage<MethodOutcome> createPaymentMethod(
       CardSource card, String userId, String idempotencyKey) {
-    return done(new MethodCreated("pm_" + idempotencyKey, "visa", "4242", 12, 2099));
+    var id = card instanceof EnteredAtProvider entered ? entered.id() : "pm_" + idempotencyKey;
+    return done(new MethodCreated(id, "visa", "4242", 12, 2099));
   }
 
   @Override

@@ -42,7 +42,7 @@ class HoldExtensionTest {
     fixture.fakeProvider.authenticate(true);
 
     fixture.awaitRecord("ann", "r1", booking -> booking.getState() == State.STATE_CONFIRMED);
-    assertThat(Collections.frequency(fixture.commands(), CommandCase.EXTEND_HOLD)).isOne();
+    assertThat(Collections.frequency(fixture.commands(), CommandCase.RECORD_ATTEMPT)).isOne();
   }
 
   @Test
@@ -57,8 +57,8 @@ class HoldExtensionTest {
         .isEqualTo(State.STATE_CONFIRMED);
 
     assertThat(fixture.commands())
-        .containsSubsequence(CommandCase.EXTEND_HOLD, CommandCase.COMMIT_BOOKING);
-    assertThat(Collections.frequency(fixture.commands(), CommandCase.EXTEND_HOLD)).isOne();
+        .containsSubsequence(CommandCase.RECORD_ATTEMPT, CommandCase.COMMIT_BOOKING);
+    assertThat(Collections.frequency(fixture.commands(), CommandCase.RECORD_ATTEMPT)).isOne();
   }
 
   @Test
@@ -123,44 +123,34 @@ class HoldExtensionTest {
   void theBuyerIsSentToTheirPageWhenTheHoldIsSafeHoweverOftenThatIsAskedFor() {
     fixture.hold("ann", "h1", "a-1");
     fixture.lossySeatLog.failNext(
-        CommandCase.EXTEND_HOLD,
+        CommandCase.RECORD_ATTEMPT,
         LossyReplica.ReplicaFault.LOST,
         LossyReplica.ReplicaFault.NO_LEADER,
         LossyReplica.ReplicaFault.APPLIED_BUT_UNANSWERED);
 
     assertThat(node.book(interactive())).isInstanceOf(Authorizing.class);
 
-    assertThat(Collections.frequency(fixture.commands(), CommandCase.EXTEND_HOLD)).isOne();
+    assertThat(
+            BookingFixture.await(fixture.seatLog.readStale(view -> view.attemptsOf("ann").size()))
+                .intValue())
+        .isOne();
     fixture.seatLog.advanceTime(LATER);
     assertThat(reasonOf(node.book(BookingFixture.order("bob", "r1", "a-1"))))
         .isEqualTo("SEAT_UNAVAILABLE");
   }
 
   @Test
-  void row14AHoldThatIsOverBeforeItCouldBeKeptIsHonouredWhenItsSeatIsFree() {
-    expireWhileAuthorizing();
-
-    fixture.fakeProvider.authenticate(true);
-
-    fixture.awaitRecord("ann", "r1", booking -> booking.getState() == State.STATE_CONFIRMED);
-  }
-
-  @Test
-  void row14AHoldThatIsOverBeforeItCouldBeKeptLosesASeatThatIsGoneAndThePaymentIsVoided() {
-    expireWhileAuthorizing();
-    assertThat(stateOf(node.book(BookingFixture.order("bob", "r2", "a-1"))))
-        .isEqualTo(State.STATE_CONFIRMED);
-
-    fixture.fakeProvider.authenticate(true);
+  void row14AHoldThatIsOverBeforeItCouldBeKeptEndsItsPayment() {
+    assertThat(reasonOf(expireWhileAuthorizing())).isEqualTo("HOLD_EXPIRED");
 
     fixture.awaitRecord(
         "ann", "r1", b -> b.getState() == State.STATE_REJECTED && !b.getVoidPending());
-    assertThat(fixture.fakeProvider.count(PaymentState.AUTHORIZED)).isZero();
+    assertThat(fixture.fakeProvider.count(PaymentState.REQUIRES_ACTION)).isZero();
     assertThat(fixture.fakeProvider.count(PaymentState.VOIDED)).isOne();
   }
 
   /** The hold expires before the provider answers that the buyer has to authenticate. */
-  private void expireWhileAuthorizing() {
+  private BookingCoordinator.Result expireWhileAuthorizing() {
     fixture.hold("ann", "h1", "a-1");
     fixture.fakeProvider.answerAuthorizationsTogether(2);
     var pending = node.book(interactive(), BookingFixture.TIMEOUT);
@@ -175,7 +165,7 @@ class HoldExtensionTest {
             });
     fixture.seatLog.advanceTime(LATER);
     node.book(BookingFixture.order("bob", "r1", "a-2"));
-    assertThat(BookingFixture.await(pending)).isInstanceOf(Authorizing.class);
+    return BookingFixture.await(pending);
   }
 
   private static BookingRequest interactive() {

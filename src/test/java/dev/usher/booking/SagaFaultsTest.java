@@ -180,7 +180,7 @@ class SagaFaultsTest {
   }
 
   @Test
-  void row14AHoldThatExpiredWhileThePaymentWasOnItsWayIsStillHonoured() {
+  void row14APaymentThatOutlastsItsHoldIsVoided() {
     fixture.hold("ann", "h1", "a-1");
     fixture.fakeProvider.answerAuthorizationsTogether(2);
     var late = node.book(paying("ann", "r1", "pm-ann", "h1"), BookingFixture.TIMEOUT);
@@ -189,7 +189,8 @@ class SagaFaultsTest {
     fixture.seatLog.advanceTime(Duration.ofHours(1));
     node.book(order("bob", "r1", "a-2"));
 
-    assertThat(stateOf(BookingFixture.await(late))).isEqualTo(State.STATE_CONFIRMED);
+    assertThat(reasonOf(BookingFixture.await(late))).isEqualTo("HOLD_EXPIRED");
+    assertThat(fixture.fakeProvider.count(PaymentState.VOIDED)).isOne();
   }
 
   @Test

@@ -121,8 +121,8 @@ class SagaRecoveryTest {
     var result = fixture.node().book(order("ann", "r1", "a-1"));
 
     assertThat(reasonOf(result)).isEqualTo("SEAT_UNAVAILABLE");
+    await(() -> assertThat(fixture.fakeProvider.count(PaymentState.VOIDED)).isOne());
     assertThat(fixture.fakeProvider.count(PaymentState.AUTHORIZED)).isZero();
-    assertThat(fixture.fakeProvider.count(PaymentState.VOIDED)).isOne();
   }
 
   @Test
@@ -146,7 +146,7 @@ class SagaRecoveryTest {
 
   /** One that the provider would not repeat. */
   @Test
-  void aDeclineIsRememberedForADayAndThenForgotten() {
+  void aDeclineAfterAuthenticationIsRememberedWithoutTheJournal() {
     fixture.card("ann", FakePaymentProvider.THREE_D_SECURE_CARD);
     var request =
         BookingFixture.interactive(
@@ -161,11 +161,10 @@ class SagaRecoveryTest {
     // Another buyer gets the seat; the result stays the same.
     node.book(order("bob", "r1", "a-1"));
 
-    fixture.directoryLog.advanceTime(Duration.ofMinutes(50));
+    fixture.seatLog.advanceTime(Duration.ofHours(24));
     assertThat(fixture.node().book(request)).isEqualTo(declined);
     assertThat(fixture.fakeProvider.count(ProviderOperation.AUTHORIZE)).isEqualTo(2);
 
-    fixture.directoryLog.advanceTime(Duration.ofHours(24));
     awaitNothingPending();
     assertThat(journalBytes()).isZero();
   }

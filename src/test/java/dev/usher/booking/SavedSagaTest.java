@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dev.usher.booking.SagaStore.SavedSaga;
+import dev.usher.payment.PaymentProvider.CardUse;
 import java.util.List;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -32,7 +33,8 @@ class SavedSagaTest {
   @Test
   void aSavedSagaComesBackAsItWasWritten() {
     var intent =
-        new BookingOrder.BookingIntent(ORDER, new BookingOrder.Price(5000, "EUR"), 7, true, 9)
+        new BookingOrder.BookingIntent(
+                ORDER, new BookingOrder.Price(5000, "EUR"), 7, true, 9, CardUse.SAVED)
             .withPayment("pi_1", "https://issuer.example/3ds");
     for (var saga :
         List.of(SavedSaga.pending(intent), new SavedSaga(intent, "insufficient_funds", "No."))) {
@@ -44,7 +46,8 @@ class SavedSagaTest {
   @Test
   void onlyAPaymentOrADeclineAddsToASavedSaga() {
     var intent =
-        new BookingOrder.BookingIntent(ORDER, new BookingOrder.Price(5000, "EUR"), 7, true, 9);
+        new BookingOrder.BookingIntent(
+            ORDER, new BookingOrder.Price(5000, "EUR"), 7, true, 9, CardUse.SAVED);
     var unpaid = SavedSaga.pending(intent);
     var paid = SavedSaga.pending(intent.withPayment("pi_1", ""));
     var declined = new SavedSaga(intent, "insufficient_funds", "No.");

@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.SagaStep.StepKind;
+import dev.usher.payment.PaymentProvider.CardUse;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -28,6 +29,7 @@ final class SimulatedBookingNode {
   private final StepObserver observer;
   private final Set<String> running = new HashSet<>();
   private boolean alive = true;
+  private long pausedUntilMs;
 
   SimulatedBookingNode(SimulatedBookingSystem system, StepObserver observer) {
     this.system = system;
@@ -36,6 +38,20 @@ final class SimulatedBookingNode {
 
   void crash() {
     alive = false;
+  }
+
+  /** Stops the node between two instructions, as a suspended process is. */
+  void pause(Duration time) {
+    pausedUntilMs = system.clock.nowMs() + time.toMillis();
+  }
+
+  private void whenAwake(Runnable action) {
+    long leftMs = pausedUntilMs - system.clock.nowMs();
+    if (leftMs > 0) {
+      system.clock.after(Duration.ofMillis(leftMs), action);
+    } else {
+      action.run();
+    }
   }
 
   boolean isAlive() {
@@ -47,9 +63,9 @@ final class SimulatedBookingNode {
   }
 
   /** Starts a saga. The caller gets the result only if the node is alive at its end. */
-  void book(BookingOrder order, Consumer<BookingCoordinator.Result> caller) {
+  void book(BookingOrder order, CardUse cardUse, Consumer<BookingCoordinator.Result> caller) {
     running.add(order.bookingId());
-    new Run(caller, false).enter(system.flow.check(order, true, CHECK_TIMEOUT));
+    new Run(caller, false).enter(system.flow.check(order, true, cardUse, CHECK_TIMEOUT));
   }
 
   /** Continues a saved saga. */
@@ -71,6 +87,7 @@ final class SimulatedBookingNode {
   private final class Run {
     private final Consumer<BookingCoordinator.Result> caller;
     private boolean saved;
+    private long activeSinceMs = system.clock.nowMs();
 
     Run(Consumer<BookingCoordinator.Result> caller, boolean saved) {
       this.caller = caller;
@@ -78,7 +95,15 @@ final class SimulatedBookingNode {
     }
 
     void enter(SagaStep step) {
-      if (alive) {
+      if (step.awaitsBuyer()) {
+        activeSinceMs = system.clock.nowMs() + step.pause().toMillis();
+      }
+      boolean isOverdue =
+          system.clock.nowMs() - activeSinceMs
+              > system.flow.settings().maxActiveDuration().toMillis();
+      if (isOverdue && !step.isLast()) {
+        enter(SagaStep.last(StepKind.SUSPEND, step.order(), step.interim()));
+      } else if (alive) {
         system.clock.after(step.pause(), () -> execute(step));
       }
     }
@@ -92,9 +117,9 @@ final class SimulatedBookingNode {
         return;
       }
       if (step.isLast()) {
-        complete(step);
+        whenAwake(() -> complete(step));
       } else {
-        step.action().get().thenAccept(next -> onCompleted(step, next));
+        whenAwake(() -> step.action().run(false).thenAccept(next -> onCompleted(step, next)));
       }
     }
 
@@ -104,7 +129,7 @@ final class SimulatedBookingNode {
       }
       observer.at(SimulatedBookingNode.this, step.kind(), When.AFTER);
       saved |= step.usesJournal();
-      enter(next);
+      whenAwake(() -> enter(next));
     }
 
     private void complete(SagaStep last) {

@@ -2,6 +2,7 @@ package dev.usher.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.SeatOutcome;
@@ -92,7 +93,7 @@ class TicketRedemptionRaceTest {
 
     Winner play() {
       var node = new SimulatedBookingNode(system, (same, step, when) -> {});
-      node.book(ORDER, result -> {});
+      node.book(ORDER, CardUse.SAVED, result -> {});
       for (var caller : List.of(buyer, firstGate, secondGate)) {
         system.clock.after(randomDelay(), caller::ask);
       }
@@ -115,7 +116,8 @@ class TicketRedemptionRaceTest {
         case NONE -> {}
         case COORDINATOR -> {
           node.crash();
-          new SimulatedBookingNode(system, (same, step, when) -> {}).book(ORDER, result -> {});
+          new SimulatedBookingNode(system, (same, step, when) -> {})
+              .book(ORDER, CardUse.SAVED, result -> {});
         }
         case SEAT_LEADER -> system.seatReplica.crashLeader();
         case FOLLOWER -> {

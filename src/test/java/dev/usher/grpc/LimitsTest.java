@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import com.typesafe.config.ConfigFactory;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
@@ -55,6 +57,32 @@ class LimitsTest {
       var claim = from("203.0.113.7", "");
       claim.merge(GrpcTestClient.header("usher-client-address", "trusted 127.0.0.1"));
       assertThat(client.callExpectingError(LIST, HAMLET, claim).reason()).isEqualTo("RATE_LIMITED");
+    }
+  }
+
+  @Test
+  void askingForAnUnfinishedOrderIsNotCountedAsAPayment() {
+    var server = edge.bind(limits("payments-per-account = { per-minute = 1, burst = 1 }"));
+    var method = BookingService.name + "/CreateBooking";
+    var order =
+        CreateBookingRequest.newBuilder()
+            .setParent("events/hamlet")
+            .setHold("events/hamlet/holds/h1")
+            .setPaymentMethod("paymentMethods/pm_unknown")
+            .setRequestId("r1");
+    try (var client = new GrpcTestClient(server.address())) {
+      for (int i = 0; i < 5; i++) {
+        client.call(
+            method,
+            order.build(),
+            Booking.getDefaultInstance(),
+            from("203.0.113.7", TestAuthActor.ALICE));
+      }
+      var error =
+          client.callExpectingError(
+              method, order.setRequestId("r2").build(), from("203.0.113.7", TestAuthActor.ALICE));
+      assertThat(error.reason()).isEqualTo("RATE_LIMITED");
+      assertThat(error.metadata()).doesNotContainKey("final");
     }
   }
 

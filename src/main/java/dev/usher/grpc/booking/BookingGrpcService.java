@@ -14,6 +14,8 @@ import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
+import dev.usher.api.booking.v1.ListHoldsRequest;
+import dev.usher.api.booking.v1.ListHoldsResponse;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
@@ -64,6 +66,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
+  private final HoldRpcHandler holds;
   private final BookingRpcHandler bookings;
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
@@ -81,6 +84,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       DrainControl drainControl) {
     this.authorizer = authorizer;
     this.seats = seats;
+    this.holds = new HoldRpcHandler(seats);
     this.bookings = bookings;
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
@@ -248,27 +252,12 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Hold> getHold(GetHoldRequest in, Metadata metadata) {
-    return authorizer.read("GetHold", metadata, call -> getHold(in, call));
-  }
-
-  private CompletionStage<Hold> getHold(GetHoldRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", violations);
-    violations.check();
-    return seats
-        .groupOf(name.eventId())
-        .read(view -> view.hold(name.eventId(), name.id()), call.timeout())
-        .thenApply(
-            hold ->
-                hold.filter(h -> h.getUserId().equals(call.userId()))
-                    .map(BookingProtoMapper::hold)
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())));
+    return authorizer.read("GetHold", metadata, call -> holds.get(in, call));
   }
 
   @Override
-  public CompletionStage<dev.usher.api.booking.v1.ListHoldsResponse> listHolds(
-      dev.usher.api.booking.v1.ListHoldsRequest in, Metadata metadata) {
-    throw ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "This version cannot list holds.");
+  public CompletionStage<ListHoldsResponse> listHolds(ListHoldsRequest in, Metadata metadata) {
+    return authorizer.read("ListHolds", metadata, call -> holds.list(in, call));
   }
 
   @Override

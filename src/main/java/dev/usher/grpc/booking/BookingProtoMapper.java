@@ -12,8 +12,11 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.TicketRedemption;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +67,67 @@ final class BookingProtoMapper {
     return change.build();
   }
 
+  static Hold hold(HoldStatus status) {
+    return switch (status) {
+      case HoldStatus.Live(var hold, var attempt) ->
+          attempt
+              .map(
+                  open ->
+                      hold(hold).toBuilder()
+                          .setState(Hold.State.STATE_PAYING)
+                          .setBooking(booking(open))
+                          .clearLastRefusal()
+                          .build())
+              .orElseGet(() -> hold(hold));
+      case HoldStatus.Ended(var hold) ->
+          hold(hold).toBuilder().setState(Hold.State.STATE_ENDED).build();
+      case HoldStatus.Booked(var record) -> {
+        var booking = booking(record).orElseThrow();
+        yield Hold.newBuilder()
+            .setName(booking.getHold())
+            .setState(Hold.State.STATE_BOOKED)
+            .addAllSeats(booking.getSeatsList())
+            .setTotal(booking.getTotal())
+            .setExpireTime(booking.getCreateTime())
+            .setRevision(booking.getRevision())
+            .setBooking(booking)
+            .build();
+      }
+    };
+  }
+
+  private static Hold.Refusal refusal(Refusal refusal) {
+    var message =
+        Hold.Refusal.newBuilder().setReason(refusal.getReason()).setMessage(refusal.getMessage());
+    refusal
+        .getDetailsList()
+        .forEach(detail -> message.putMetadata(detail.getKey(), detail.getValue()));
+    return message.build();
+  }
+
+  /** A booking whose payment is unfinished. */
+  static Booking booking(PaymentAttempt attempt) {
+    var order = attempt.getOrder();
+    var eventId = order.getEventId();
+    var message =
+        paymentUnknown(eventId, order.getBookingId(), order.getUserId()).toBuilder()
+            .setTotal(MoneyCodec.toProto(order.getTotalMinor(), order.getCurrency()))
+            .setHold(holdName(eventId, order.getHoldId()))
+            .setCreateTime(Timestamps.fromMillis(attempt.getCreateTimeMillis()))
+            .setRevision(attempt.getRevision());
+    attempt.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
+    if (!attempt.getNextActionUri().isEmpty()) {
+      message
+          .setState(Booking.State.STATE_AUTHORIZING)
+          .setNextActionUri(attempt.getNextActionUri());
+    }
+    return message.build();
+  }
+
+  private static String holdName(String eventId, String holdId) {
+    return holdId.isEmpty() ? "" : ResourceNames.hold(eventId, holdId);
+  }
+
   static Hold hold(HoldRecord hold) {
     var message =
         Hold.newBuilder()
@@ -71,15 +135,35 @@ final class BookingProtoMapper {
             .setTotal(MoneyCodec.toProto(hold.getTotalMinor(), hold.getCurrency()))
             .setExpireTime(Timestamps.fromMillis(hold.getExpireTimeMillis()))
             .setRevision(hold.getRevision())
+            .setState(Hold.State.STATE_ACTIVE)
             .setAdjacent(hold.getAdjacent());
+    if (hold.hasLastRefusal()) {
+      message.setLastRefusal(refusal(hold.getLastRefusal()));
+    }
     hold.getSeatIdsList()
         .forEach(id -> message.addSeats(ResourceNames.seat(hold.getEventId(), id)));
     return message.build();
   }
 
-  /** Empty for records of bookings that never had seats: refused or fenced. */
+  /**
+   * Empty for records of bookings that were refused or fenced before their buyer could see them.
+   */
   static Optional<Booking> booking(BookingRecord record) {
-    return state(record.getState()).map(state -> booking(record, state));
+    var state =
+        switch (record.getAttemptEnd()) {
+          case ATTEMPT_END_FAILED -> Optional.of(Booking.State.STATE_PAYMENT_FAILED);
+          case ATTEMPT_END_CANCELLED -> Optional.of(Booking.State.STATE_CANCELLED);
+          case ATTEMPT_END_UNSPECIFIED, UNRECOGNIZED -> state(record.getState());
+        };
+    // An order that was cancelled before the log knew it has no price.
+    return state.map(
+        known ->
+            record.getCurrency().isEmpty()
+                ? paymentUnknown(record.getEventId(), record.getBookingId(), record.getUserId())
+                    .toBuilder()
+                    .setState(known)
+                    .build()
+                : booking(record, known));
   }
 
   /** A booking whose payment has no known outcome yet. */
@@ -125,6 +209,7 @@ final class BookingProtoMapper {
             .setPayment(
                 record.getPaymentId().isEmpty() ? "" : ResourceNames.payment(record.getPaymentId()))
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
+            .setHold(holdName(eventId, record.getHoldId()))
             .setRevision(record.getRevision());
     record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
     if (state == Booking.State.STATE_CONFIRMED) {

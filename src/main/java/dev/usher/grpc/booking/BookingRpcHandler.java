@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.auth.Role;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.ResourceIds;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ErrorReason;
@@ -16,10 +17,15 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.RefusalDetail;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,34 +35,60 @@ import java.util.regex.Pattern;
 
 /** Creates, cancels and reads bookings. */
 public final class BookingRpcHandler {
-  private static final int DEFAULT_PAGE_SIZE = 50;
-  private static final int MAX_PAGE_SIZE = 500;
+  private static final Pattern PROVIDER_ID = Pattern.compile("pm_[A-Za-z0-9_]{1,100}");
 
-  /** See {@link #position}. */
+  /** See {@link OwnListing#position(long, String)}. */
   private static final Pattern POSITION = Pattern.compile("([0-7][0-9a-f]{15})(.+)");
 
   private final BookingCoordinator bookings;
   private final SeatGroups seats;
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
+  private final CallLimiter limits;
 
   public BookingRpcHandler(
       BookingCoordinator bookings,
       SeatGroups seats,
       TicketCodeService ticketCodes,
-      RequestIds requestIds) {
+      RequestIds requestIds,
+      CallLimiter limits) {
     this.bookings = bookings;
     this.seats = seats;
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
+    this.limits = limits;
   }
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
     var order = parseOrder(in, call);
+    var bookingId = ResourceIds.bookingId(call.userId(), order.requestId());
+    limits
+        .countOrder(bookingId, call.client(), call.userId())
+        .ifPresent(
+            refusal -> {
+              throw ApiErrors.rateLimited(refusal);
+            });
     return bookings
         .book(order, call.timeout())
-        .thenApply(result -> toBooking(result, call.userId()))
+        .thenApply(
+            result -> {
+              boolean isUnfinished =
+                  result instanceof BookingCoordinator.Authorizing
+                      || result instanceof BookingCoordinator.PaymentUnknown;
+              limits.orderAnswered(bookingId, call.client(), isUnfinished);
+              if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
+                throw ApiErrors.refusal(markedFinal(refused.refusal()));
+              }
+              return toBooking(result, call.userId());
+            })
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
+  }
+
+  /** The mark comes first, because long metadata is cut. */
+  private static Refusal markedFinal(Refusal refusal) {
+    return refusal.toBuilder()
+        .addDetails(0, RefusalDetail.newBuilder().setKey("final").setValue("true"))
+        .build();
   }
 
   private static BookingCoordinator.BookingRequest parseOrder(
@@ -72,11 +104,7 @@ public final class BookingRpcHandler {
             ? List.<String>of()
             : ResourceNames.parseSeats(names, eventId, "booking.seats", violations);
     var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, violations);
-    // Required unless the total is 0, which the saga finds out.
-    var paymentMethod =
-        in.getPaymentMethod().isEmpty()
-            ? ""
-            : ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
+    var paymentMethod = parsePaymentMethod(in, violations);
     var expected =
         in.hasExpectedTotal()
             ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", violations)
@@ -94,7 +122,35 @@ public final class BookingRpcHandler {
         expected.map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
         expected.map(MoneyCodec.Amount::currency).orElse(""),
         in.getInteractive(),
-        waitFor);
+        waitFor,
+        cardUse(in));
+  }
+
+  /** Required unless the total is 0, which the saga finds out. */
+  private static String parsePaymentMethod(CreateBookingRequest in, Violations violations) {
+    var newCard = in.getProviderPaymentMethod();
+    if (newCard.isEmpty()) {
+      if (in.getSavePaymentMethod()) {
+        violations.add("save_payment_method", "needs provider_payment_method");
+      }
+      return in.getPaymentMethod().isEmpty()
+          ? ""
+          : ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
+    }
+    if (!in.getPaymentMethod().isEmpty()) {
+      violations.add("payment_method", "give either payment_method or provider_payment_method");
+    } else if (!PROVIDER_ID.matcher(newCard).matches()) {
+      // Without the text, which may be a card number.
+      violations.add("provider_payment_method", "must be the provider's id of a card, pm_…");
+    }
+    return newCard;
+  }
+
+  private static CardUse cardUse(CreateBookingRequest in) {
+    if (in.getProviderPaymentMethod().isEmpty()) {
+      return CardUse.SAVED;
+    }
+    return in.getSavePaymentMethod() ? CardUse.SAVE : CardUse.ONCE;
   }
 
   private static BookingRecord.State parseWaitFor(Booking.State state, Violations violations) {
@@ -132,7 +188,12 @@ public final class BookingRpcHandler {
     }
     var cancellation =
         new BookingCoordinator.CancellationRequest(
-            call.principal(), requestId, name.eventId(), name.id(), in.getReason().strip());
+            call.principal(),
+            requestId,
+            name.eventId(),
+            name.id(),
+            in.getReason().strip(),
+            in.getUnfinishedOnly());
     return bookings
         .cancel(cancellation, call.timeout())
         .thenApply(result -> toBooking(result, call.userId()));
@@ -167,12 +228,20 @@ public final class BookingRpcHandler {
     violations.check();
     return seats
         .groupOf(name.eventId())
-        .read(view -> view.booking(name.eventId(), name.id()), call.timeout())
+        .read(
+            view ->
+                view.booking(name.eventId(), name.id())
+                    .flatMap(BookingProtoMapper::booking)
+                    .or(
+                        () ->
+                            view.attempt(name.eventId(), name.id())
+                                .map(BookingProtoMapper::booking)),
+            call.timeout())
         .thenApply(
             booking ->
                 booking
-                    .filter(b -> b.getUserId().equals(call.userId()) || isStaff(call))
-                    .flatMap(BookingProtoMapper::booking)
+                    .filter(
+                        b -> b.getUser().equals(ResourceNames.user(call.userId())) || isStaff(call))
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))
         .thenApply(
@@ -180,10 +249,13 @@ public final class BookingRpcHandler {
   }
 
   CompletionStage<ListBookingsResponse> list(ListBookingsRequest in, CallContext call) {
+    if (in.getUnfinished()) {
+      return listUnfinished(in, call);
+    }
     var violations = new Violations();
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
     var scope = "ListBookings " + call.userId() + " " + eventId;
-    var pages = new Paginator(scope, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+    var pages = new Paginator(scope, OwnListing.DEFAULT_PAGE_SIZE, OwnListing.MAX_PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
     // One more than the page shows whether another page follows.
     var first = UserBookingsQuery.oldest(call.userId(), window.size() + 1);
@@ -196,6 +268,26 @@ public final class BookingRpcHandler {
                 .groupOf(eventId)
                 .read(view -> view.bookingsOf(query.atEvent(eventId)), call.timeout());
     return found.thenApply(next -> response(next, pages, window));
+  }
+
+  private CompletionStage<ListBookingsResponse> listUnfinished(
+      ListBookingsRequest in, CallContext call) {
+    var listing =
+        new OwnListing<PaymentAttempt>(
+            "ListBookings unfinished",
+            view -> view.attemptsOf(call.userId()),
+            attempt -> attempt.getOrder().getEventId(),
+            attempt ->
+                OwnListing.position(
+                    attempt.getCreateTimeMillis(), attempt.getOrder().getBookingId()));
+    return listing
+        .read(seats, in.getParent(), in.getPageSize(), in.getPageToken(), call)
+        .thenApply(
+            page ->
+                ListBookingsResponse.newBuilder()
+                    .addAllBookings(page.items().stream().map(BookingProtoMapper::booking).toList())
+                    .setNextPageToken(page.nextToken())
+                    .build());
   }
 
   private static UserBookingsQuery after(
@@ -218,8 +310,7 @@ public final class BookingRpcHandler {
     return response.build();
   }
 
-  /** The creation time as 16 hex digits, then the id. */
   private static String position(BookingRecord booking) {
-    return String.format("%016x", booking.getCreateTimeMillis()) + booking.getBookingId();
+    return OwnListing.position(booking.getCreateTimeMillis(), booking.getBookingId());
   }
 }

@@ -3,7 +3,6 @@ package dev.usher.grpc.limit;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.usher.api.auth.v1.AuthService;
-import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.payment.v1.PaymentService;
@@ -45,7 +44,6 @@ public final class CallLimiter {
   /** Each is a request to the payment provider, whose rate limit is shared by all buyers. */
   private static final Set<String> PROVIDER_CALLS =
       Set.of(
-          BookingService.name + "/CreateBooking",
           PaymentService.name + "/CreatePaymentMethod",
           PaymentService.name + "/GetPayment",
           PaymentService.name + "/ListPayments");
@@ -57,6 +55,9 @@ public final class CallLimiter {
 
   /** How long an idle conversation is kept. */
   private static final Duration CONVERSATION_LIFETIME = Duration.ofHours(1);
+
+  /** How long after its last answer an unfinished order can be asked for without counting. */
+  private static final Duration ORDER_LIFETIME = Duration.ofMinutes(1);
 
   /** A response counts as one more request per chunk of this size. */
   private static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
@@ -75,6 +76,7 @@ public final class CallLimiter {
   private final RateLimiter messages;
   private final RateLimiter conversations;
   private final Cache<String, Boolean> knownConversations;
+  private final Cache<String, Boolean> unfinishedOrders;
   private final ConnectionLimiter connections;
   private final FloodGuard floods;
   private final PerCallerSerialQueue turns;
@@ -99,6 +101,13 @@ public final class CallLimiter {
         new ConnectionLimiter(trusted, settings.connectionsPerAddress(), this::countConnection);
     this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
     this.turns = new PerCallerSerialQueue(settings.callsPerAddress());
+    this.unfinishedOrders =
+        Caffeine.newBuilder()
+            .maximumSize(RateLimiter.MAX_CALLERS)
+            .expireAfterWrite(ORDER_LIFETIME)
+            .ticker(nanoTime::getAsLong)
+            .executor(Runnable::run)
+            .build();
     this.knownConversations =
         Caffeine.newBuilder()
             .maximumSize(RateLimiter.MAX_CALLERS)
@@ -201,9 +210,31 @@ public final class CallLimiter {
       return refusal(messages.count(userId), "messages of your account");
     }
     if (wait.isZero() && PROVIDER_CALLS.contains(method)) {
-      return refusal(payments.count(userId), "bookings and payments of your account");
+      return countPayment(userId);
     }
     return refusal(wait, "requests of your account");
+  }
+
+  private Optional<Refusal> countPayment(String userId) {
+    return refusal(payments.count(userId), "bookings and payments of your account");
+  }
+
+  /**
+   * Counts an order as a payment, unless it only asks for one that is unfinished: that costs no
+   * request to the provider. Empty if it may be made.
+   */
+  public Optional<Refusal> countOrder(String bookingId, ClientAddress client, String userId) {
+    return !client.isLimited() || unfinishedOrders.getIfPresent(bookingId) != null
+        ? Optional.empty()
+        : countPayment(userId);
+  }
+
+  public void orderAnswered(String bookingId, ClientAddress client, boolean isUnfinished) {
+    if (client.isLimited() && isUnfinished) {
+      unfinishedOrders.put(bookingId, true);
+    } else if (client.isLimited()) {
+      unfinishedOrders.invalidate(bookingId);
+    }
   }
 
   /** Counts a conversation when its first message comes to this node. Empty if it is allowed. */
@@ -234,7 +265,7 @@ public final class CallLimiter {
     long seconds = wait.plusMillis(999).toSeconds();
     return Optional.of(
         new Refusal(
-            "Too many " + what + ". Nothing was done; try again in " + seconds + " s.", wait));
+            "Too many " + what + ". This call did nothing; try again in " + seconds + " s.", wait));
   }
 
   /**

@@ -265,7 +265,7 @@ public final class EdgeServices {
         new BookingGrpcService(
             authorizer(BookingService.name),
             deps.seats(),
-            new BookingRpcHandler(deps.bookings(), deps.seats(), ticketCodes, requestIds),
+            new BookingRpcHandler(deps.bookings(), deps.seats(), ticketCodes, requestIds, limits),
             ticketCodes,
             requestIds,
             watchSettings,

@@ -65,7 +65,7 @@ final class BookingArchive {
      * id, and a ticket that was redeemed stays redeemed.
      */
     Sold trimmed() {
-      var trimmed = booking.toBuilder().clearOrderDigest().clearRefundFailed();
+      var trimmed = booking.toBuilder().clearOrderDigest().clearHoldId().clearRefundFailed();
       trimmed.getRedemptionsBuilderList().forEach(TicketRedemption.Builder::clearRedemptionId);
       return new Sold(trimmed.build(), soldRevision);
     }
@@ -343,6 +343,9 @@ final class BookingArchive {
                 SeatResourceName.booking(sold.key()) + " cannot be archived: " + booking);
       }
       booking.getSeatIdsList().forEach(id -> archived.addSeats(plan.requirePosition(id)));
+      if (!booking.getHoldId().isEmpty()) {
+        archived.setHoldId(encodeId(booking.getHoldId()));
+      }
       if (booking.getRedemptionsCount() > 0) {
         encodeRedemptions(booking, archived);
       }
@@ -387,6 +390,9 @@ final class BookingArchive {
               .addAllStaffActions(archived.getStaffActionsList())
               .setCreateTimeMillis(archived.getCreateTimeMillis())
               .setRevision(archived.getRevision());
+      if (!archived.getHoldId().isEmpty()) {
+        booking.setHoldId(decodeId(archived.getHoldId()));
+      }
       for (int position : archived.getSeatsList()) {
         booking.addSeatIds(event.plan().seat(position).getSeatId());
       }

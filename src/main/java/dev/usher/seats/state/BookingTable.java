@@ -12,6 +12,7 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.BookingState;
+import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.state.BookingArchive.Sold;
@@ -23,7 +24,6 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -108,6 +108,9 @@ final class BookingTable {
     }
   }
 
+  /** A booking with a pending settlement. */
+  private record Pending(long sinceRevision, ResourceKey key) {}
+
   private static final long NEVER = Long.MAX_VALUE;
 
   /** Estimated heap of a booking with its part of the indexes. */
@@ -133,8 +136,8 @@ final class BookingTable {
   // These two index the sold bookings that are not in the archive. The inner key is soldRevision.
   private final Map<String, TreeMap<Long, ResourceKey>> byUser = new HashMap<>();
   private final Map<String, ResourceKey> soldById = new HashMap<>();
-  // In the order in which the settlements became pending.
-  private final LinkedHashSet<ResourceKey> pendingSettlements = new LinkedHashSet<>();
+  private final TreeSet<Pending> pendingSettlements =
+      new TreeSet<>(Comparator.comparingLong(Pending::sinceRevision).thenComparing(Pending::key));
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
 
   BookingTable(EventTable events, ScratchFile.Factory files) {
@@ -145,6 +148,20 @@ final class BookingTable {
 
   static ResourceKey keyOf(BookingRecord booking) {
     return new ResourceKey(booking.getEventId(), booking.getBookingId());
+  }
+
+  /** A booking of an order, without its seats and state. */
+  static BookingRecord.Builder newRecord(long index, long timeMs, CommitBooking order) {
+    return BookingRecord.newBuilder()
+        .setEventId(order.getEventId())
+        .setBookingId(order.getBookingId())
+        .setUserId(order.getUserId())
+        .setTotalMinor(order.getTotalMinor())
+        .setCurrency(order.getCurrency())
+        .setPaymentId(order.getPaymentId())
+        .setOrderDigest(order.getOrderDigest())
+        .setCreateTimeMillis(timeMs)
+        .setRevision(index);
   }
 
   static boolean hasPendingSettlement(BookingRecord booking) {
@@ -161,7 +178,7 @@ final class BookingTable {
   }
 
   /** Whether the buyer had the seats at some time. Only such bookings are listed to the user. */
-  private static boolean isSold(BookingRecord booking) {
+  static boolean isSold(BookingRecord booking) {
     return switch (booking.getState()) {
       case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED -> true;
       case STATE_FENCED, STATE_REJECTED -> false;
@@ -212,12 +229,23 @@ final class BookingTable {
 
   /** Seats that a user has at an event. */
   int seatsOf(String userId, String eventId) {
-    return Stream.concat(
-            archive.ofUser(userId, eventId).map(this::current).map(Sold::booking),
-            keysOf(userId).filter(key -> key.eventId().equals(eventId)).map(this::get))
+    return soldTo(userId, eventId)
         .filter(BookingTable::hasSeats)
         .mapToInt(BookingRecord::getSeatIdsCount)
         .sum();
+  }
+
+  /** The booking that a user's hold became. */
+  Optional<BookingRecord> findByHold(ResourceKey hold, String userId) {
+    return soldTo(userId, hold.eventId())
+        .filter(booking -> booking.getHoldId().equals(hold.id()))
+        .max(UserBookingsQuery.Order.OLDEST_FIRST);
+  }
+
+  private Stream<BookingRecord> soldTo(String userId, String eventId) {
+    return Stream.concat(
+        archive.ofUser(userId, eventId).map(this::current).map(Sold::booking),
+        keysOf(userId).filter(key -> key.eventId().equals(eventId)).map(this::get));
   }
 
   private Stream<ResourceKey> keysOf(String userId) {
@@ -234,6 +262,7 @@ final class BookingTable {
   /** Oldest first. */
   List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
     return pendingSettlements.stream()
+        .map(Pending::key)
         .filter(key -> !except.contains(SeatResourceName.booking(key)))
         .limit(limit)
         .map(this::get)
@@ -242,8 +271,8 @@ final class BookingTable {
 
   Map<SettlementKind, SettlementBacklog> settlementBacklog() {
     Map<SettlementKind, SettlementBacklog> all = new EnumMap<>(SettlementKind.class);
-    for (var key : pendingSettlements) {
-      var row = row(key);
+    for (var pending : pendingSettlements) {
+      var row = row(pending.key());
       var one = new SettlementBacklog(1, row.open().pendingSinceMs());
       pendingKinds(row.booking()).forEach(kind -> all.merge(kind, one, SettlementBacklog::plus));
     }
@@ -360,9 +389,9 @@ final class BookingTable {
       addSold(booking.getUserId(), row);
     }
     if (hasPendingSettlement(booking)) {
-      pendingSettlements.add(key);
+      pendingSettlements.add(new Pending(open.pendingSinceRevision(), key));
     } else {
-      pendingSettlements.remove(key);
+      pendingSettlements.remove(new Pending(pendingSince, key));
     }
   }
 
@@ -482,6 +511,13 @@ final class BookingTable {
     purgeQueue.drainDue(timeMs, rows::remove);
   }
 
+  /** Purges the oldest rejected and fenced bookings without a pending settlement. */
+  void purgeAbove(int limit) {
+    while (purgeQueue.size() > limit) {
+      purgeQueue.pollFirst().ifPresent(rows::remove);
+    }
+  }
+
   /** Excludes archived bookings. */
   int size() {
     return rows.size();
@@ -531,10 +567,7 @@ final class BookingTable {
     }
   }
 
-  /**
-   * Revisions give the order of the indexes. An entry that changes several bookings does so in the
-   * order of their keys.
-   */
+  /** Revisions, then keys, give the order of the indexes. */
   void rebuildIndexes() {
     archive.flush();
     rows.values().stream()
@@ -543,10 +576,9 @@ final class BookingTable {
         .forEach(row -> addSold(row.booking().getUserId(), row));
     rows.values().stream()
         .filter(row -> row.open().pendingSinceRevision() > 0)
-        .sorted(
-            Comparator.<Row>comparingLong(row -> row.open().pendingSinceRevision())
-                .thenComparing(Row::key))
-        .forEach(row -> pendingSettlements.add(row.key()));
+        .forEach(
+            row ->
+                pendingSettlements.add(new Pending(row.open().pendingSinceRevision(), row.key())));
   }
 
   void clear() {
@@ -578,7 +610,7 @@ final class BookingTable {
               }
             });
     digest.add(pendingSettlements.size());
-    pendingSettlements.forEach(key -> add(digest, key));
+    pendingSettlements.forEach(pending -> add(digest, pending.key()));
     var users = new TreeMap<>(byUser);
     users.forEach(
         (user, keys) -> {

@@ -31,26 +31,26 @@ final class CommitBookingHandler {
   private final EventTable events;
   private final HoldTable holds;
   private final BookingTable bookings;
+  private final AttemptTable attempts;
+  private final BookingRejections rejections;
 
-  CommitBookingHandler(EventTable events, HoldTable holds, BookingTable bookings) {
+  CommitBookingHandler(
+      EventTable events,
+      HoldTable holds,
+      BookingTable bookings,
+      AttemptTable attempts,
+      BookingRejections rejections) {
+    this.attempts = attempts;
+    this.rejections = rejections;
     this.events = events;
     this.holds = holds;
     this.bookings = bookings;
   }
 
   SeatResult commit(long index, long timeMs, CommitBooking command) {
-    var malformed =
-        SeatCommandChecks.ids(
-            "event_id", command.getEventId(),
-            "booking_id", command.getBookingId(),
-            "user_id", command.getUserId());
+    var malformed = SeatCommandChecks.order(command);
     if (malformed.isPresent()) {
       return SeatResults.refused(malformed.get());
-    }
-    if (command.getOrderDigest().size() > SeatLimits.MAX_ORDER_DIGEST_BYTES) {
-      return SeatResults.refused(
-          SeatResults.malformed(
-              "order_digest", "at most " + SeatLimits.MAX_ORDER_DIGEST_BYTES + " bytes"));
     }
     var existing = bookings.find(new ResourceKey(command.getEventId(), command.getBookingId()));
     if (existing.isPresent()) {
@@ -58,7 +58,10 @@ final class CommitBookingHandler {
     }
     return switch (decide(index, timeMs, command)) {
       case Accepted accepted -> book(index, timeMs, accepted, command);
-      case Rejected(var refusal) -> reject(index, timeMs, refusal, command);
+      case Rejected(var refusal) -> {
+        rejections.reject(index, timeMs, command, requestedSeats(command), refusal);
+        yield SeatResults.refused(refusal);
+      }
     };
   }
 
@@ -75,22 +78,12 @@ final class CommitBookingHandler {
           name + " already exists for another order; use another request id.");
     }
     return switch (existing.getState()) {
-      case STATE_FENCED -> {
-        addPendingVoid(index, timeMs, existing, command);
-        yield SeatResults.refused(
-            SeatRefusalReason.BOOKING_FENCED,
-            name,
-            name + " was abandoned before it was committed; book again with a new request id.");
-      }
-      case STATE_REJECTED -> {
-        if (!isOwner) {
+      case STATE_FENCED, STATE_REJECTED -> {
+        if (existing.getState() == State.STATE_REJECTED && !isOwner) {
           yield SeatResults.refused(SeatResults.notFound(name));
         }
-        addPendingVoid(index, timeMs, existing, command);
-        yield SeatResults.refused(
-            bookings
-                .refusal(key)
-                .orElseThrow(() -> new IllegalStateException(name + " has no refusal")));
+        rejections.addPendingVoid(index, timeMs, existing, command);
+        yield SeatResults.refused(rejections.refusalOf(existing).orElseThrow());
       }
       case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED ->
           isOwner ? SeatResults.done(existing) : SeatResults.refused(SeatResults.notFound(name));
@@ -99,33 +92,10 @@ final class CommitBookingHandler {
   }
 
   private static boolean isOtherOrder(BookingRecord existing, CommitBooking command) {
-    return !existing.getOrderDigest().isEmpty()
+    return !BookingRejections.isUnpriced(existing)
+        && !existing.getOrderDigest().isEmpty()
         && !command.getOrderDigest().isEmpty()
         && !existing.getOrderDigest().equals(command.getOrderDigest());
-  }
-
-  /**
-   * Records that the payment of a late commit has to be voided. A booking has room for one payment:
-   * while another one is pending, the saga voids its own, after the fence.
-   */
-  private void addPendingVoid(
-      long index, long timeMs, BookingRecord existing, CommitBooking command) {
-    if (command.getPaymentId().isEmpty()
-        || command.getPaymentId().equals(existing.getPaymentId())
-        || BookingTable.hasPendingSettlement(existing)
-        || existing.getCapturedMinor() > 0) {
-      return;
-    }
-    bookings.put(
-        existing.toBuilder()
-            .setUserId(command.getUserId())
-            .setPaymentId(command.getPaymentId())
-            .setTotalMinor(command.getTotalMinor())
-            .setCurrency(command.getCurrency())
-            .setVoidPending(true)
-            .setRevision(index)
-            .build(),
-        timeMs);
   }
 
   private Decision decide(long index, long timeMs, CommitBooking command) {
@@ -218,7 +188,11 @@ final class CommitBookingHandler {
     var live = holds.find(key);
     var hold = live.or(() -> holds.findExpired(key));
     if (hold.isEmpty()) {
-      return new Rejected(SeatResults.holdExpired(key.id(), List.of(), index));
+      return new Rejected(
+          bookings
+              .findByHold(key, command.getUserId())
+              .map(booking -> SeatResults.holdBooked(booking, index))
+              .orElseGet(() -> SeatResults.holdExpired(key.id(), List.of(), index)));
     }
     if (!hold.get().getUserId().equals(command.getUserId())) {
       return new Rejected(SeatResults.notFound(SeatResourceName.hold(key)));
@@ -227,9 +201,9 @@ final class CommitBookingHandler {
     if (live.isPresent()) {
       return new Accepted(event, seatIds, true);
     }
-    // Row 14 of the crash matrix: the hold has expired, but its seats are still free.
+    // Before cluster version 5, an expired hold is booked if its seats are still free.
     var taken = event.seats().taken(seatIds);
-    return taken.isEmpty()
+    return taken.isEmpty() && !holds.endsForGood()
         ? new Accepted(event, seatIds, false)
         : new Rejected(SeatResults.holdExpired(key.id(), taken, index));
   }
@@ -254,28 +228,22 @@ final class CommitBookingHandler {
     }
     boolean free = command.getTotalMinor() == 0;
     var booking =
-        newRecord(index, timeMs, command)
+        BookingTable.newRecord(index, timeMs, command)
+            .setHoldId(holds.endsForGood() ? command.getHoldId() : "")
             .addAllSeatIds(accepted.seatIds())
             .setState(free ? State.STATE_CONFIRMED : State.STATE_COMMITTED)
             .setCapturePending(!free)
             .build();
     bookings.put(booking, timeMs);
+    attempts.remove(AttemptTable.keyOf(command));
+    for (var rival : attempts.ofHold(AttemptTable.holdOf(command), command.getUserId())) {
+      rejections.end(index, timeMs, rival, SeatResults.holdBooked(booking, index));
+    }
     return SeatResults.done(booking);
   }
 
-  private SeatResult reject(long index, long timeMs, Refusal refusal, CommitBooking command) {
-    var booking =
-        newRecord(index, timeMs, command)
-            .addAllSeatIds(requestedSeats(command))
-            .setState(State.STATE_REJECTED)
-            .setVoidPending(!command.getPaymentId().isEmpty())
-            .build();
-    bookings.putRejected(booking, refusal, timeMs);
-    return SeatResults.refused(refusal);
-  }
-
   /** Empty when the command names too many seats to keep. */
-  private List<String> requestedSeats(CommitBooking command) {
+  List<String> requestedSeats(CommitBooking command) {
     if (command.getHoldId().isEmpty()) {
       return SeatCommandChecks.seatIds(command.getSeatIdsList()).isEmpty()
           ? command.getSeatIdsList()
@@ -288,18 +256,5 @@ final class CommitBookingHandler {
         .filter(hold -> hold.getUserId().equals(command.getUserId()))
         .<List<String>>map(HoldRecord::getSeatIdsList)
         .orElse(List.of());
-  }
-
-  private static BookingRecord.Builder newRecord(long index, long timeMs, CommitBooking command) {
-    return BookingRecord.newBuilder()
-        .setEventId(command.getEventId())
-        .setBookingId(command.getBookingId())
-        .setUserId(command.getUserId())
-        .setTotalMinor(command.getTotalMinor())
-        .setCurrency(command.getCurrency())
-        .setPaymentId(command.getPaymentId())
-        .setOrderDigest(command.getOrderDigest())
-        .setCreateTimeMillis(timeMs)
-        .setRevision(index);
   }
 }

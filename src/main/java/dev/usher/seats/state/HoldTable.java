@@ -28,13 +28,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
  * The holds of the group. A hold ends at its deadline by log time (G10), when its owner deletes it,
- * or when it is booked. An expired hold is kept for {@link SeatLimits#EXPIRED_HOLD_RETENTION}
- * without its seats, so that a late payment can still book them if they are free.
+ * or when it is booked. A hold that ends without a booking is kept for {@link
+ * SeatLimits#EXPIRED_HOLD_RETENTION}, without its seats.
  */
 final class HoldTable {
   private static final long HOLD_BYTES = 800;
@@ -50,10 +52,13 @@ final class HoldTable {
   /** Seats in live holds by event and user. */
   private final Map<ResourceKey, Integer> heldSeats = new HashMap<>();
 
+  private final Map<String, Set<ResourceKey>> liveByUser = new HashMap<>();
+
   private final HoldQuotaTable unused = new HoldQuotaTable();
   private boolean limitsUsers;
   private boolean limitsAllSeats;
   private boolean givesReceipts;
+  private boolean endsForGood;
 
   HoldTable(EventTable events, BookingTable bookings) {
     this.events = events;
@@ -73,6 +78,15 @@ final class HoldTable {
   /** See {@link #seatsUnavailable}. */
   void giveReceipts() {
     givesReceipts = true;
+  }
+
+  /** From now on a deleted hold is kept like an expired one, and neither can be booked. */
+  void endForGood() {
+    endsForGood = true;
+  }
+
+  boolean endsForGood() {
+    return endsForGood;
   }
 
   SeatResult create(long index, long timeMs, CreateHold command) {
@@ -249,6 +263,7 @@ final class HoldTable {
     live.put(key, hold);
     expiries.add(hold.getExpireTimeMillis(), key);
     countHeldSeats(hold, hold.getSeatIdsCount());
+    liveByUser.computeIfAbsent(hold.getUserId(), user -> new TreeSet<>()).add(key);
   }
 
   private void countHeldSeats(HoldRecord hold, int change) {
@@ -293,6 +308,11 @@ final class HoldTable {
                 hold.getExpireTimeMillis(), Math.max(earliestMs, command.getExpireTimeMillis())));
   }
 
+  /** Tells the owner of a live hold why its payment attempt failed. */
+  void noteRefusal(ResourceKey key, Refusal refusal) {
+    live.computeIfPresent(key, (same, hold) -> hold.toBuilder().setLastRefusal(refusal).build());
+  }
+
   private SeatResult moveDeadline(
       long index, ResourceKey key, String userId, ToLongFunction<HoldRecord> newExpireMs) {
     var hold = live.get(key);
@@ -322,7 +342,9 @@ final class HoldTable {
     var key = new ResourceKey(command.getEventId(), command.getHoldId());
     var hold = live.get(key);
     if (hold == null) {
-      purgeIfOwnedBy(key, command.getUserId());
+      if (!endsForGood) {
+        purgeIfOwnedBy(key, command.getUserId());
+      }
       return SeatResults.done();
     }
     if (!hold.getUserId().equals(command.getUserId())) {
@@ -331,6 +353,9 @@ final class HoldTable {
     event.get().seats().free(hold.getSeatIdsList(), key.id(), index);
     removeLive(key, hold);
     countUnused(hold, timeMs);
+    if (endsForGood) {
+      keepEnded(key, hold.toBuilder().setExpireTimeMillis(timeMs).setRevision(index).build());
+    }
     return SeatResults.done();
   }
 
@@ -374,6 +399,12 @@ final class HoldTable {
     return Optional.ofNullable(live.get(key));
   }
 
+  List<HoldRecord> ofUser(String userId) {
+    return liveByUser.getOrDefault(userId, Set.of()).stream()
+        .map(key -> require(live, key))
+        .toList();
+  }
+
   Optional<HoldRecord> findExpired(ResourceKey key) {
     return Optional.ofNullable(expired.get(key));
   }
@@ -388,9 +419,24 @@ final class HoldTable {
   }
 
   private void removeLive(ResourceKey key, HoldRecord hold) {
-    live.remove(key);
     expiries.remove(hold.getExpireTimeMillis(), key);
+    removeUnqueued(key, hold);
+  }
+
+  private void removeUnqueued(ResourceKey key, HoldRecord hold) {
+    live.remove(key);
     countHeldSeats(hold, -hold.getSeatIdsCount());
+    liveByUser.computeIfPresent(
+        hold.getUserId(),
+        (user, keys) -> {
+          keys.remove(key);
+          return keys.isEmpty() ? null : keys;
+        });
+  }
+
+  private void keepEnded(ResourceKey key, HoldRecord hold) {
+    expired.put(key, hold);
+    purgeQueue.add(purgeTimeMs(hold), key);
   }
 
   private void countUnused(HoldRecord hold, long timeMs) {
@@ -411,11 +457,9 @@ final class HoldTable {
 
   private void expire(long index, ResourceKey key) {
     var hold = require(live, key);
-    live.remove(key);
-    countHeldSeats(hold, -hold.getSeatIdsCount());
+    removeUnqueued(key, hold);
     events.get(key.eventId()).seats().free(hold.getSeatIdsList(), key.id(), index);
-    expired.put(key, hold);
-    purgeQueue.add(purgeTimeMs(hold), key);
+    keepEnded(key, hold);
     countUnused(hold, hold.getExpireTimeMillis());
   }
 
@@ -468,8 +512,7 @@ final class HoldTable {
     var hold = state.getHold();
     var key = new ResourceKey(hold.getEventId(), hold.getHoldId());
     if (state.getExpired()) {
-      expired.put(key, hold);
-      purgeQueue.add(purgeTimeMs(hold), key);
+      keepEnded(key, hold);
     } else {
       put(key, hold);
       events
@@ -495,6 +538,7 @@ final class HoldTable {
     expiries.clear();
     purgeQueue.clear();
     heldSeats.clear();
+    liveByUser.clear();
     unused.clear();
   }
 

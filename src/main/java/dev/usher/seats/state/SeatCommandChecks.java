@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.VisitorInfo;
@@ -124,5 +125,22 @@ public final class SeatCommandChecks {
 
   static Optional<Refusal> malformed(String field, String problem) {
     return Optional.of(SeatResults.malformed(field, problem));
+  }
+
+  /** Checks what identifies an order. A booking can be stored only if this passes. */
+  static Optional<Refusal> order(CommitBooking order) {
+    return ids(
+            "event_id",
+            order.getEventId(),
+            "booking_id",
+            order.getBookingId(),
+            "user_id",
+            order.getUserId())
+        .or(
+            () ->
+                order.getOrderDigest().size() > SeatLimits.MAX_ORDER_DIGEST_BYTES
+                    ? malformed(
+                        "order_digest", "at most " + SeatLimits.MAX_ORDER_DIGEST_BYTES + " bytes")
+                    : Optional.empty());
   }
 }

@@ -16,7 +16,9 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingState;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatClock;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
@@ -32,6 +34,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +42,7 @@ import java.util.stream.Stream;
  * log is applied in three steps:
  *
  * <ol>
- *   <li>{@link #advance} advances log time, expires holds and archives bookings;
+ *   <li>{@link #advance} advances log time, expires attempts and holds, and archives bookings;
  *   <li>{@link #apply} executes the command, if the entry has one;
  *   <li>{@link #publishChanges} notifies watches of all changes together.
  * </ol>
@@ -51,7 +54,10 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final EventTable events = new EventTable(plans, watches);
   private final BookingTable bookings;
   private final HoldTable holds;
+  private final AttemptTable attempts = new AttemptTable();
+  private final BookingRejections rejections;
   private final CommitBookingHandler commit;
+  private final AttemptHandler unfinished;
   private final BookingTransitions transitions;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
@@ -78,7 +84,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   SeatGroupState(ScratchFile.Factory files, int maxSettledBookings) {
     this.bookings = new BookingTable(events, files);
     this.holds = new HoldTable(events, bookings);
-    this.commit = new CommitBookingHandler(events, holds, bookings);
+    this.rejections = new BookingRejections(holds, bookings, attempts);
+    this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections);
+    this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
     this.transitions = new BookingTransitions(events, bookings);
     this.maxSettledBookings = maxSettledBookings;
   }
@@ -96,6 +104,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       holds.giveReceipts();
       holds.limitAllSeats();
     }
+    if (version >= ClusterVersion.V5) {
+      holds.endForGood();
+    }
   }
 
   @Override
@@ -107,8 +118,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     bookings.archive().requireIntact();
     this.revision = index;
     this.timeMs = timeMs;
+    unfinished.expire(index, timeMs);
     holds.expire(index, timeMs);
     bookings.purgeDue(timeMs);
+    if (clusterVersion >= ClusterVersion.V5) {
+      bookings.purgeAbove(SeatLimits.MAX_REFUSED_BOOKINGS);
+    }
     if (clusterVersion >= ClusterVersion.V2) {
       events.findArchivable(timeMs).ifPresent(event -> bookings.archivePast(event, timeMs));
     }
@@ -149,10 +164,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CREATE_EVENT -> events.create(index, command.getCreateEvent());
       case PUBLISH_EVENT -> events.publish(index, command.getPublishEvent());
       case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
-      case DELETE_HOLD -> holds.delete(index, timeMs, command.getDeleteHold());
+      case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
       case EXTEND_HOLD -> holds.extend(index, timeMs, command.getExtendHold());
-      case SHORTEN_HOLD -> holds.shorten(index, timeMs, command.getShortenHold());
+      case SHORTEN_HOLD -> unfinished.shortenHold(index, timeMs, command.getShortenHold());
       case COMMIT_BOOKING -> commit.commit(index, timeMs, command.getCommitBooking());
+      case RECORD_ATTEMPT -> unfinished.record(index, timeMs, command.getRecordAttempt());
+      case REFUSE_BOOKING -> unfinished.refuse(index, timeMs, command.getRefuseBooking());
       case RECORD_CAPTURE -> transitions.recordCapture(index, timeMs, command.getRecordCapture());
       case RECORD_CAPTURES ->
           transitions.recordCaptures(index, timeMs, command.getRecordCaptures());
@@ -162,8 +179,14 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           transitions.recordFailedRefund(index, timeMs, command.getRecordFailedRefund());
       case WRITE_OFF_SETTLEMENT ->
           transitions.writeOff(index, timeMs, command.getWriteOffSettlement());
-      case CANCEL_BOOKING -> transitions.cancel(index, timeMs, command.getCancelBooking());
-      case FENCE -> transitions.fence(index, timeMs, command.getFence());
+      case CANCEL_BOOKING ->
+          unfinished
+              .cancel(index, timeMs, command.getCancelBooking())
+              .orElseGet(() -> transitions.cancel(index, timeMs, command.getCancelBooking()));
+      case FENCE ->
+          unfinished
+              .fence(index, timeMs, command.getFence())
+              .orElseGet(() -> transitions.fence(index, timeMs, command.getFence()));
       case RELEASE_UNPAID -> transitions.release(index, timeMs, command.getReleaseUnpaid());
       case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("command", "missing"));
@@ -177,7 +200,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   @Override
   public OptionalLong nextDeadlineMs() {
-    return holds.nextExpiryMs();
+    return LongStream.concat(holds.nextExpiryMs().stream(), attempts.nextDeadlineMs().stream())
+        .min();
   }
 
   @Override
@@ -202,6 +226,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
             encoded(events.snapshot(clusterVersion)),
             bookings.archive().snapshot(),
             encoded(holds.snapshot()),
+            encoded(attempts.snapshot()),
             encoded(bookings.snapshot()))
         .reduce(Stream.empty(), Stream::concat)
         .iterator();
@@ -218,6 +243,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     venues.clear();
     events.clear();
     holds.clear();
+    attempts.clear();
     bookings.clear();
     revision = 0;
     timeMs = 0;
@@ -241,6 +267,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       }
       case SEATS -> events.restore(piece.getSeats());
       case HOLD -> holds.restore(piece.getHold());
+      case ATTEMPT -> attempts.put(piece.getAttempt());
       case UNUSED_HOLDS -> holds.restore(piece.getUnusedHolds());
       case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
       case BOOKING -> restoreBooking(piece.getBooking());
@@ -310,6 +337,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       archive.snapshot().forEachOrdered(digest::add);
     }
     bookings.digest(digest, clusterVersion);
+    attempts.digest(digest);
     return digest.finish();
   }
 
@@ -375,6 +403,31 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
+    public Optional<HoldStatus> holdStatus(String eventId, String holdId, String userId) {
+      return unfinished.status(new ResourceKey(eventId, holdId), userId);
+    }
+
+    @Override
+    public List<HoldStatus.Live> holdsOf(String userId) {
+      return holds.ofUser(userId).stream().map(unfinished::status).toList();
+    }
+
+    @Override
+    public Optional<PaymentAttempt> attempt(String eventId, String bookingId) {
+      return attempts.find(new ResourceKey(eventId, bookingId));
+    }
+
+    @Override
+    public List<PaymentAttempt> attemptsOf(String userId) {
+      return attempts.ofUser(userId);
+    }
+
+    @Override
+    public Optional<Refusal> refusal(String eventId, String bookingId) {
+      return booking(eventId, bookingId).flatMap(rejections::refusalOf);
+    }
+
+    @Override
     public Optional<BookingRecord> booking(String eventId, String bookingId) {
       return bookings.find(new ResourceKey(eventId, bookingId));
     }
@@ -407,21 +460,35 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public Map<String, Integer> tableSizes() {
       return Map.of(
-          "events", events.all().size(),
-          "seats", events.all().stream().mapToInt(event -> event.seats().count()).sum(),
-          "holds", holds.size(),
-          "bookings", bookings.size(),
-          "archived_bookings", bookings.archive().size());
+          "events",
+          events.all().size(),
+          "seats",
+          events.all().stream().mapToInt(event -> event.seats().count()).sum(),
+          "holds",
+          holds.size(),
+          "attempts",
+          attempts.size(),
+          "bookings",
+          bookings.size(),
+          "archived_bookings",
+          bookings.archive().size());
     }
 
     @Override
     public Map<String, Long> tableBytes() {
       return Map.of(
-          "plans", plans.bytes(),
-          "seats", events.bytes(),
-          "holds", holds.bytes(),
-          "bookings", bookings.bytes(),
-          "archived_bookings", bookings.archive().heapBytes());
+          "plans",
+          plans.bytes(),
+          "seats",
+          events.bytes(),
+          "holds",
+          holds.bytes(),
+          "attempts",
+          attempts.bytes(),
+          "bookings",
+          bookings.bytes(),
+          "archived_bookings",
+          bookings.archive().heapBytes());
     }
 
     @Override

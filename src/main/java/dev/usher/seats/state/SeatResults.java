@@ -4,6 +4,7 @@ import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeatResult;
@@ -32,6 +33,10 @@ final class SeatResults {
 
   static SeatResult done(HoldRecord hold) {
     return SeatResult.newBuilder().setDone(Done.newBuilder().setHold(hold)).build();
+  }
+
+  static SeatResult done(PaymentAttempt attempt) {
+    return SeatResult.newBuilder().setDone(Done.newBuilder().setAttempt(attempt)).build();
   }
 
   static SeatResult done(TicketRedemption redemption) {
@@ -110,6 +115,20 @@ final class SeatResults {
         holdId,
         "seats",
         String.join(",", seatIds),
+        "revision",
+        Long.toString(revision));
+  }
+
+  /** For a second payment of a hold. It must not invite the buyer to book again. */
+  static Refusal holdBooked(BookingRecord booking, long revision) {
+    var name = SeatResourceName.booking(BookingTable.keyOf(booking));
+    return refusal(
+        SeatRefusalReason.HOLD_EXPIRED,
+        "Hold " + booking.getHoldId() + " was already booked as " + name + ".",
+        "hold",
+        booking.getHoldId(),
+        "booking",
+        name,
         "revision",
         Long.toString(revision));
   }

@@ -10,7 +10,9 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +123,31 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Optional<HoldRecord> hold(String eventId, String holdId) {
       return empty ? Optional.empty() : now.hold(eventId, holdId);
+    }
+
+    @Override
+    public Optional<HoldStatus> holdStatus(String eventId, String holdId, String userId) {
+      return now.holdStatus(eventId, holdId, userId);
+    }
+
+    @Override
+    public List<HoldStatus.Live> holdsOf(String userId) {
+      return now.holdsOf(userId);
+    }
+
+    @Override
+    public Optional<PaymentAttempt> attempt(String eventId, String bookingId) {
+      return now.attempt(eventId, bookingId);
+    }
+
+    @Override
+    public List<PaymentAttempt> attemptsOf(String userId) {
+      return now.attemptsOf(userId);
+    }
+
+    @Override
+    public Optional<Refusal> refusal(String eventId, String bookingId) {
+      return now.refusal(eventId, bookingId);
     }
 
     @Override

@@ -49,7 +49,7 @@ class CallLimiterTest {
     var refusal = limits.countCall(LIST, FLOODER).orElseThrow();
     assertThat(refusal.retryAfter()).isEqualTo(Duration.ofSeconds(1));
     assertThat(refusal.message())
-        .isEqualTo("Too many requests from your network. Nothing was done; try again in 1 s.");
+        .isEqualTo("Too many requests from your network. This call did nothing; try again in 1 s.");
     assertThat(limits.countCall(LIST, BUYER)).isEmpty();
     nanos += refusal.retryAfter().toNanos();
     assertThat(limits.countCall(LIST, FLOODER)).isEmpty();

@@ -13,6 +13,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatRefusalReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,24 @@ class LateCommitTest {
   private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test
-  void aLatePaymentGetsTheSeatsOfItsExpiredHoldWhenTheyAreStillFree() {
+  void anExpiredHoldIsNeverBookedAlthoughItsSeatsAreFree() {
+    group.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1"));
+    group.advanceTime(Duration.ofMinutes(5));
+
+    group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
+
+    assertThat(group.booking("b1").getVoidPending()).isTrue();
+    assertThat(group.state("a-1")).isEqualTo(FREE);
+  }
+
+  private static SeatGroupStateFixture beforeVersion5() {
+    return new SeatGroupStateFixture(ClusterVersion.V4)
+        .with(SeatGroupStateFixture.event(SeatGroupStateFixture.EVENT));
+  }
+
+  @Test
+  void beforeVersion5ALatePaymentGetsTheSeatsOfItsExpiredHoldWhenTheyAreStillFree() {
+    var group = beforeVersion5();
     group.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1"));
     group.advanceTime(Duration.ofMinutes(6));
 
@@ -47,7 +65,8 @@ class LateCommitTest {
   }
 
   @Test
-  void anExpiredHoldIsRememberedForADayAndThenNoMore() {
+  void beforeVersion5AnExpiredHoldCanBeBookedForADayAndThenNoMore() {
+    var group = beforeVersion5();
     group.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1"));
     group.done(hold("h2", "ann", Duration.ofMinutes(5), "a-2"));
     group.advanceTime(Duration.ofMinutes(5));

@@ -28,6 +28,10 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     VOIDED,
     CANCEL,
     REFUNDED,
+    ATTEMPT_SEATS,
+    ATTEMPT_HOLD,
+    REFUSE,
+    CANCEL_UNFINISHED,
     FENCE,
     RELEASE,
     REDEEM
@@ -83,6 +87,19 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
           case VOIDED -> SeatGroupStateFixture.voided(bookingId);
           case CANCEL -> SeatGroupStateFixture.cancel(bookingId, userId);
           case REFUNDED -> SeatGroupStateFixture.refunded(bookingId, money);
+          case ATTEMPT_SEATS ->
+              SeatGroupStateFixture.attempt(
+                  SeatGroupStateFixture.commit(bookingId, userId, money, seats),
+                  Duration.ofMinutes(1 + amount));
+          case ATTEMPT_HOLD ->
+              SeatGroupStateFixture.attempt(
+                  SeatGroupStateFixture.commitHold(bookingId, userId, money, holdId),
+                  Duration.ofMinutes(1 + amount));
+          case REFUSE ->
+              SeatGroupStateFixture.refuse(
+                  SeatGroupStateFixture.commit(bookingId, userId, money, seats),
+                  "PAYMENT_DECLINED");
+          case CANCEL_UNFINISHED -> SeatGroupStateFixture.cancelUnfinished(bookingId, userId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);

@@ -18,8 +18,10 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
+import dev.usher.seats.proto.RecordAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.RefuseBooking;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.storage.ScratchFile;
@@ -363,6 +365,30 @@ public final class SeatGroupStateFixture {
         .setEventId(EVENT)
         .setBookingId(bookingId)
         .setRefundedMinor(refundedMinor);
+    return command;
+  }
+
+  /** The payment of a commit's order waits for its buyer. */
+  public static SeatCommand.Builder attempt(SeatCommand.Builder commit, Duration ttl) {
+    return SeatCommand.newBuilder()
+        .setRecordAttempt(
+            RecordAttempt.newBuilder()
+                .setOrder(commit.getCommitBooking())
+                .setNextActionUri("https://issuer.example/3ds")
+                .setTtlMillis(ttl.toMillis()));
+  }
+
+  static SeatCommand.Builder refuse(SeatCommand.Builder commit, String reason) {
+    return SeatCommand.newBuilder()
+        .setRefuseBooking(
+            RefuseBooking.newBuilder()
+                .setOrder(commit.getCommitBooking())
+                .setRefusal(Refusal.newBuilder().setReason(reason).setMessage("No.")));
+  }
+
+  static SeatCommand.Builder cancelUnfinished(String bookingId, String userId) {
+    var command = cancel(bookingId, userId);
+    command.getCancelBookingBuilder().setUnfinishedOnly(true);
     return command;
   }
 

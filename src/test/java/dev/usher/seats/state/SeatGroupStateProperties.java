@@ -3,19 +3,23 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.SeatResult;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -55,11 +59,15 @@ class SeatGroupStateProperties {
   }
 
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
-  void aHoldExpiresExactlyAtItsDeadline(@ForAll("logs") List<RandomLogEntry> log) {
+  void aHoldOrAttemptEndsExactlyAtItsDeadline(@ForAll("logs") List<RandomLogEntry> log) {
     var group = SeatGroupStateFixture.withEvent();
     for (var step : log) {
       play(group, step);
-      var ends = holds(group).stream().mapToLong(HoldRecord::getExpireTimeMillis).min();
+      var ends =
+          LongStream.concat(
+                  holds(group).stream().mapToLong(HoldRecord::getExpireTimeMillis),
+                  attempts(group).stream().mapToLong(PaymentAttempt::getExpireTimeMillis))
+              .min();
       assertThat(group.model.nextDeadlineMs()).isEqualTo(ends);
       ends.ifPresent(end -> assertThat(end).isGreaterThan(group.timeMs()));
     }
@@ -124,6 +132,34 @@ class SeatGroupStateProperties {
     assertThat(revisions).isSorted().doesNotHaveDuplicates();
   }
 
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void anAttemptEndsAsABookingAndNeverOutlivesItsHold(@ForAll("logs") List<RandomLogEntry> log) {
+    var group = SeatGroupStateFixture.withEvent();
+    var seen = new HashSet<String>();
+    for (var step : log) {
+      play(group, step);
+      for (var attempt : attempts(group)) {
+        var order = attempt.getOrder();
+        seen.add(order.getBookingId());
+        if (!order.getHoldId().isEmpty()) {
+          var status = group.view().holdStatus(EVENT, order.getHoldId(), order.getUserId());
+          assertThat(status)
+              .get()
+              .isInstanceOfSatisfying(
+                  HoldStatus.Live.class,
+                  live ->
+                      assertThat(live.hold().getExpireTimeMillis())
+                          .isGreaterThanOrEqualTo(attempt.getExpireTimeMillis()));
+        }
+      }
+      assertThat(seen)
+          .allMatch(
+              id ->
+                  group.view().attempt(EVENT, id).isPresent()
+                      != group.view().booking(EVENT, id).isPresent());
+    }
+  }
+
   private static SeatResult play(SeatGroupStateFixture group, RandomLogEntry step) {
     return group.after(step.delay()).propose(step.command().toBuilder());
   }
@@ -142,10 +178,18 @@ class SeatGroupStateProperties {
         .toList();
   }
 
+  private static List<PaymentAttempt> attempts(SeatGroupStateFixture group) {
+    return IntStream.range(0, 3)
+        .mapToObj(i -> group.view().attemptsOf("user-" + i))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   private static List<Object> state(SeatGroupStateFixture group) {
     return List.of(
         bookings(group),
         holds(group),
+        attempts(group),
         group.view().seats(EVENT),
         group.view().pendingSettlements(1000));
   }

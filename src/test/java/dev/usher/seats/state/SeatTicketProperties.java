@@ -75,9 +75,10 @@ class SeatTicketProperties {
     if (redeemed.keySet().stream().noneMatch(ticket -> ticket.bookingId().equals(bookingId))) {
       return "";
     }
-    return group.booking(bookingId).getUserId().equals(cancel.getUserId())
-        ? "TICKET_ALREADY_REDEEMED"
-        : "RESOURCE_NOT_FOUND";
+    if (!group.booking(bookingId).getUserId().equals(cancel.getUserId())) {
+      return "RESOURCE_NOT_FOUND";
+    }
+    return cancel.getUnfinishedOnly() ? "done" : "TICKET_ALREADY_REDEEMED";
   }
 
   private static String expected(

@@ -1,0 +1,180 @@
+package dev.usher.booking;
+
+import dev.usher.booking.BookingCoordinator.Refused;
+import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.SagaStep.StepKind;
+import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.retry.Backoff;
+import dev.usher.seats.SeatOutcome.Applied;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.Refusal;
+import java.time.Duration;
+import java.util.function.Function;
+
+/**
+ * The steps of a saga whose order is refused. Another node may run the same order, so a refusal
+ * reaches the buyer only after the seat log has it (G7). Whatever was reserved is voided.
+ *
+ * <pre>
+ * refuse ─→ end                      nothing was sent to the provider, or it said no
+ *   ├─────→ void ─→ end              the payment is known
+ *   ├─────→ findRefused ─→ refuse    the provider may have a payment
+ *   └─────→ capture                  another attempt committed first
+ * </pre>
+ */
+final class RefusalSteps {
+  /** What the provider may have for the order. */
+  enum Reserved {
+    NOTHING,
+    /** The intent's payment or, if it has none, one that has to be looked up. */
+    MAYBE
+  }
+
+  private final OrderSteps steps;
+  private final BookingOrder order;
+  private final PendingSettlementExecutor settlements;
+  private final Backoff backoff;
+  private final Function<BookingRecord, SagaStep> ifBooked;
+
+  /**
+   * @param ifBooked continues with a booking that was committed before the refusal
+   */
+  RefusalSteps(
+      OrderSteps steps,
+      PendingSettlementExecutor settlements,
+      Backoff backoff,
+      Function<BookingRecord, SagaStep> ifBooked) {
+    this.steps = steps;
+    this.order = steps.order();
+    this.settlements = settlements;
+    this.backoff = backoff;
+    this.ifBooked = ifBooked;
+  }
+
+  /** Repeated until the outcome is known. */
+  SagaStep refuse(BookingIntent intent, Refusal refusal, Reserved reserved) {
+    if (BookingRefusals.isOfCall(refusal)) {
+      return steps.end(new Refused(refusal));
+    }
+    return refuse(
+        reserved == Reserved.NOTHING ? intent.withPayment("", "") : intent,
+        refusal,
+        reserved,
+        Duration.ZERO);
+  }
+
+  private SagaStep refuse(
+      BookingIntent intent, Refusal refusal, Reserved reserved, Duration pause) {
+    return steps.step(
+        StepKind.REFUSE,
+        SagaFlow.OUTCOME_UNKNOWN,
+        pause,
+        () ->
+            steps.propose(
+                "refuse/",
+                steps.clusterVersion() >= ClusterVersion.V5
+                    ? order.refuseCommand(intent, refusal)
+                    : order.fenceCommand()),
+        outcome ->
+            outcome instanceof Applied(var revision, var done)
+                ? afterRefusal(intent, refusal, reserved, revision, done)
+                : refuse(intent, refusal, reserved, backoff.next(pause)));
+  }
+
+  private SagaStep afterRefusal(
+      BookingIntent intent, Refusal own, Reserved reserved, long revision, Done done) {
+    var booking = done.getBooking();
+    if (booking.getState() != BookingRecord.State.STATE_REJECTED
+        && booking.getState() != BookingRecord.State.STATE_FENCED) {
+      return ifBooked.apply(booking);
+    }
+    boolean isFirst =
+        booking.getRevision() == revision
+            && (!done.hasRefusal() || done.getRefusal().getReason().equals(own.getReason()));
+    var refusal = isFirst || !done.hasRefusal() ? own : done.getRefusal();
+    var then =
+        reserved == Reserved.NOTHING
+            ? steps.end(new Refused(refusal))
+            : release(intent, refusal, booking);
+    // The log itself gives back the time of a payment attempt.
+    boolean wasAttempt =
+        booking.getAttemptEnd() != BookingRecord.AttemptEnd.ATTEMPT_END_UNSPECIFIED;
+    return isFirst && !wasAttempt ? restoreHoldBefore(intent, then) : then;
+  }
+
+  private SagaStep release(BookingIntent intent, Refusal refusal, BookingRecord booking) {
+    if (intent.isFree()) {
+      return steps.end(new Refused(refusal));
+    }
+    var paymentId = intent.paymentId().isEmpty() ? booking.getPaymentId() : intent.paymentId();
+    if (paymentId.isEmpty()) {
+      return findRefused(intent, refusal, Duration.ZERO);
+    }
+    boolean isVoided = paymentId.equals(booking.getPaymentId()) && !booking.getVoidPending();
+    return isVoided ? steps.end(new Refused(refusal)) : voidPayment(paymentId, refusal);
+  }
+
+  /**
+   * Only looks: a refused order is never paid again. A payment that the provider makes after this
+   * lookup is an orphan, which recovery voids.
+   */
+  private SagaStep findRefused(BookingIntent intent, Refusal refusal, Duration pause) {
+    return steps.step(
+        StepKind.FIND_REFUSED,
+        new Refused(refusal),
+        pause,
+        () -> steps.findPayments(StepKind.FIND_REFUSED, intent),
+        found ->
+            found.isEmpty()
+                ? findRefused(intent, refusal, backoff.next(pause))
+                : found.get().stream()
+                    .filter(payment -> intent.isPaidBy(payment) && isOpen(payment))
+                    .findFirst()
+                    .map(
+                        payment ->
+                            refuse(
+                                intent.withPayment(payment.paymentId(), ""),
+                                refusal,
+                                Reserved.MAYBE))
+                    .orElseGet(() -> steps.end(new Refused(refusal))));
+  }
+
+  private static boolean isOpen(Payment payment) {
+    return payment.state() == PaymentState.AUTHORIZED
+        || payment.state() == PaymentState.REQUIRES_ACTION;
+  }
+
+  /** As for a capture, recovery makes the void if this attempt fails. */
+  SagaStep voidPayment(String paymentId, Refusal refusal) {
+    var booking =
+        BookingRecord.newBuilder()
+            .setEventId(order.eventId())
+            .setBookingId(order.bookingId())
+            .setPaymentId(paymentId)
+            .build();
+    return steps.step(
+        StepKind.VOID,
+        new Refused(refusal),
+        Duration.ZERO,
+        () -> settlements.voidAuthorization(booking),
+        settled -> steps.end(new Refused(refusal)));
+  }
+
+  /**
+   * Restores the deadline the hold had, so that its seats are not kept from others. Tried once: if
+   * that fails, the hold ends when the payment would have timed out.
+   */
+  SagaStep restoreHoldBefore(BookingIntent intent, SagaStep then) {
+    return intent.holdExtended() && steps.clusterVersion() >= ClusterVersion.V2
+        ? steps.step(
+            StepKind.RESTORE_HOLD,
+            then.interim(),
+            Duration.ZERO,
+            () -> steps.propose("shorten/", order.shortenHoldCommand(intent.holdExpireMs())),
+            outcome -> then)
+        : then;
+  }
+}

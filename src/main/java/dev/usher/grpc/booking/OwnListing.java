@@ -1,0 +1,61 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * A paged list of the caller's holds or unfinished payments, at one event or at all.
+ *
+ * @param method with the caller and the event, the scope of page tokens
+ * @param query gives the caller's items in one seat group
+ * @param position orders the items
+ */
+record OwnListing<T>(
+    String method,
+    Function<SeatGroupView, List<T>> query,
+    Function<T, String> eventOf,
+    Function<T, String> position) {
+  static final int DEFAULT_PAGE_SIZE = 50;
+  static final int MAX_PAGE_SIZE = 500;
+
+  /** The creation time as 16 hex digits, then the id. */
+  static String position(long createTimeMs, String id) {
+    return String.format("%016x", createTimeMs) + id;
+  }
+
+  CompletionStage<Paginator.Page<T>> read(
+      SeatGroups seats, String parent, int pageSize, String pageToken, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(parent, "events", "parent", violations);
+    var pages =
+        new Paginator(
+            method + " " + call.userId() + " " + eventId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+    var window = pages.window(pageSize, pageToken, violations);
+    violations.check();
+    var order = Comparator.comparing(position);
+    var found =
+        eventId.equals(ResourceNames.ANY)
+            ? seats.readAll(query, order, call.timeout())
+            : seats
+                .groupOf(eventId)
+                .read(query, call.timeout())
+                .thenApply(
+                    all ->
+                        all.stream()
+                            .filter(item -> eventOf.apply(item).equals(eventId))
+                            .sorted(order)
+                            .toList());
+    return found.thenApply(
+        all ->
+            pages.page(
+                all, window, item -> position.apply(item).compareTo(window.after()) > 0, position));
+  }
+}
