@@ -74,6 +74,9 @@ public sealed interface Input {
    */
   record ConditionReported(NodeId node, long term, NodeCondition condition) implements Input {}
 
+  /** The leader of {@code term} has told its log time. Call it before the request that had it. */
+  record LogTimeReported(long term, long timeMs) implements Input {}
+
   /**
    * Another node has closed its connection to this one, so its process has probably ended. A hint
    * that may be wrong or missing.

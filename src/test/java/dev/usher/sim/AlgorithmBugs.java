@@ -209,4 +209,21 @@ final class AlgorithmBugs {
             ? new Input.ConditionReported(node, term, new NodeCondition(0, condition.isDiskFull()))
             : input);
   }
+
+  /** Counts a clock that it has not heard in this term as the earliest of all. */
+  static List<Output> followsTheEarlierClock(
+      Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
+    if (input instanceof Input.ConditionReported report) {
+      memory.clockTerms.merge(report.node(), report.term(), Math::max);
+    }
+    RaftStatus status = memory.core.status();
+    if (status.role() != RaftStatus.Role.FOLLOWER) {
+      for (NodeId voter : memory.core.configuration().voters()) {
+        if (memory.clockTerms.getOrDefault(voter, 0L) < status.term()) {
+          RaftInternals.reportClock(memory.core, voter, 1);
+        }
+      }
+    }
+    return memory.core.step(now, input);
+  }
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Changes the membership, and says when a node may lose its data, its disk space or its time: only
+ * Changes the membership, and says when a node may lose its data or its disk space: only
  * one node of a group of three or more at a time, and no voter is removed meanwhile.
  */
 final class MemberFaults {
@@ -71,7 +71,7 @@ final class MemberFaults {
     if (now.learners().contains(any.id) && random.nextInt(4) != 0) {
       return new MembershipChange.Promote(any.id);
     }
-    boolean mayRemove = !isAnyDamaged() && now.voters().size() > (isAnyClockWrong() ? 3 : 2);
+    boolean mayRemove = !isAnyDamaged() && now.voters().size() > 2;
     return mayRemove || now.learners().contains(any.id)
         ? new MembershipChange.Remove(any.id)
         : new MembershipChange.Promote(any.id);
@@ -86,7 +86,7 @@ final class MemberFaults {
    * True if a group with this configuration tolerates the loss of a node: it has at least three
    * voters, and all members are up, keep their disks and have the same committed configuration.
    */
-  boolean isSettled(Configuration agreed) {
+  private boolean isSettled(Configuration agreed) {
     return !sim.isDataLost
         && !agreed.isJoint()
         && agreed.voters().size() >= 3
@@ -103,24 +103,6 @@ final class MemberFaults {
 
   private boolean isAnyDamaged() {
     return Arrays.stream(sim.nodes).anyMatch(node -> node.disk.isDamaged());
-  }
-
-  /**
-   * True also for a clock that has been set right, while a leader still counts it as wrong or a
-   * response of the current term still carries its time. A leader cannot tell that from a clock
-   * that is wrong now.
-   */
-  boolean isAnyClockWrong() {
-    long latestMs = SimulatedNode.wallMs(sim.nowUs) + SafetyChecker.MAX_LOG_TIME_LEAD_MS;
-    return Arrays.stream(sim.nodes)
-            .anyMatch(node -> node.wallSkewMs != 0 || (node.up && countsWrongClock(node)))
-        || sim.conditionsInFlight().anyMatch(condition -> condition.wallMs() > latestMs);
-  }
-
-  private static boolean countsWrongClock(SimulatedNode node) {
-    return node.engine.role() != RaftStatus.Role.FOLLOWER
-        && node.engine.core().clockErrorsMs().values().stream()
-            .anyMatch(errorMs -> Math.abs(errorMs) > SafetyChecker.MAX_LOG_TIME_LEAD_MS);
   }
 
   private boolean isWiped(Configuration configuration, NodeId node) {

@@ -93,8 +93,12 @@ public enum Mutant {
 
   /** Steps down for a slow disk although no other is faster. */
   STEPS_DOWN_FOR_SLOW_DISKS(AlgorithmBugs::stepsDownForSlowDisks, FaultKind.SLOW_DISKS),
+
   /** Takes log time from its own clock instead of a majority's. */
   TRUSTS_ITS_OWN_CLOCK(AlgorithmBugs::trustsItsOwnClock, FaultKind.CLOCK_JUMP),
+
+  /** Of two clocks that differ, follows the earlier one until the third node answers. */
+  FOLLOWS_THE_EARLIER_CLOCK(AlgorithmBugs::followsTheEarlierClock, FaultKind.CLOCK_JUMP),
 
   /** Changes voters without a joint configuration, and several at a time (§6). */
   CHANGES_TWICE_AT_ONCE(MembershipBugs::changesTwiceAtOnce, FaultKind.MEMBERS, FaultKind.SPLIT),
@@ -216,6 +220,9 @@ public enum Mutant {
 
     /** The latest read round that was sent. */
     long round;
+
+    /** The latest term in which each member has reported its clock. */
+    final Map<NodeId, Long> clockTerms = new HashMap<>();
 
     boolean isDiskFull;
     long campaignTerm;

@@ -7,6 +7,7 @@ import dev.usher.raft.MembershipChange;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeCondition;
 import dev.usher.raft.Output;
+import dev.usher.raft.RaftStatus;
 import dev.usher.raft.SnapshotMeta;
 import java.util.Arrays;
 import java.util.random.RandomGenerator;
@@ -49,7 +50,12 @@ final class OutputHandler {
       case Output.ProposalRejected rejected -> parts.clients().rejected(node, rejected);
       case Output.ReadReady ready -> parts.clients().readReady(node, ready);
       case Output.ReadRejected rejected -> parts.clients().readRejected(node, rejected);
-      case Output.StateChanged changed -> node.safety.changed(node, changed);
+      case Output.StateChanged changed -> {
+        node.safety.changed(node, changed);
+        if (changed.role() == RaftStatus.Role.LEADER) {
+          node.safety.logTime.elected(node, -sim.faults().clocks.latestSkewMs);
+        }
+      }
       case Output.TransferAborted ignored -> {}
       case Output.ConfigurationChanged ignored -> {}
       case Output.MembershipChangeResult result -> {
@@ -72,10 +78,10 @@ final class OutputHandler {
   private void send(SimulatedNode node, Output.Send send) {
     node.safety.sent(node, send.to(), send.message());
     int to = Simulation.numberOf(send.to());
-    boolean isResponse =
-        send.message() instanceof Message.FollowerResponse
+    boolean hasCondition =
+        send.message() instanceof Message.LeaderRequest || send.message() instanceof Message.FollowerResponse
             || send.message() instanceof Message.VoterResponse;
-    NodeCondition condition = isResponse && tellsConditions ? node.condition(sim.nowUs) : null;
+    NodeCondition condition = hasCondition && tellsConditions ? node.condition(sim.nowUs) : null;
     for (int copies = sim.network.isRepeated() ? 2 : 1; copies > 0; copies--) {
       long delayUs = sim.network.delayUs(to);
       if (delayUs != SimulatedNetwork.LOST && !sim.network.isCut(node.number, to)) {

@@ -27,7 +27,7 @@ import java.util.SortedSet;
 final class SafetyChecker {
   private record Ballot(int node, int disk, long term) {}
 
-  static final long MAX_LOG_TIME_LEAD_MS = 2_000;
+  final LogTimeChecker logTime = new LogTimeChecker();
 
   private final SimulatedNode[] nodes;
   private final Map<Long, SimulatedNode> leaders = new HashMap<>();
@@ -76,12 +76,9 @@ final class SafetyChecker {
     for (LogEntry entry : write.entries()) {
       before++;
       check(entry.index() == before, "a log has no holes", write);
-      check(
-          entry.timeMs() <= wallMs + MAX_LOG_TIME_LEAD_MS,
-          "log time is not ahead, so no hold ends early",
-          node.id,
-          entry);
-      logMatching(entry, termBeforeFirst);
+      if (logMatching(entry, termBeforeFirst)) {
+        logTime.appended(node, entry, wallMs);
+      }
       termBeforeFirst = entry.term();
     }
   }
@@ -96,8 +93,11 @@ final class SafetyChecker {
     }
   }
 
-  /** Entries with the same index and term are equal, and so are all before them (§5.3). */
-  private void logMatching(LogEntry entry, long previousTerm) {
+  /**
+   * Entries with the same index and term are equal, and so are all before them (§5.3). Returns
+   * whether the entry is new.
+   */
+  private boolean logMatching(LogEntry entry, long previousTerm) {
     while (seen.size() < entry.index()) {
       seen.add(new ArrayList<>(1));
     }
@@ -112,11 +112,12 @@ final class SafetyChecker {
             previousTerm < 0 || Objects.equals(termBefore.get(other), previousTerm),
             "log matching, one before",
             entry);
-        return;
+        return false;
       }
     }
     known.add(entry);
     termBefore.put(entry, previousTerm);
+    return true;
   }
 
   void sent(SimulatedNode node, NodeId to, Message message) {
@@ -282,6 +283,7 @@ final class SafetyChecker {
         at == 0 || committed.get(at - 1).timeMs() <= entry.timeMs(),
         "log time never decreases",
         entry);
+    logTime.committed(entry);
     committed.add(entry);
     committedIn.add(term);
   }

@@ -15,6 +15,7 @@ final class SimulatedFaults {
   private final FaultCoverage coverage;
   final MemberFaults memberFaults;
   final DiskFaults disks;
+  final ClockFaults clocks;
 
   SimulatedFaults(
       Simulation sim,
@@ -27,6 +28,7 @@ final class SimulatedFaults {
     this.coverage = coverage;
     memberFaults = new MemberFaults(sim, random);
     disks = new DiskFaults(sim, random);
+    clocks = new ClockFaults(sim, random);
   }
 
   void inject() {
@@ -53,7 +55,7 @@ final class SimulatedFaults {
       case DISK_HANG -> disks.hang(victim);
       case DISK_FULL -> disks.fill(random.nextBoolean() ? victim : leaderOr(victim));
       case SLOW_DISKS -> disks.slow();
-      case CLOCK_JUMP -> jump(victim);
+      case CLOCK_JUMP -> clocks.jump(victim);
       case TRANSFER -> transfer();
       case SNAPSHOT -> snapshot(victim);
       case DISK_FAIL -> disks.fail(victim);
@@ -109,21 +111,6 @@ final class SimulatedFaults {
   private boolean healLinks() {
     sim.network.healLinks();
     return true;
-  }
-
-  /** Sets a clock wrong by up to a day, or right again. */
-  private boolean jump(SimulatedNode node) {
-    if (node.wallSkewMs != 0) {
-      node.wallSkewMs = 0;
-      return true;
-    }
-    boolean possible =
-        !memberFaults.isAnyClockWrong() && memberFaults.isSettled(node.engine.configuration());
-    if (possible) {
-      long skewMs = (long) (5_000 * Math.pow(17_280, random.nextDouble()));
-      node.wallSkewMs = random.nextBoolean() ? skewMs : -skewMs;
-    }
-    return possible;
   }
 
   private boolean snapshot(SimulatedNode node) {

@@ -97,6 +97,9 @@ final class SimulatedNode {
   /** How wrong the wall clock is. Others are right, as NTP keeps them. */
   long wallSkewMs;
 
+  /** How old the newest log time was that this process has found in its log or been told. */
+  long missedMs;
+
   /** The log in memory: what is on disk and what is being written. */
   LogModel view = new LogModel();
 
@@ -171,6 +174,22 @@ final class SimulatedNode {
     return !settings.voters().isEmpty();
   }
 
+  boolean isOnlyFounder() {
+    return settings.voters().size() == 1;
+  }
+
+  /** Updates {@link #missedMs}, before the engine gets the input. */
+  void noteLogTime(Input input, long timeUs) {
+    long toldMs =
+        switch (input) {
+          case Input.LogTimeReported report when report.term() >= seenTerm -> report.timeMs();
+          case Input.ConditionReported report when report.term() >= seenTerm ->
+              report.condition().logTimeMs();
+          default -> 0;
+        };
+    missedMs = Math.min(missedMs, wallMs(timeUs) - toldMs);
+  }
+
   RaftCore.ClockReading now(long timeUs) {
     return new RaftCore.ClockReading(
         (long) (timeUs * clockRate / 1000), wallMs(timeUs) + wallSkewMs);
@@ -181,9 +200,9 @@ final class SimulatedNode {
     return WALL_START_MS + timeUs / 1000;
   }
 
-  /** What this node tells with its responses. */
+  /** What this node tells with its responses, and with its requests as the leader. */
   NodeCondition condition(long timeUs) {
-    return new NodeCondition(now(timeUs).wallMs(), disk.isFull);
+    return new NodeCondition(now(timeUs).wallMs(), disk.isFull, false, engine.logTimeMs());
   }
 
   /** True if this leader must advance log time, because a hold has ended. As in RaftActor. */
@@ -249,6 +268,11 @@ final class SimulatedNode {
             .create(scenario.seed() * 1_000_003 + number * 101L + incarnation);
     Mutant mutant = scenario.mutant();
     RecoveredState recovered = mutant.recovered(disk.recovered());
+    missedMs =
+        wallMs(timeUs)
+            - (recovered.entries().isEmpty()
+                ? recovered.snapshot().map(SnapshotMeta::lastTimeMs).orElse(0L)
+                : recovered.entries().getLast().timeMs());
     return mutant.wrap(new RaftCore(GROUP, settings, recovered, random, now(timeUs)), settings);
   }
 }

@@ -258,7 +258,9 @@ final class Simulation {
     if (!to.accepts(hello)) {
       return;
     }
-    if (event.condition() != null) {
+    if (event.condition() != null && event.message() instanceof Message.LeaderRequest request) {
+      step(to, new Input.LogTimeReported(request.term(), event.condition().logTimeMs()));
+    } else if (event.condition() != null) {
       step(
           to, new Input.ConditionReported(hello.from(), event.message().term(), event.condition()));
     }
@@ -290,7 +292,7 @@ final class Simulation {
     }
   }
 
-  /** Conditions that are under way, without those of terms that their receivers know to be over. */
+  /** Conditions in responses under way, without those of terms that their receivers know to be over. */
   Stream<NodeCondition> conditionsInFlight() {
     return events.queue.stream()
         .flatMap(
@@ -301,6 +303,7 @@ final class Simulation {
                 return Stream.of(report.condition());
               }
               return next.event() instanceof SimulationEvent.Deliver deliver
+                      && !(deliver.message() instanceof Message.LeaderRequest)
                       && deliver.message().term() >= nodes[deliver.to()].disk.state.term()
                   ? Stream.ofNullable(deliver.condition())
                   : Stream.empty();
@@ -323,6 +326,7 @@ final class Simulation {
       return;
     }
     steps++;
+    node.noteLogTime(input, nowUs);
     List<Output> outputs = node.engine.step(node.now(nowUs), input);
     trace.step(nowUs, node.number, input, outputs);
     for (Output output : outputs) {

@@ -37,25 +37,19 @@ class SimulationTest {
     assertThat(run(60_005_416).committed()).isPositive();
   }
 
-  /** The leader would see two wrong clocks of three, and follow them (decision 51). */
   @Test
-  void noSecondClockJumpsWhileAResponseOfTheTermCarriesTheWrongTimeOfTheFirst() {
-    assertThat(run(80_052_756).committed()).isPositive();
+  void lifetimesLastWhileClocksJumpAndNodesAreAway() {
+    assertThat(LongStream.rangeClosed(1, 100).mapToObj(SimulationTest::withClockJumps))
+        .allSatisfy(scenario -> assertThat(Simulation.run(scenario).committed()).isPositive());
   }
 
-  @Test
-  void aLeaderWithAWrongClockDoesNotFollowItWhenItKnowsNoMajorityOfTheNewVoters() {
-    assertThat(run(90_119_009).committed()).isPositive();
+  private static Scenario withClockJumps(long seed) {
+    return Scenario.of(seed).withPlenty(FaultKind.CLOCK_JUMP);
   }
 
   @Test
   void aLogStillOpensWhenTheMarkOfAnEarlierDamageIsDamaged() {
     assertThat(run(100_025_408).committed()).isPositive();
-  }
-
-  @Test
-  void aLateResponseWithACorrectedClockDoesNotSideWithASecondWrongClock() {
-    assertThat(run(70_086_967).committed()).isPositive();
   }
 
   @ParameterizedTest

@@ -78,6 +78,7 @@ final class Leader extends RoleState {
       state.becomeFollower();
       return;
     }
+    state.logClock.followClocks();
     transfer.tick();
     if (state.timeoutClockMs() < heartbeatDueMs) {
       replicator.announceCommit();
@@ -143,6 +144,7 @@ final class Leader extends RoleState {
   }
 
   private LogEntry append(LogEntry.Kind kind, Bytes payload) {
+    state.logClock.followClocks();
     RaftLog log = state.log;
     LogEntry entry =
         new LogEntry(state.term(), log.lastIndex() + 1, state.logClock.timeMs(), kind, payload);

@@ -1,6 +1,7 @@
 package dev.usher.raft.core;
 
 import dev.usher.raft.Configuration;
+import dev.usher.raft.NodeCondition;
 import dev.usher.raft.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,37 +9,62 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The leader's source of log time: the latest time that the clocks of a majority have reached. One
- * wrong clock changes nothing, even if it is the leader's own.
+ * Log time as this node knows it (docs/adr/0004-log-time.md). It runs on with the monotonic clock,
+ * in every role. A leader steers it by the voters' wall clocks, a follower by its leader.
  *
- * <p>Voters report their clocks in their responses, so a new leader has learned a majority's clocks
- * from the votes. A clock is remembered as its offset from this node's monotonic clock, so it still
- * counts after its node has stopped. A response that was delayed makes a correct clock look late,
- * which can slow log time for a moment. It also makes a corrected clock look wrong again until the
- * next response.
+ * <p>The leader follows the wall clock that is nearest to log time, among those that a majority is
+ * neither ahead of nor behind. Of three clocks that is the middle one. Of two that differ, it is
+ * the one that continues log time.
  *
- * <p>Log time never decreases. When it is ahead of the clocks, because they were set back or an
- * entry of an older version followed a wrong clock, it advances at half their speed until they have
- * caught up. If it stood still, holds made meanwhile would not expire until then.
+ * <p>Log time that is ahead advances at half speed. If it stood still, holds made meanwhile would
+ * not expire. The same rule keeps a delayed message, whose time looks late, from setting it back.
  */
 final class LogClock {
+  private static final long TOLERANCE_MS = 1_000;
+
+  /**
+   * @param offsetMs how far the member's wall clock is ahead of this node's monotonic clock
+   * @param heardMs on the timeout clock
+   */
+  private record Reading(long offsetMs, long heardMs) {}
+
   private final RaftState state;
+  private final Map<NodeId, Reading> readings = new HashMap<>();
 
-  /** How far each member's wall clock is ahead of this node's monotonic clock. */
-  private final Map<NodeId, Long> offsetsMs = new HashMap<>();
+  /** After a restart it begins at the last entry, so it is late until another node reports. */
+  private long timeMs;
 
-  /** The latest log time that was taken from the clocks, and when. */
-  private long baseTimeMs;
-
-  private long baseMonotonicMs;
+  /** On the timeout clock, so that a pause of this process does not slow log time. */
+  private long steeredMs;
 
   LogClock(RaftState state) {
     this.state = state;
   }
 
-  /** A member has reported the time of its clock. */
-  void reported(NodeId member, long wallMs) {
-    offsetsMs.put(member, wallMs - state.monotonicMs());
+  long timeMs() {
+    return timeMs;
+  }
+
+  /** Time has passed on the monotonic clock since the previous step. */
+  void elapsed(long ms) {
+    timeMs = Math.max(timeMs, state.log.lastTimeMs()) + ms;
+  }
+
+  /** A member has responded. A candidate that has restarted learns log time from its voters. */
+  void reported(NodeId member, NodeCondition condition) {
+    if (condition.wallMs() > 0) {
+      readings.put(
+          member, new Reading(condition.wallMs() - state.monotonicMs(), state.timeoutClockMs()));
+    }
+    if (!state.isLeader()) {
+      timeMs = Math.max(timeMs, condition.logTimeMs());
+    }
+  }
+
+  void followLeader(long leaderTimeMs) {
+    if (!state.isLeader()) {
+      steerTo(leaderTimeMs);
+    }
   }
 
   /**
@@ -46,60 +72,88 @@ final class LogClock {
    * have been corrected since, and its old value could agree with this node's wrong clock.
    */
   void startCampaign() {
-    offsetsMs.clear();
+    readings.clear();
   }
 
-  /** This node now leads and continues the log time of its log. */
+  /** This node now leads. The clocks of all its votes count, however long the election took. */
   void startTerm() {
-    baseTimeMs = state.log.lastTimeMs();
-    baseMonotonicMs = state.monotonicMs();
+    SortedMap<NodeId, Long> clocks = clocksSince(Long.MIN_VALUE);
+    timeMs = Math.max(state.log.lastTimeMs(), nearest(clocks, withinMajority(clocks)));
+    steeredMs = state.timeoutClockMs();
   }
 
-  /** The time of an entry that is appended now. */
-  long timeMs() {
-    long clockMs = majorityMs();
-    long slowMs = baseTimeMs + (state.monotonicMs() - baseMonotonicMs) / 2;
-    if (clockMs < slowMs) {
-      return slowMs;
-    }
-    baseTimeMs = clockMs;
-    baseMonotonicMs = state.monotonicMs();
-    return clockMs;
+  /** Log time runs on by itself if no clock agrees with it and no majority contradicts it. */
+  void followClocks() {
+    SortedMap<NodeId, Long> clocks = recentClocks();
+    long expectedMs = withinMajority(clocks);
+    long nearestMs = nearest(clocks, expectedMs);
+    steerTo(agree(nearestMs, expectedMs) ? nearestMs : expectedMs);
   }
 
-  /**
-   * How far the clocks of the voters are ahead of the majority's time; negative if they are behind.
-   */
-  SortedMap<NodeId, Long> errorsMs() {
-    long majorityMs = majorityMs();
-    SortedMap<NodeId, Long> errors = new TreeMap<>();
-    Configuration configuration = state.configurations.current();
-    for (NodeId member : configuration.members().keySet()) {
-      long clockMs = clockMs(member);
-      if (configuration.isVoter(member) && clockMs > 0) {
-        errors.put(member, clockMs - majorityMs);
+  private void steerTo(long targetMs) {
+    long atHalfSpeedMs = timeMs - (state.timeoutClockMs() / 2 - steeredMs / 2);
+    timeMs = Math.max(targetMs, atHalfSpeedMs);
+    steeredMs = state.timeoutClockMs();
+  }
+
+  /** Log time, moved as far as needed so that no majority of clocks is ahead of it or behind. */
+  private long withinMajority(Map<NodeId, Long> clocks) {
+    long earliestMs = Quorum.reached(configuration(), voter -> clocks.getOrDefault(voter, 0L));
+    long latestMs =
+        Quorum.notPassed(configuration(), voter -> clocks.getOrDefault(voter, Long.MAX_VALUE));
+    return Math.min(Math.max(timeMs, earliestMs), latestMs);
+  }
+
+  private long nearest(Map<NodeId, Long> clocks, long toMs) {
+    long nearestMs = state.wallMs();
+    for (long clockMs : clocks.values()) {
+      if (Math.abs(clockMs - toMs) < Math.abs(nearestMs - toMs)) {
+        nearestMs = clockMs;
       }
     }
-    return errors;
+    return nearestMs;
   }
 
-  /**
-   * Without the clocks of a majority, the earliest known one counts, so that nothing expires early.
-   * That happens when the voters change, and with nodes of older versions, which report no time.
-   */
-  private long majorityMs() {
-    long reached = Quorum.reached(state.configurations.current(), this::clockMs);
-    return reached > 0
-        ? reached
-        : offsetsMs.keySet().stream().mapToLong(this::clockMs).reduce(state.wallMs(), Math::min);
+  private static boolean agree(long oneMs, long otherMs) {
+    return Math.abs(oneMs - otherMs) <= TOLERANCE_MS;
   }
 
-  /** The time of the member's clock now, 0 if it is not known. */
-  private long clockMs(NodeId member) {
-    if (member.equals(state.self())) {
-      return state.wallMs();
-    }
-    Long offsetMs = offsetsMs.get(member);
-    return offsetMs == null ? 0 : state.monotonicMs() + offsetMs;
+  /** Compares the voters' clocks with the one that log time follows. */
+  RaftCore.ClockComparison compare() {
+    SortedMap<NodeId, Long> clocks = recentClocks();
+    long followedMs = nearest(clocks, withinMajority(clocks));
+    SortedMap<NodeId, Long> differing = new TreeMap<>();
+    clocks.forEach(
+        (member, clockMs) -> {
+          if (configuration().isVoter(member) && !agree(clockMs, followedMs)) {
+            differing.put(member, clockMs - followedMs);
+          }
+        });
+    return new RaftCore.ClockComparison(
+        differing,
+        Quorum.holdsForMajority(
+            configuration(), voter -> clocks.containsKey(voter) && !differing.containsKey(voter)));
+  }
+
+  /** The clock of a silent member does not count: it may have been corrected since. */
+  SortedMap<NodeId, Long> recentClocks() {
+    return clocksSince(state.timeoutClockMs() - state.settings.electionTimeoutMaxMs());
+  }
+
+  /** What the wall clocks show now: this node's, and those reported since {@code heardMs}. */
+  SortedMap<NodeId, Long> clocksSince(long heardMs) {
+    SortedMap<NodeId, Long> clocks = new TreeMap<>();
+    readings.forEach(
+        (member, reading) -> {
+          if (reading.heardMs() >= heardMs) {
+            clocks.put(member, state.monotonicMs() + reading.offsetMs());
+          }
+        });
+    clocks.put(state.self(), state.wallMs());
+    return clocks;
+  }
+
+  private Configuration configuration() {
+    return state.configurations.current();
   }
 }

@@ -41,6 +41,12 @@ final class Quorum {
         : reached;
   }
 
+  /** The least value that a majority has not passed, given each voter's value of 0 or more. */
+  static long notPassed(Configuration configuration, ToLongFunction<NodeId> value) {
+    return Long.MAX_VALUE
+        - reached(configuration, voter -> Long.MAX_VALUE - value.applyAsLong(voter));
+  }
+
   private static long reached(SortedSet<NodeId> voters, ToLongFunction<NodeId> value) {
     if (voters.isEmpty()) {
       return 0;

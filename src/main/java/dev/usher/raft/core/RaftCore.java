@@ -33,6 +33,14 @@ public final class RaftCore {
    */
   public record ClockReading(long monotonicMs, long wallMs) {}
 
+  /**
+   * The voters' wall clocks, compared with the one that log time follows.
+   *
+   * @param differencesMs of the clocks that are more than a second ahead (positive) or behind
+   * @param hasMajority a majority agrees with the followed clock, so those that differ are wrong
+   */
+  public record ClockComparison(SortedMap<NodeId, Long> differencesMs, boolean hasMajority) {}
+
   private final GroupId group;
   private final RaftSettings settings;
   final RaftState state;
@@ -109,17 +117,14 @@ public final class RaftCore {
         index, state.log.term(index), state.configurations.at(index));
   }
 
-  /** The log time of an entry that this node would append now as the leader. */
+  /** Log time at the last step, as far as this node knows it. */
   public long logTimeMs() {
     return state.logClock.timeMs();
   }
 
-  /**
-   * How far the voters' clocks are ahead of log time, as far as this node knows them as the leader;
-   * negative if they are behind.
-   */
-  public SortedMap<NodeId, Long> clockErrorsMs() {
-    return state.logClock.errorsMs();
+  /** Only a leader knows the other clocks. */
+  public ClockComparison compareClocks() {
+    return state.logClock.compare();
   }
 
   /** The snapshot that a restart begins with. */
@@ -137,6 +142,11 @@ public final class RaftCore {
       case Input.TransferLeadership request -> state.role().transferLeadership(request);
       case Input.ChangeMembership request -> state.role().changeMembership(request);
       case Input.ConditionReported report -> state.reported(report);
+      case Input.LogTimeReported report -> {
+        if (report.term() >= state.term()) {
+          state.logClock.followLeader(report.timeMs());
+        }
+      }
       case Input.Disconnected disconnected -> state.role().disconnected(disconnected.node());
       case Input.RecordHistory request -> state.role().recordHistory(request.history());
       case Input.Persisted persisted -> {

@@ -119,6 +119,10 @@ final class RaftState {
     return role;
   }
 
+  boolean isLeader() {
+    return role.role() == RaftStatus.Role.LEADER;
+  }
+
   long commitIndex() {
     return commitIndex;
   }
@@ -135,7 +139,9 @@ final class RaftState {
         "monotonic time never goes back (now, before)",
         at.monotonicMs(),
         now.monotonicMs());
-    timeoutClockMs += Math.min(at.monotonicMs() - now.monotonicMs(), settings.heartbeatMs());
+    long elapsedMs = at.monotonicMs() - now.monotonicMs();
+    timeoutClockMs += Math.min(elapsedMs, settings.heartbeatMs());
+    logClock.elapsed(elapsedMs);
     now = at;
   }
 
@@ -242,8 +248,7 @@ final class RaftState {
    * within the shortest election timeout. It then does not vote, except in a leadership transfer.
    */
   boolean hasRecentLeader() {
-    return role.role() == RaftStatus.Role.LEADER
-        || now.monotonicMs() - leaderHeardMs < settings.electionTimeoutMinMs();
+    return isLeader() || now.monotonicMs() - leaderHeardMs < settings.electionTimeoutMinMs();
   }
 
   /** False if the node could not write its vote, may lack committed entries, or is not a voter. */
@@ -267,8 +272,8 @@ final class RaftState {
     }
     conditions.put(report.node(), report.condition());
     // A response of an earlier term may be of any age, and its clock may have been corrected since.
-    if (report.term() >= term() && report.condition().wallMs() > 0) {
-      logClock.reported(report.node(), report.condition().wallMs());
+    if (report.term() >= term()) {
+      logClock.reported(report.node(), report.condition());
     }
   }
 

@@ -72,7 +72,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
    * A Raft message from another node.
    *
    * @param directory identity of the sender's disk
-   * @param condition of the sender; only with its responses
+   * @param condition of the sender; only with its responses, and its requests as the leader
    */
   public record PeerMessage(
       NodeId from, DataDirectoryId directory, Message message, Optional<NodeCondition> condition)
@@ -137,7 +137,6 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private static final long VERSION_CHECK_INTERVAL_MS = 1000;
 
   private static final long CLOCK_CHECK_INTERVAL_MS = 60_000;
-  private static final long MAX_CLOCK_ERROR_MS = 1_000;
 
   private final GroupId group;
   private final NodeContext node;
@@ -312,7 +311,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
     if (nowMs - clocksCheckedMs >= CLOCK_CHECK_INTERVAL_MS) {
       clocksCheckedMs = nowMs;
-      core.clockErrorsMs().forEach(this::checkClock);
+      logDifferingClocks(core.compareClocks());
     }
   }
 
@@ -337,21 +336,22 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
   }
 
-  private void checkClock(NodeId member, long errorMs) {
-    if (Math.abs(errorMs) > MAX_CLOCK_ERROR_MS) {
-      LOG.warn(
-          "wrong clock: node={} error={} ms; log time follows the other nodes. Synchronize its"
-              + " clock (NTP)",
-          member,
-          errorMs);
-    }
+  private static void logDifferingClocks(RaftCore.ClockComparison clocks) {
+    String message =
+        clocks.hasMajority()
+            ? "wrong clock: node={} error={} ms; log time follows the other nodes. Synchronize its"
+                + " clock (NTP)"
+            : "clocks differ: node={} difference={} ms; no majority shows which clock is right."
+                + " Check the clocks of all nodes (NTP)";
+    clocks.differencesMs().forEach((member, ms) -> LOG.warn(message, member, ms));
   }
 
   private NodeCondition condition() {
     return new NodeCondition(
         node.environment().clock().now().wallMs(),
         node.logWriter().isDiskFull().getAsBoolean(),
-        pendingProposals.isBehind());
+        pendingProposals.isBehind(),
+ core.logTimeMs());
   }
 
   private void received(PeerMessage peer) {
@@ -363,6 +363,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       step(
           new Input.ConditionReported(
               peer.from(), peer.message().term(), peer.condition().orElse(NodeCondition.UNKNOWN)));
+    } else if (peer.message() instanceof Message.LeaderRequest request) {
+      peer.condition()
+          .ifPresent(leader -> step(new Input.LogTimeReported(request.term(), leader.logTimeMs())));
     }
     step(new Input.Received(peer.from(), peer.directory(), peer.message()));
   }
@@ -470,7 +473,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
         new Frame.RaftMessage(
             group,
             send.message(),
-            isResponse(send.message()) ? Optional.of(condition()) : Optional.empty()));
+            isResponse(send.message()) || send.message() instanceof Message.LeaderRequest ? Optional.of(condition()) : Optional.empty()));
   }
 
   /** Runs after the frames of this step are sent, so that followers write while this disk does. */

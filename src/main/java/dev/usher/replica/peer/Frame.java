@@ -13,7 +13,7 @@ public sealed interface Frame {
   /**
    * A message of a group's consensus engine.
    *
-   * @param condition of the sender; only with its responses
+   * @param condition of the sender; only with its responses, and its requests as the leader
    */
   record RaftMessage(GroupId group, Message message, Optional<NodeCondition> condition)
       implements Frame {}

@@ -122,7 +122,7 @@ class FullDiskTest {
   @Test
   void aLeaderSendsNoEntriesToAFullDisk() {
     TestNode alone = TestNode.ofThree().leadInStep();
-    alone.step(new Input.ConditionReported(n(2), 1, new NodeCondition(0, true, false)));
+    alone.step(new Input.ConditionReported(n(2), 1, new NodeCondition(0, true)));
     List<Output> sent = alone.propose(1, "a");
     assertThat(only(sent, Output.Send.class)).extracting(Output.Send::to).containsExactly(n(3));
   }

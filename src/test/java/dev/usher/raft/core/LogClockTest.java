@@ -2,18 +2,182 @@ package dev.usher.raft.core;
 
 import static dev.usher.raft.core.TestNode.WALL;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.MembershipChange;
+import dev.usher.raft.Message;
 import dev.usher.raft.RecoveredState;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Log time is the time that the clocks of a majority have reached. */
+/** One wrong clock does not move log time, also while another node is away. */
 class LogClockTest {
   private static final long DAY_MS = 24 * 60 * 60 * 1000L;
+
+  /** Short enough to stay idle for longer, so that the last entry says nothing about the time. */
+  private static final long SKEW_MS = 10_000;
+
+  /** Node 1 or 2 has the wrong clock. Node 3 goes away. */
+  record WrongClock(int node, long skewMs) {}
+
+  static List<WrongClock> wrongClocks() {
+    return List.of(
+        new WrongClock(1, -SKEW_MS),
+        new WrongClock(2, -SKEW_MS),
+        new WrongClock(1, SKEW_MS),
+        new WrongClock(2, SKEW_MS));
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void aNewLeaderOfTwoContinuesLogTimeUntilTheThirdReturns(WrongClock wrong) {
+    RaftTestCluster cluster = idleUnderNodeThree(wrong);
+    cluster.isolate(cluster.node(3));
+    lead(cluster, cluster.node(1));
+    assertStaysOnTime(cluster);
+
+    cluster.heal();
+    assertStaysOnTime(cluster);
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void correctingTheClockWhileANodeIsAwayDoesNotMoveLogTime(WrongClock wrong) {
+    RaftTestCluster cluster = idleUnderNodeThree(wrong);
+    cluster.crash(cluster.node(3));
+    lead(cluster, cluster.node(1));
+    assertStaysOnTime(cluster);
+
+    cluster.node(wrong.node()).wallSkewMs = 0;
+    assertStaysOnTime(cluster);
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void aRestartedCandidateLearnsLogTimeFromItsVoter(WrongClock wrong) {
+    RaftTestCluster cluster = idleUnderNodeThree(wrong);
+    cluster.crash(cluster.node(3));
+    cluster.restart(cluster.node(1));
+    cluster.node(1).receive(3, new Message.TimeoutNow(cluster.node(1).status().term()));
+    cluster.settle();
+
+    assertThat(cluster.leader()).contains(cluster.node(1));
+    assertStaysOnTime(cluster);
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void twoNodesThatRestartTogetherContinueTheTimeOfTheirLastEntry(WrongClock wrong) {
+    RaftTestCluster cluster = idleUnderNodeThree(wrong);
+    propose(cluster, cluster.node(3));
+    cluster.nodes.forEach(cluster::crash);
+    cluster.run(SKEW_MS / 4);
+    cluster.restart(cluster.node(1));
+    cluster.restart(cluster.node(2));
+
+    assertStaysOnTime(cluster);
+  }
+
+  /** Nothing shows which of the two clocks is right, and the later one could end every hold. */
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void twoNodesThatRestartLongAfterTheirLastEntryFollowTheEarlierClock(WrongClock wrong) {
+    RaftTestCluster cluster = idleUnderNodeThree(wrong);
+    cluster.crash(cluster.node(3));
+    cluster.restart(cluster.node(1));
+    cluster.restart(cluster.node(2));
+    TestNode leader = cluster.awaitLeader();
+
+    assertThat(propose(cluster, leader) - WALL - leader.nowMs)
+        .isCloseTo(Math.min(0, wrong.skewMs()), within(100L));
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void nodesLearnLogTimeFromTheEntriesOfALeaderThatDoesNotTellIt(WrongClock wrong) {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    cluster.nodes.forEach(node -> node.tellsLogTime = false);
+    cluster.node(wrong.node()).wallSkewMs = wrong.skewMs();
+    lead(cluster, cluster.node(3));
+    propose(cluster, cluster.node(3));
+    cluster.run(2 * SKEW_MS);
+    cluster.crash(cluster.node(3));
+    lead(cluster, cluster.node(1));
+
+    assertStaysOnTime(cluster);
+  }
+
+  @ParameterizedTest
+  @MethodSource("wrongClocks")
+  void noClockIsCalledWrongWithoutAMajority(WrongClock wrong) {
+    RaftTestCluster cluster = idleUnderNodeThree(wrong);
+    cluster.crash(cluster.node(3));
+    lead(cluster, cluster.node(1));
+    assertThat(cluster.node(1).core.compareClocks().hasMajority()).isFalse();
+
+    cluster.restart(cluster.node(3));
+    cluster.run(100);
+
+    var clocks = cluster.node(1).core.compareClocks();
+    assertThat(clocks.hasMajority()).isTrue();
+    assertThat(clocks.differencesMs()).containsOnlyKeys(TestNode.n(wrong.node()));
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-DAY_MS, DAY_MS})
+  void theWrongClockOfAStoppedNodeDoesNotSideWithASecondOne(long skewMs) {
+    RaftTestCluster cluster = idleUnderNodeThree(new WrongClock(1, skewMs));
+    cluster.crash(cluster.node(1));
+    cluster.run(500);
+    cluster.node(2).wallSkewMs = skewMs;
+
+    assertStaysOnTime(cluster);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4, 5})
+  void aBareMajorityOfOtherSizesToleratesOneClockThatIsBehind(int voters) {
+    RaftTestCluster cluster = new RaftTestCluster(voters);
+    lead(cluster, cluster.node(voters));
+    cluster.node(1).wallSkewMs = -DAY_MS;
+    cluster.nodes.subList(Quorum.size(voters), voters).forEach(cluster::crash);
+    lead(cluster, cluster.node(1));
+
+    assertStaysOnTime(cluster);
+  }
+
+  @Test
+  void responsesThatWaitedDuringAPauseOfTheLeaderDoNotSlowLogTime() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    TestNode leader = cluster.awaitLeader();
+    var waiting = cluster.others(leader).stream().map(TestNode::condition).toList();
+    cluster.nodes.forEach(node -> node.nowMs += SKEW_MS);
+    waiting.forEach(leader::step);
+
+    assertThat(propose(cluster, leader)).isCloseTo(WALL + leader.nowMs, within(100L));
+  }
+
+  private static RaftTestCluster idleUnderNodeThree(WrongClock wrong) {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    lead(cluster, cluster.node(3));
+    cluster.node(wrong.node()).wallSkewMs = wrong.skewMs();
+    cluster.run(2 * SKEW_MS);
+    return cluster;
+  }
+
+  private static void assertStaysOnTime(RaftTestCluster cluster) {
+    for (int second = 0; second < 3; second++) {
+      TestNode leader = cluster.awaitLeader();
+      assertThat(propose(cluster, leader)).isCloseTo(WALL + leader.nowMs, within(100L));
+      cluster.run(1000);
+    }
+  }
 
   @Test
   void aLeaderWhoseClockJumpsAheadDoesNotMoveLogTime() {
@@ -21,7 +185,8 @@ class LogClockTest {
     TestNode leader = cluster.awaitLeader();
     leader.wallSkewMs = DAY_MS;
     assertThat(propose(cluster, leader)).isBetween(WALL, WALL + leader.nowMs);
-    assertThat(leader.core.clockErrorsMs().get(leader.id)).isBetween(DAY_MS - 100, DAY_MS + 100);
+    assertThat(leader.core.compareClocks().differencesMs().get(leader.id))
+        .isCloseTo(DAY_MS, within(100L));
   }
 
   @Test
@@ -78,9 +243,8 @@ class LogClockTest {
     assertThat(propose(cluster, leader)).isGreaterThan(WALL + leader.nowMs - 100);
   }
 
-  /** With two nodes left, nobody could say which of their clocks is right. */
   @Test
-  void theClockOfAStoppedNodeStillCounts() {
+  void aClockThatGoesWrongWhileAFollowerIsAwayDoesNotMoveLogTime() {
     RaftTestCluster cluster = new RaftTestCluster(3);
     TestNode leader = cluster.awaitLeader();
     cluster.run(100);
@@ -118,7 +282,7 @@ class LogClockTest {
   }
 
   @Test
-  void withoutTheClocksOfAMajorityOfNewVotersTheEarliestKnownOneCounts() {
+  void withoutTheClocksOfAMajorityOfNewVotersLogTimeRunsOn() {
     RaftTestCluster cluster = new RaftTestCluster(3);
     cluster.crash(cluster.node(3));
     TestNode leader = cluster.awaitLeader();

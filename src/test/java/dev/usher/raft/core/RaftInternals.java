@@ -3,7 +3,10 @@ package dev.usher.raft.core;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.MembershipChange;
+import dev.usher.raft.NodeCondition;
 import dev.usher.raft.NodeId;
+import java.util.Collection;
+import java.util.List;
 
 /** Breaks the rules of {@link RaftCore}, for the simulator's mutants, and reads its internals. */
 public final class RaftInternals {
@@ -28,6 +31,19 @@ public final class RaftInternals {
   public static long term(RaftCore core, long index) {
     RaftLog log = core.state.log;
     return index >= log.baseIndex() && index <= log.lastIndex() ? log.term(index) : -1;
+  }
+
+  /** The wall clocks that count for this node's next entry. */
+  public static Collection<Long> countedClocksMs(RaftCore core) {
+    return switch (core.status().role()) {
+      case LEADER -> core.state.logClock.recentClocks().values();
+      case CANDIDATE -> core.state.logClock.clocksSince(Long.MIN_VALUE).values();
+      case FOLLOWER, PRE_CANDIDATE -> List.of();
+    };
+  }
+
+  public static void reportClock(RaftCore core, NodeId member, long wallMs) {
+    core.state.logClock.reported(member, new NodeCondition(wallMs, false));
   }
 
   /** A candidate begins anew. */

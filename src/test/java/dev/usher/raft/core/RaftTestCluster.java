@@ -93,6 +93,8 @@ final class RaftTestCluster {
           if (send.message() instanceof Message.FollowerResponse
               || send.message() instanceof Message.VoterResponse) {
             node.step(from.condition());
+          } else if (send.message() instanceof Message.LeaderRequest request && from.tellsLogTime) {
+            node.step(new Input.LogTimeReported(request.term(), from.core.logTimeMs()));
           }
           node.step(new Input.Received(from.id, send.message()));
         }

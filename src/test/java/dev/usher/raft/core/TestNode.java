@@ -44,6 +44,10 @@ final class TestNode {
   final TestSnapshotFiles snapshotFiles = new TestSnapshotFiles(this);
   long nowMs = 1000;
   long wallSkewMs;
+
+  /** False for a node of a release that does not. */
+  boolean tellsLogTime = true;
+
   boolean diskWorks = true;
   private boolean diskFull;
   private boolean behind;
@@ -167,7 +171,7 @@ final class TestNode {
   /** What other nodes get with this node's responses. */
   Input.ConditionReported condition() {
     return new Input.ConditionReported(
-        id, status().term(), new NodeCondition(now().wallMs(), diskFull, behind));
+        id, status().term(), new NodeCondition(now().wallMs(), diskFull, behind, tellsLogTime ? core.logTimeMs() : 0));
   }
 
   RaftCore.ClockReading now() {

@@ -160,7 +160,7 @@ public final class PeerCodecFuzzer {
   }
 
   private static Frame raft(Message message) {
-    return new Frame.RaftMessage(GROUP, message, Optional.of(new NodeCondition(4, true, true)));
+    return new Frame.RaftMessage(GROUP, message, Optional.of(new NodeCondition(4, true, true, 5)));
   }
 
   @Override

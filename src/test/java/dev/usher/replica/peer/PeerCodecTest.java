@@ -64,7 +64,7 @@ class PeerCodecTest {
             .map(
                 message ->
                     new Frame.RaftMessage(
-                        GROUP, message, Optional.of(new NodeCondition(4, true, true))));
+                        GROUP, message, Optional.of(new NodeCondition(4, true, true, 5))));
     Stream<Frame> others =
         Stream.of(
             new Frame.ForwardedProposal(
