@@ -44,7 +44,11 @@ final class ClockFaults {
   private boolean mayFounderLeadAlone() {
     SimulatedNode first = sim.nodes[0];
     return first.isOnlyFounder()
-        && first.disk.log.configuration().map(RaftInternals::configuration)
+        && first
+            .disk
+            .log
+            .configuration()
+            .map(RaftInternals::configuration)
             .filter(stored -> stored.voters().size() > 1)
             .isEmpty();
   }

@@ -23,8 +23,7 @@ final class LogTimeChecker {
    * @param rightMs what a right clock shows
    */
   void appended(SimulatedNode leader, LogEntry entry, long rightMs) {
-    check(
-        entry.timeMs() <= rightMs + TOLERANCE_MS, "log time is not ahead", leader.id, entry);
+    check(entry.timeMs() <= rightMs + TOLERANCE_MS, "log time is not ahead", leader.id, entry);
     lagsMs.put(new Position(entry.term(), entry.index()), rightMs - entry.timeMs());
   }
 
@@ -33,7 +32,11 @@ final class LogTimeChecker {
     long lagMs = lagsMs.remove(new Position(entry.term(), entry.index()));
     greatestLagMs = Math.max(greatestLagMs, lagMs);
     long lostMs = greatestLagMs - lagMs;
-    check(lostMs <= TOLERANCE_MS + excusedMs, "a lifetime lasts its time", lostMs + " ms early at", entry);
+    check(
+        lostMs <= TOLERANCE_MS + excusedMs,
+        "a lifetime lasts its time",
+        lostMs + " ms early at",
+        entry);
   }
 
   /**

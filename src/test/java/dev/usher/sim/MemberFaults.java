@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 /**
- * Changes the membership, and says when a node may lose its data or its disk space: only
- * one node of a group of three or more at a time, and no voter is removed meanwhile.
+ * Changes the membership, and says when a node may lose its data or its disk space: only one node
+ * of a group of three or more at a time, and no voter is removed meanwhile.
  */
 final class MemberFaults {
   private final Simulation sim;

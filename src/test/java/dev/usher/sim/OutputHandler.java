@@ -79,7 +79,8 @@ final class OutputHandler {
     node.safety.sent(node, send.to(), send.message());
     int to = Simulation.numberOf(send.to());
     boolean hasCondition =
-        send.message() instanceof Message.LeaderRequest || send.message() instanceof Message.FollowerResponse
+        send.message() instanceof Message.LeaderRequest
+            || send.message() instanceof Message.FollowerResponse
             || send.message() instanceof Message.VoterResponse;
     NodeCondition condition = hasCondition && tellsConditions ? node.condition(sim.nowUs) : null;
     for (int copies = sim.network.isRepeated() ? 2 : 1; copies > 0; copies--) {

@@ -292,7 +292,9 @@ final class Simulation {
     }
   }
 
-  /** Conditions in responses under way, without those of terms that their receivers know to be over. */
+  /**
+   * Conditions in responses under way, without those of terms that their receivers know to be over.
+   */
   Stream<NodeCondition> conditionsInFlight() {
     return events.queue.stream()
         .flatMap(

@@ -82,12 +82,15 @@ final class LogClock {
     steeredMs = state.timeoutClockMs();
   }
 
-  /** Log time runs on by itself if no clock agrees with it and no majority contradicts it. */
+  /**
+   * Log time runs on by itself if no clock agrees with it and no majority contradicts it. If no
+   * other node reports a clock, this node's counts.
+   */
   void followClocks() {
     SortedMap<NodeId, Long> clocks = recentClocks();
     long expectedMs = withinMajority(clocks);
     long nearestMs = nearest(clocks, expectedMs);
-    steerTo(agree(nearestMs, expectedMs) ? nearestMs : expectedMs);
+    steerTo(agree(nearestMs, expectedMs) || readings.isEmpty() ? nearestMs : expectedMs);
   }
 
   private void steerTo(long targetMs) {

@@ -72,6 +72,7 @@ final class ReplicaManager {
       NodeContext.Storage storage,
       KnownNodes knownNodes,
       PeerTransport transport,
+      TimeSource clock,
       Supplier<NodeStatus.ProcessStatus> processStatus,
       Consumer<Throwable> onFatal) {
     this.settings = settings;
@@ -91,7 +92,7 @@ final class ReplicaManager {
             LogWriterActor.start(context, storage.log(), settings.diskTimeout(), onFatal),
             new NodeContext.Peers(knownNodes, transport, forwarder),
             new NodeContext.Environment(
-                TimeSource.system(),
+                clock,
                 random,
                 callbacks,
                 context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()),

@@ -137,6 +137,7 @@ public final class ReplicaNode implements ClusterControl {
                           storage,
                           nodes,
                           transport,
+                          TimeSource.system(),
                           processStatus,
                           onFatal);
                   transport.setReceiver(replicas.receiver());

@@ -351,7 +351,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
         node.environment().clock().now().wallMs(),
         node.logWriter().isDiskFull().getAsBoolean(),
         pendingProposals.isBehind(),
- core.logTimeMs());
+        core.logTimeMs());
   }
 
   private void received(PeerMessage peer) {
@@ -473,7 +473,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
         new Frame.RaftMessage(
             group,
             send.message(),
-            isResponse(send.message()) || send.message() instanceof Message.LeaderRequest ? Optional.of(condition()) : Optional.empty()));
+            isResponse(send.message()) || send.message() instanceof Message.LeaderRequest
+                ? Optional.of(condition())
+                : Optional.empty()));
   }
 
   /** Runs after the frames of this step are sent, so that followers write while this disk does. */

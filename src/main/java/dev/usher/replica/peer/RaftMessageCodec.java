@@ -49,7 +49,8 @@ final class RaftMessageCodec {
                     dev.usher.replica.proto.peer.NodeCondition.newBuilder()
                         .setTimeMillis(condition.wallMs())
                         .setDiskFull(condition.isDiskFull())
-                        .setBehind(condition.isBehind()).setLogTimeMillis(condition.logTimeMs())));
+                        .setBehind(condition.isBehind())
+                        .setLogTimeMillis(condition.logTimeMs())));
     switch (message) {
       case Message.PreVoteRequest m ->
           wire.setPreVoteRequest(
@@ -123,7 +124,10 @@ final class RaftMessageCodec {
     dev.usher.replica.proto.peer.NodeCondition condition = wire.getCondition();
     return Optional.of(
         new NodeCondition(
-            condition.getTimeMillis(), condition.getDiskFull(), condition.getBehind(), condition.getLogTimeMillis()));
+            condition.getTimeMillis(),
+            condition.getDiskFull(),
+            condition.getBehind(),
+            condition.getLogTimeMillis()));
   }
 
   private static AppendRequest append(Message.AppendRequest message) {

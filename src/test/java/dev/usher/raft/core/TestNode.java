@@ -171,7 +171,9 @@ final class TestNode {
   /** What other nodes get with this node's responses. */
   Input.ConditionReported condition() {
     return new Input.ConditionReported(
-        id, status().term(), new NodeCondition(now().wallMs(), diskFull, behind, tellsLogTime ? core.logTimeMs() : 0));
+        id,
+        status().term(),
+        new NodeCondition(now().wallMs(), diskFull, behind, tellsLogTime ? core.logTimeMs() : 0));
   }
 
   RaftCore.ClockReading now() {

@@ -6,6 +6,7 @@ import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.raft.RaftStatus;
+import dev.usher.raft.core.RaftCore;
 import dev.usher.raft.log.Disk;
 import dev.usher.raft.log.FileDisk;
 import dev.usher.replica.ClusterVersion;
@@ -15,6 +16,7 @@ import dev.usher.replica.PeerAddress;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.replica.ReplicaSettings;
+import dev.usher.replica.TimeSource;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.engine.NodeContext;
 import dev.usher.replica.peer.KnownNodes;
@@ -88,6 +90,12 @@ public final class ReplicaTestCluster implements AutoCloseable {
 
   /** Nodes that cannot allocate log segments. */
   final Set<NodeId> fullDisks = ConcurrentHashMap.newKeySet();
+
+  /** Time that has passed for all nodes in addition to real time. */
+  final AtomicLong skippedMs = new AtomicLong();
+
+  /** How far the wall clocks of nodes are ahead. */
+  final Map<NodeId, Long> clockErrorsMs = new ConcurrentHashMap<>();
 
   private final ActorTestKit kit;
   private final Path directory;
@@ -175,6 +183,7 @@ public final class ReplicaTestCluster implements AutoCloseable {
                         storage,
                         new KnownNodes(node, raft.voters(), settings.peers()),
                         network.transport(node, eventLoop),
+                        () -> now(node),
                         () -> new NodeStatus.ProcessStatus("", "Up", 1, 0),
                         fatal::add),
                 started,
@@ -183,6 +192,14 @@ public final class ReplicaTestCluster implements AutoCloseable {
     ReplicaManager replicas = get(started);
     running.put(node, new Running(replicas, guardian, stopped));
     network.attach(node, storage.log().directoryId(), replicas.receiver(), replicas.localControl());
+  }
+
+  private RaftCore.ClockReading now(NodeId node) {
+    RaftCore.ClockReading real = TimeSource.system().now();
+    long skipped = skippedMs.get();
+    return new RaftCore.ClockReading(
+        real.monotonicMs() + skipped,
+        real.wallMs() + skipped + clockErrorsMs.getOrDefault(node, 0L));
   }
 
   private Disk diskOf(NodeId node) {
