@@ -8,9 +8,12 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.Optional;
@@ -33,11 +36,13 @@ public final class PendingSettlementExecutor {
   private final PaymentProvider payments;
   private final SeatGroups seats;
   private final Duration timeout;
+  private final ReversalRecorder reversals;
 
   public PendingSettlementExecutor(BookingDependencies backend) {
     this.payments = backend.payments();
     this.seats = backend.seats();
     this.timeout = backend.timeout();
+    this.reversals = new ReversalRecorder(backend);
   }
 
   /** Makes one pending settlement of a booking: a capture before a void before a refund. */
@@ -48,10 +53,10 @@ public final class PendingSettlementExecutor {
     if (booking.getVoidPending()) {
       return voidAuthorization(booking);
     }
-    return booking.getRefundFailed()
-        ? pending(
-            booking, "the buyer's bank returned the refund; pay another way, then write it off")
-        : refund(booking);
+    return seats.groupOf(booking.getEventId()).clusterVersion() < ClusterVersion.V5
+            && !booking.getRefundFailed()
+        ? refundAsSum(booking)
+        : refund(booking, true);
   }
 
   /** Captures the payment and records it (T5, T6). */
@@ -89,13 +94,61 @@ public final class PendingSettlementExecutor {
             });
   }
 
-  /** Refunds what was captured for a cancelled booking and not refunded yet. */
-  private CompletionStage<Optional<BookingRecord>> refund(BookingRecord booking) {
-    long amountMinor = booking.getCapturedMinor() - booking.getRefundedMinor();
-    int sequence = booking.getRefundedMinor() == 0 ? 1 : 2;
+  /**
+   * Refunds what is left for a cancelled booking, and records the refunds that the provider has
+   * then. The provider refuses more than is left, so an amount from a stale log does no harm.
+   *
+   * @param mayRepeat whether to try once more if the refusal has brought news
+   */
+  private CompletionStage<Optional<BookingRecord>> refund(
+      BookingRecord booking, boolean mayRepeat) {
+    if (!booking.getRefundPending()) {
+      return CompletableFuture.completedFuture(Optional.of(booking));
+    }
+    if (booking.getRefundFailed()) {
+      return pending(booking, "the refund has failed; pay another way, then write it off");
+    }
+    if (BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
+      return pending(booking, "the payment is disputed; the refund waits for the decision");
+    }
+    return sendRefund(booking)
+        .thenCompose(
+            outcome ->
+                outcome instanceof OutcomeUnknown(var message)
+                    ? pending(booking, message)
+                    : reversals
+                        .record(booking, outcome instanceof RequestRejected)
+                        .thenCompose(
+                            recorded -> afterRefund(booking, recorded, outcome, mayRepeat)))
+        .exceptionallyCompose(failure -> pending(booking, String.valueOf(failure.getMessage())));
+  }
+
+  private CompletionStage<Optional<BookingRecord>> afterRefund(
+      BookingRecord before, BookingRecord recorded, SettlementOutcome outcome, boolean mayRepeat) {
+    if (BookingMoney.nextRefundNumber(recorded) == BookingMoney.nextRefundNumber(before)) {
+      return pending(
+          before,
+          "refund not made: "
+              + (outcome instanceof RequestRejected(var code, var message) ? code : "not listed"));
+    }
+    return mayRepeat
+        ? refund(recorded, false).thenApply(settled -> settled.or(() -> Optional.of(recorded)))
+        : CompletableFuture.completedFuture(Optional.of(recorded));
+  }
+
+  private CompletionStage<SettlementOutcome> sendRefund(BookingRecord booking) {
+    return payments.refund(
+        booking.getPaymentId(),
+        booking.getBookingId(),
+        BookingMoney.refundable(booking),
+        BookingMoney.nextRefundNumber(booking));
+  }
+
+  /** Before cluster version 5 the log has only the sum of the refunds. */
+  private CompletionStage<Optional<BookingRecord>> refundAsSum(BookingRecord booking) {
     return afterAttempt(
         booking,
-        payments.refund(booking.getPaymentId(), booking.getBookingId(), amountMinor, sequence),
+        sendRefund(booking),
         (payment, rejection) ->
             payment.refundedMinor() > booking.getRefundedMinor()
                 ? recordRefund(booking, payment)

@@ -308,7 +308,8 @@ final class PaymentCommands {
       description = {
         "",
         "They run automatically, except refunds that the buyer's bank returned: pay the buyer"
-            + " another way, then write it off.",
+            + " another way, then write it off. Also lists refunds and disputes at the payment"
+            + " provider that are undecided or need a decision.",
         "",
         "Requires the role finance or operator."
       })
@@ -347,8 +348,13 @@ final class PaymentCommands {
 
   @Command(
       name = "write-off",
-      header = "Write off a void or refund that cannot be completed.",
-      description = {"", "Moves no money. Requires the role finance."},
+      header = "Write off a void or refund that cannot be completed, or a lost dispute.",
+      description = {
+        "",
+        "Also accepts a refund that staff made at the payment provider for a booking that stays.",
+        "",
+        "Moves no money. Requires the role finance."
+      },
       footer = {
         "",
         "Example:",
@@ -458,7 +464,9 @@ final class PaymentCommands {
   static final class Reconcile extends ApiCommand {
     @Option(
         names = "--repair",
-        description = "Release authorizations that no booking needs, then check again.")
+        description =
+            "Release authorizations that no booking needs, record refunds and disputes made at the"
+                + " provider, then check again.")
     boolean repair;
 
     @Option(

@@ -13,7 +13,7 @@ import dev.usher.cli.operations.AuditCommands;
 import dev.usher.cli.operations.CertificateCommands;
 import dev.usher.cli.operations.ClusterCommands;
 import dev.usher.cli.operations.NodesCommands;
-import dev.usher.cli.operations.SandboxFaultCommand;
+import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.tls.TlsException;
@@ -212,7 +212,7 @@ public final class UsherCli {
             ClusterCommands.group(cli),
             SnapshotCommands.group(cli),
             AuditCommands.group(cli),
-            SandboxFaultCommand.group(cli)));
+            SandboxCommands.group(cli)));
     if (!tools.isEmpty()) {
       sections.put(
           "Demo, tests and benchmarks", tools.stream().map(tool -> tool.apply(cli)).toList());

@@ -15,11 +15,11 @@ import dev.usher.booking.PersistentSaga;
 import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
-import dev.usher.booking.recovery.FailedRefundRecovery;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanSearchSchedule;
 import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
+import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.booking.recovery.SagaRecovery;
 import dev.usher.booking.recovery.SettlementRecovery;
 import dev.usher.chat.ActionExecutor;
@@ -85,7 +85,7 @@ final class ApplicationActors {
   private final PaymentClient payments;
   private final DeclineLimiter declines = new DeclineLimiter(ApplicationActors::monotonicMs);
   private final AtomicLong sagaCount = new AtomicLong();
-  private final FailedRefundRecovery failedRefunds;
+  private final ReversalRecovery reversals;
   private final ActorRef<RecoveryActor.Command> recovery;
   private final PaymentWebhookHandler webhook;
   private final SagaBookingCoordinator bookings;
@@ -148,7 +148,7 @@ final class ApplicationActors {
             seats,
             settlements,
             SagaBookingCoordinator.MAX_SAGAS);
-    this.failedRefunds = new FailedRefundRecovery(backend, System::currentTimeMillis);
+    this.reversals = new ReversalRecovery(backend, System::currentTimeMillis);
     this.recovery =
         spawn(
             RecoveryActor.create(
@@ -157,7 +157,7 @@ final class ApplicationActors {
                         pendingSagas, store, bookings, settings.self(), replication::liveNodes),
                     new SettlementRecovery(seats, settlements, settlementTiming()),
                     orphans,
-                    failedRefunds),
+                    reversals),
                 ApplicationActors::monotonicMs),
             "recovery");
     this.webhook =
@@ -250,8 +250,9 @@ final class ApplicationActors {
       }
 
       @Override
-      public void refundFailed() {
-        recovery.tell(new RecoveryActor.Check(failedRefunds));
+      public void paymentReversed(String paymentId) {
+        reversals.paymentReversed(paymentId);
+        recovery.tell(new RecoveryActor.Check(reversals));
       }
 
       @Override

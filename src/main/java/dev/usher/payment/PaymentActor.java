@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -114,8 +113,8 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
       long createdBeforeMs, Duration timeout, ActorRef<Lookup<List<Payment>>> replyTo)
       implements Request {}
 
-  record ListFailedRefunds(
-      long createdAfterMs, Duration timeout, ActorRef<Lookup<Set<String>>> replyTo)
+  record ListReversals(
+      Reversal.Query query, Duration timeout, ActorRef<Lookup<Reversal.Listing>> replyTo)
       implements Request {}
 
   /**
@@ -545,12 +544,12 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
               r.replyTo(),
               () -> provider.list(r.userId(), r.limit(), r.startingAfter()),
               LookupFailed::new);
-      case ListFailedRefunds r ->
+      case ListReversals r ->
           new Call<>(
               Endpoint.QUERIES,
               r.timeout(),
               r.replyTo(),
-              () -> provider.failedRefunds(r.createdAfterMs()),
+              () -> provider.reversals(r.query()),
               LookupFailed::new);
       case ListUncapturedAuthorizations r ->
           new Call<>(

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -157,10 +156,10 @@ public final class PaymentClient implements PaymentProvider {
   }
 
   @Override
-  public CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs) {
+  public CompletionStage<Lookup<Reversal.Listing>> reversals(Reversal.Query query) {
     return ask(
-        "ListFailedRefunds",
-        to -> new PaymentActor.ListFailedRefunds(createdAfterMs, timeout, to),
+        "ListReversals",
+        to -> new PaymentActor.ListReversals(query, timeout, to),
         new LookupFailed<>(NO_RESPONSE));
   }
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -91,13 +90,8 @@ public interface PaymentProvider {
    */
   CompletionStage<Lookup<Page>> list(Optional<String> userId, int limit, String startingAfter);
 
-  /**
-   * The payments with a refund that failed, because the buyer's bank returned it.
-   *
-   * @param createdAfterMs of the refunds
-   * @return payment ids
-   */
-  CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs);
+  /** One page of refunds or disputes, whoever made them. */
+  CompletionStage<Lookup<Reversal.Listing>> reversals(Reversal.Query query);
 
   /**
    * Authorizations for this cluster's bookings that were neither captured nor voided, at most 100.

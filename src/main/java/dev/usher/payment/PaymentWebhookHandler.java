@@ -22,10 +22,10 @@ public interface PaymentWebhookHandler {
      */
     void paymentChanged(String bookingId);
 
-    /** A buyer's bank may have returned a refund. Called under the same conditions. */
-    default void refundFailed() {}
+    /** A payment's refunds or disputes may have changed. Called under the same conditions. */
+    default void paymentReversed(String paymentId) {}
 
-    /** Whether any event is of interest now; otherwise it is not even read. */
+    /** Whether other events are of interest now; otherwise it is not even read. */
     default CompletionStage<Boolean> isWaiting() {
       return CompletableFuture.completedFuture(true);
     }

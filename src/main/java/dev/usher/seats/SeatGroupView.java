@@ -92,6 +92,9 @@ public interface SeatGroupView {
    */
   List<BookingRecord> pendingSettlements(Set<String> except, int limit);
 
+  /** Bookings with {@link BookingMoney#open open reversals}, by event and id. */
+  List<BookingRecord> withOpenReversals(int limit);
+
   /** All pending settlements by kind; a kind without any is absent. */
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 

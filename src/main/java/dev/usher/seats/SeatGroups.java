@@ -142,6 +142,7 @@ public final class SeatGroups {
           RELEASE_UNPAID,
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
+          RECORD_REVERSALS,
           WRITE_OFF_SETTLEMENT ->
           true;
       case CREATE_VENUE,
@@ -171,6 +172,7 @@ public final class SeatGroups {
       case CANCEL_BOOKING -> command.getCancelBooking().getEventId();
       case RECORD_REFUND -> command.getRecordRefund().getEventId();
       case RECORD_FAILED_REFUND -> command.getRecordFailedRefund().getEventId();
+      case RECORD_REVERSALS -> command.getRecordReversals().getEventId();
       case WRITE_OFF_SETTLEMENT -> command.getWriteOffSettlement().getEventId();
       case RECORD_ATTEMPT -> command.getRecordAttempt().getOrder().getEventId();
       case REFUSE_BOOKING -> command.getRefuseBooking().getOrder().getEventId();

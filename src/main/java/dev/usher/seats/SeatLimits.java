@@ -92,5 +92,8 @@ public final class SeatLimits {
   /** Archiving an event with unsettled bookings is retried after this time. */
   public static final Duration ARCHIVE_RETRY = Duration.ofDays(1);
 
+  /** Refunds and disputes of one booking: a page of each at the provider. */
+  public static final int MAX_REVERSALS = 200;
+
   private SeatLimits() {}
 }

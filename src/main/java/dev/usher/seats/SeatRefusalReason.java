@@ -69,6 +69,10 @@ public enum SeatRefusalReason {
   TICKET_UNPAID,
   /** The ticket's booking was cancelled; name. */
   TICKET_CANCELLED,
+  /** The payment of the ticket's booking was refunded in full at the provider; name. */
+  TICKET_REFUNDED,
+  /** The payment of the ticket's booking has an open or lost dispute; name. */
+  TICKET_DISPUTED,
   /**
    * The ticket was redeemed before; name, redeemTime. Or the booking to cancel has redeemed
    * tickets; name, tickets, redeemed.

@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.Reversal;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -341,8 +342,29 @@ public final class FakePaymentProvider implements PaymentProvider {
   }
 
   @Override
-  public synchronized CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs) {
-    return done(new Found<>(Set.copyOf(failedRefunds)));
+  public synchronized CompletionStage<Lookup<Reversal.Listing>> reversals(Reversal.Query query) {
+    var refunds =
+        payments.values().stream()
+            .filter(payment -> query.kind() == Reversal.Kind.REFUND)
+            .filter(
+                payment ->
+                    query.paymentId().isEmpty() || query.paymentId().equals(payment.paymentId()))
+            .filter(
+                payment ->
+                    payment.refundedMinor() > 0 || failedRefunds.contains(payment.paymentId()))
+            .map(
+                payment ->
+                    new Reversal(
+                        "re_" + payment.paymentId(),
+                        payment.paymentId(),
+                        payment.bookingName(),
+                        payment.refundedMinor() > 0
+                            ? Reversal.State.REFUND_SUCCEEDED
+                            : Reversal.State.REFUND_FAILED,
+                        payment.amountMinor(),
+                        1,
+                        payment.createTimeMs()));
+    return done(new Found<>(new Reversal.Listing(refunds.toList(), "")));
   }
 
   @Override

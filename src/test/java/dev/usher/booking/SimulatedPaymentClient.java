@@ -1,11 +1,11 @@
 package dev.usher.booking;
 
 import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.Reversal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -95,8 +95,8 @@ final class SimulatedPaymentClient implements PaymentProvider {
   }
 
   @Override
-  public CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs) {
-    return call(() -> provider.failedRefunds(createdAfterMs), new LookupFailed<>("down"));
+  public CompletionStage<Lookup<Reversal.Listing>> reversals(Reversal.Query query) {
+    return call(() -> provider.reversals(query), new LookupFailed<>("down"));
   }
 
   @Override

@@ -17,6 +17,8 @@ class ErrorReasonPhrasesTest {
           ErrorReason.BOOKING_PAID,
           ErrorReason.TICKET_UNPAID,
           ErrorReason.TICKET_CANCELLED,
+          ErrorReason.TICKET_REFUNDED,
+          ErrorReason.TICKET_DISPUTED,
           ErrorReason.TICKET_FORGED,
           ErrorReason.TICKET_OF_OTHER_EVENT,
           ErrorReason.CARD_NUMBERS_REFUSED,

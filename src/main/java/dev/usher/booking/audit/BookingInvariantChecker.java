@@ -5,8 +5,10 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.ReversalRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -240,6 +242,7 @@ public final class BookingInvariantChecker {
         (name, booking) -> {
           var payment = Optional.ofNullable(payments.get(booking.getPaymentId()));
           differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
+          BookingMoney.open(booking).forEach(reversal -> reportOpen(name, booking, reversal));
           if (booking.getCreateTimeMillis() < input.sinceMs()) {
             return;
           }
@@ -269,6 +272,34 @@ public final class BookingInvariantChecker {
               + ", at the provider "
               + captured);
     }
+    long refunded = payment.map(Payment::refundedMinor).orElse(0L);
+    if (refunded != BookingMoney.refundedOrPending(booking)) {
+      add(
+          Promise.CONFIRMED_MEANS_PAID,
+          name,
+          "recorded as refunded "
+              + BookingMoney.refundedOrPending(booking)
+              + ", at the provider "
+              + refunded);
+    }
+  }
+
+  private void reportOpen(String name, BookingRecord booking, ReversalRecord reversal) {
+    var state =
+        switch (reversal.getState()) {
+          case STATE_REFUND_PENDING -> "a refund is pending at the provider";
+          case STATE_REFUND_SUCCEEDED -> "refunded at the provider, but not cancelled";
+          case STATE_REFUND_FAILED -> "a refund made at the provider has failed";
+          case STATE_DISPUTE_OPEN -> "the payment is disputed";
+          case STATE_DISPUTE_LOST -> "a dispute was lost";
+          case STATE_DISPUTE_WON, STATE_UNSPECIFIED, UNRECOGNIZED ->
+              throw new IllegalArgumentException("not open: " + reversal);
+        };
+    add(
+        hasSeats(booking) ? Promise.CONFIRMED_MEANS_PAID : Promise.MONEY_ADDS_UP,
+        name,
+        "%s: %d, %s; see usher settlement list"
+            .formatted(state, reversal.getAmountMinor(), reversal.getId()));
   }
 
   private void checkCancelled(String name, BookingRecord booking, Optional<Payment> payment) {
@@ -278,15 +309,16 @@ public final class BookingInvariantChecker {
     long refunded = payment.map(Payment::refundedMinor).orElse(0L);
     boolean open = payment.filter(p -> p.state() == PaymentState.AUTHORIZED).isPresent();
     if (open
-        || refunded + booking.getWrittenOffMinor() != booking.getCapturedMinor()
-        || booking.getRefundedMinor() != refunded) {
+        || BookingMoney.refundable(booking) > 0
+        || refunded + booking.getWrittenOffMinor() > booking.getCapturedMinor()
+        || BookingMoney.refundedOrPending(booking) != refunded) {
       add(
           Promise.MONEY_ADDS_UP,
           name,
           "captured "
               + booking.getCapturedMinor()
               + ", recorded as refunded "
-              + booking.getRefundedMinor()
+              + BookingMoney.refundedOrPending(booking)
               + ", at the provider "
               + refunded);
     }
@@ -363,7 +395,15 @@ public final class BookingInvariantChecker {
       }
       long refunded =
           Math.max(booking.getRefundedMinor(), payment.map(Payment::refundedMinor).orElse(0L));
-      if (refunded > 0) {
+      long reviewed =
+          booking.getReversalsList().stream()
+              .filter(
+                  each ->
+                      each.getReviewed()
+                          && each.getState() == ReversalRecord.State.STATE_REFUND_SUCCEEDED)
+              .mapToLong(ReversalRecord::getAmountMinor)
+              .sum();
+      if (refunded > reviewed) {
         problems.add("redeemed, but " + refunded + " were refunded");
       }
       var seen = new HashSet<String>();

@@ -2,6 +2,7 @@ package dev.usher.booking.audit;
 
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
+import dev.usher.booking.ReversalRecorder;
 import dev.usher.booking.audit.BookingInvariantChecker.AuditInput;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
@@ -14,6 +15,7 @@ import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.PaymentProvider.Page;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.payment.Reversal;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SeatState;
@@ -24,11 +26,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -63,6 +67,7 @@ public final class PaymentReconciliation {
   private final Duration timeout;
   private final PendingSagaReader sagas;
   private final OrphanAuthorizationCleanup orphans;
+  private final ReversalRecorder reversals;
   private final Path directory;
 
   /** A node runs one comparison at a time, because each reads everything. */
@@ -82,6 +87,7 @@ public final class PaymentReconciliation {
     this.timeout = backend.timeout();
     this.sagas = sagas;
     this.orphans = orphans;
+    this.reversals = new ReversalRecorder(backend);
     this.directory = directory;
   }
 
@@ -90,7 +96,8 @@ public final class PaymentReconciliation {
    *
    * @param sinceMs leaves out earlier payments, and does not compare earlier bookings with them;
    *     milliseconds since 1970
-   * @param repair whether to void authorizations that no booking will use; nothing else is changed
+   * @param repair whether to void authorizations that no booking will use, and to record the
+   *     reversals that the log lacks; nothing else is changed
    * @param isExpired whether the caller has stopped waiting for the report, which ends the
    *     comparison
    * @return fails with a {@link PaymentsUnavailableException} when the provider does not answer,
@@ -110,6 +117,17 @@ public final class PaymentReconciliation {
   }
 
   private Report compare(boolean repair, long sinceMs, BooleanSupplier isExpired) {
+    if (repair && reversals.isSupported()) {
+      // One that cannot be recorded stays a difference.
+      readUnrecorded(
+          sinceMs,
+          isExpired,
+          reversal ->
+              await(
+                  reversals
+                      .record(reversal.paymentId())
+                      .exceptionally(failure -> Optional.empty())));
+    }
     var first = readAndCompare(sinceMs, isExpired);
     var report =
         first.differences().isEmpty()
@@ -157,6 +175,7 @@ public final class PaymentReconciliation {
     try (var file = ReconciliationSpillFile.create(directory)) {
       var comparison = new Comparison(file);
       readPayments(sinceMs, isExpired, comparison::addPayment);
+      readUnrecorded(sinceMs, isExpired, comparison::addUnrecorded);
       var pending =
           await(sagas.list(MAX_SAGAS)).stream()
               .map(PendingSagaReader.PendingSaga::bookingId)
@@ -191,6 +210,30 @@ public final class PaymentReconciliation {
     }
   }
 
+  /** Reads the refunds and disputes that the log lacks, also those of earlier payments. */
+  private void readUnrecorded(
+      long sinceMs, BooleanSupplier isExpired, Consumer<Reversal> consumer) {
+    for (var kind : Reversal.Kind.values()) {
+      var next = "";
+      do {
+        requireWaiting(isExpired);
+        var page = comparePage(kind, sinceMs, next);
+        page.unrecorded().forEach(consumer);
+        next = page.next();
+      } while (!next.isEmpty());
+    }
+  }
+
+  private ReversalRecorder.ComparedPage comparePage(Reversal.Kind kind, long sinceMs, String next) {
+    try {
+      return await(reversals.compare(kind, sinceMs, next));
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof ReversalRecorder.UnrecordedException cause
+          ? new PaymentsUnavailableException(String.valueOf(cause.getMessage()))
+          : e;
+    }
+  }
+
   private static void requireWaiting(BooleanSupplier isExpired) {
     if (isExpired.getAsBoolean()) {
       throw new CancellationException("the caller is no longer waiting for the report");
@@ -204,6 +247,9 @@ public final class PaymentReconciliation {
 
     /** Bookings with a recent authorization: their sagas may still run, on any node. */
     private final Set<String> runningSagas = new HashSet<>();
+
+    /** Bookings with a listed reversal that the log lacks. It explains why their sums differ. */
+    private final Set<String> unrecorded = new HashSet<>();
 
     private int paymentCount;
     private int bookingCount;
@@ -221,6 +267,26 @@ public final class PaymentReconciliation {
       if (payment.state() == PaymentState.AUTHORIZED && orphans.isRecent(payment)) {
         runningSagas.add(payment.bookingId());
       }
+    }
+
+    void addUnrecorded(Reversal reversal) {
+      if (differences.size() < MAX_DIFFERENCES) {
+        unrecorded.add(reversal.bookingName());
+      }
+      var description =
+          "%s at the provider, but not in the log: %d, %s; record it with --repair"
+              .formatted(
+                  reversal.state().name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                  reversal.amountMinor(),
+                  reversal.id());
+      addDifferences(
+          List.of(new Difference(Promise.MONEY_ADDS_UP, reversal.bookingName(), description)));
+    }
+
+    private boolean isExplained(Difference difference) {
+      return unrecorded.contains(difference.name())
+          && (difference.promise() == Promise.MONEY_ADDS_UP
+              || difference.promise() == Promise.CONFIRMED_MEANS_PAID);
     }
 
     /** Reads the bookings, which are sorted by event, and compares each event's with its seats. */
@@ -285,6 +351,7 @@ public final class PaymentReconciliation {
               part ->
                   new AuditInput(part.payments(), pendingSagas, part.bookings(), Set.of(), sinceMs))
           .map(BookingInvariantChecker::checkRequests)
+          .map(found -> found.stream().filter(each -> !isExplained(each)).toList())
           .forEach(this::addDifferences);
       return new Report(
           paymentCount,

@@ -40,6 +40,8 @@ public record ErrorExplanation(
           Map.entry("PAYMENT_STATE", "Check the payment's state: usher payments"),
           Map.entry("TICKET_ALREADY_REDEEMED", "Send the visitor to the box office"),
           Map.entry("TICKET_CANCELLED", "Send the visitor to the box office"),
+          Map.entry("TICKET_REFUNDED", "Send the visitor to the box office"),
+          Map.entry("TICKET_DISPUTED", "Send the visitor to the box office"),
           Map.entry("TICKET_UNPAID", "Try again once the booking is confirmed"),
           Map.entry("TICKET_FORGED", "Send the visitor to the box office"),
           Map.entry("TICKET_OF_OTHER_EVENT", "Send the visitor to the entrance of that event"),

@@ -39,7 +39,8 @@ public final class ClusterLayoutWriter {
   private static final String WEBHOOK_EVENTS =
       """
       ["payment_intent.amount_capturable_updated", "payment_intent.payment_failed", \
-      "payment_intent.canceled", "refund.failed"]\
+      "payment_intent.canceled", "refund.created", "refund.updated", "refund.failed", \
+      "charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed"]\
       """;
 
   private static final String WEBHOOK_SECRET = "data/secrets/webhook-secret";

@@ -14,11 +14,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Controls a payment sandbox: injects faults (docs/payments.md, Faults) and reads its ledger.
- * Thread-safe.
+ * Controls a payment sandbox: injects faults (docs/payments.md, Faults), refunds and disputes, and
+ * reads its ledger. Thread-safe.
  */
 public final class SandboxClient implements AutoCloseable {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
@@ -72,6 +73,42 @@ public final class SandboxClient implements AutoCloseable {
             .map(option -> "&" + option.getKey() + "=" + encode(option.getValue()))
             .collect(Collectors.joining("", "name=" + encode(name), ""));
     return send(request("/usher/faults").POST(BodyPublishers.ofString(form)));
+  }
+
+  /**
+   * Refunds a payment as staff do in the provider's dashboard.
+   *
+   * @param amount in Stripe's units; empty for all that is left
+   */
+  public HttpResponse<String> refund(String paymentId, Optional<Long> amount)
+      throws IOException, InterruptedException {
+    return post("/v1/refunds", paymentId, amount.map(units -> "&amount=" + units).orElse(""));
+  }
+
+  /**
+   * Ends a payment's newest refund.
+   *
+   * @param status {@code succeeded} or {@code failed}
+   */
+  public HttpResponse<String> finishRefund(String paymentId, String status)
+      throws IOException, InterruptedException {
+    return post("/usher/refunds", paymentId, "&status=" + encode(status));
+  }
+
+  /**
+   * Opens or decides a payment's dispute.
+   *
+   * @param status {@code open}, {@code won} or {@code lost}
+   */
+  public HttpResponse<String> dispute(String paymentId, String status)
+      throws IOException, InterruptedException {
+    return post("/usher/disputes", paymentId, "&status=" + encode(status));
+  }
+
+  private HttpResponse<String> post(String path, String paymentId, String more)
+      throws IOException, InterruptedException {
+    return send(
+        request(path).POST(BodyPublishers.ofString("payment_intent=" + encode(paymentId) + more)));
   }
 
   private static String encode(String text) {

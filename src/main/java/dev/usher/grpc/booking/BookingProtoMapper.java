@@ -11,12 +11,15 @@ import dev.usher.api.booking.v1.Ticket;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketRedemption;
 import java.util.HashMap;
 import java.util.List;
@@ -215,10 +218,37 @@ final class BookingProtoMapper {
     if (state == Booking.State.STATE_CONFIRMED) {
       message.addAllTickets(tickets(record));
     }
-    if (state == Booking.State.STATE_CANCELLED && record.getStaffActionsCount() > 0) {
-      message.setCancelReason(record.getStaffActions(0).getReason());
+    if (state == Booking.State.STATE_CANCELLED) {
+      record.getStaffActionsList().stream()
+          .filter(action -> !action.getWriteOff())
+          .findFirst()
+          .ifPresent(action -> message.setCancelReason(action.getReason()));
     }
-    return message.build();
+    return withReversals(message, record).build();
+  }
+
+  private static Booking.Builder withReversals(Booking.Builder message, BookingRecord record) {
+    long due = BookingMoney.due(record);
+    if (due > 0) {
+      message.setRefundPending(MoneyCodec.toProto(due, record.getCurrency()));
+    }
+    if (BookingMoney.has(record, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
+      message.setDispute(Booking.Dispute.DISPUTE_OPEN);
+    } else if (BookingMoney.has(record, ReversalRecord.State.STATE_DISPUTE_LOST)) {
+      message.setDispute(Booking.Dispute.DISPUTE_LOST);
+    } else if (BookingMoney.has(record, ReversalRecord.State.STATE_DISPUTE_WON)) {
+      message.setDispute(Booking.Dispute.DISPUTE_WON);
+    }
+    if (message.getState() == Booking.State.STATE_CONFIRMED) {
+      BookingMoney.ticketBlock(record)
+          .map(
+              reason ->
+                  reason == SeatRefusalReason.TICKET_DISPUTED
+                      ? Booking.TicketBlock.TICKET_BLOCK_DISPUTED
+                      : Booking.TicketBlock.TICKET_BLOCK_REFUNDED)
+          .ifPresent(message::setTicketBlock);
+    }
+    return message.setRefundFailed(BookingMoney.hasFailedRefund(record));
   }
 
   private static List<Ticket> tickets(BookingRecord record) {

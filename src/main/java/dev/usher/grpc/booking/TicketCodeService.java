@@ -104,6 +104,9 @@ public final class TicketCodeService {
   }
 
   private static Booking sign(Booking booking, TicketSigner signer) {
+    if (booking.getTicketBlock() != Booking.TicketBlock.TICKET_BLOCK_UNSPECIFIED) {
+      return booking;
+    }
     var signed = booking.toBuilder();
     for (var ticket : signed.getTicketsBuilderList()) {
       var ids =

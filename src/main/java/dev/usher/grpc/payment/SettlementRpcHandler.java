@@ -3,6 +3,7 @@ package dev.usher.grpc.payment;
 import com.google.protobuf.Empty;
 import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.PendingSettlement;
+import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -11,16 +12,24 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.proto.WriteOffSettlement;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
-/** Lists pending settlements of bookings, and writes off those that cannot be completed. */
+/**
+ * Lists pending settlements and open reversals of bookings, and writes off those that cannot be
+ * completed.
+ */
 public final class SettlementRpcHandler {
   private static final int MAX_PER_GROUP = 500;
 
@@ -33,29 +42,58 @@ public final class SettlementRpcHandler {
   CompletionStage<ListPendingSettlementsResponse> list(CallContext call) {
     return seats
         .readAll(
-            view -> view.pendingSettlements(MAX_PER_GROUP),
+            view ->
+                Stream.concat(
+                        view.pendingSettlements(MAX_PER_GROUP).stream(),
+                        view.withOpenReversals(MAX_PER_GROUP).stream())
+                    .distinct()
+                    .toList(),
             Comparator.comparingLong(BookingRecord::getCreateTimeMillis),
             call.timeout())
         .thenApply(
             bookings ->
                 ListPendingSettlementsResponse.newBuilder()
                     .addAllSettlements(
-                        bookings.stream().map(SettlementRpcHandler::toMessage).toList())
+                        bookings.stream().flatMap(booking -> toMessages(booking).stream()).toList())
                     .build());
   }
 
-  private static PendingSettlement toMessage(BookingRecord booking) {
-    boolean refund = booking.getRefundPending();
-    long minor =
-        refund ? booking.getCapturedMinor() - booking.getRefundedMinor() : booking.getTotalMinor();
+  private static List<PendingSettlement> toMessages(BookingRecord booking) {
+    var found = new ArrayList<PendingSettlement>();
+    if (booking.getCapturePending()) {
+      found.add(message(booking, Kind.KIND_CAPTURE, booking.getTotalMinor()));
+    } else if (booking.getRefundPending() || BookingMoney.hasFailedRefund(booking)) {
+      found.add(message(booking, Kind.KIND_REFUND, BookingMoney.owed(booking)));
+    } else if (booking.getVoidPending()) {
+      found.add(message(booking, Kind.KIND_VOID, booking.getTotalMinor()));
+    }
+    for (var reversal : BookingMoney.open(booking)) {
+      var kind = kind(reversal.getState());
+      if (kind != Kind.KIND_UNSPECIFIED) {
+        found.add(message(booking, kind, reversal.getAmountMinor()));
+      }
+    }
+    return found;
+  }
+
+  /** A failed refund is listed as the refund that is owed. */
+  private static Kind kind(ReversalRecord.State state) {
+    return switch (state) {
+      case STATE_REFUND_PENDING -> Kind.KIND_REFUND_PENDING_AT_PROVIDER;
+      case STATE_REFUND_SUCCEEDED -> Kind.KIND_REFUNDED_AT_PROVIDER;
+      case STATE_DISPUTE_OPEN -> Kind.KIND_DISPUTE_OPEN;
+      case STATE_DISPUTE_LOST -> Kind.KIND_DISPUTE_LOST;
+      case STATE_REFUND_FAILED, STATE_DISPUTE_WON, STATE_UNSPECIFIED, UNRECOGNIZED ->
+          Kind.KIND_UNSPECIFIED;
+    };
+  }
+
+  private static PendingSettlement message(BookingRecord booking, Kind kind, long minor) {
     return PendingSettlement.newBuilder()
         .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
-        .setKind(
-            booking.getCapturePending()
-                ? PendingSettlement.Kind.KIND_CAPTURE
-                : refund ? PendingSettlement.Kind.KIND_REFUND : PendingSettlement.Kind.KIND_VOID)
+        .setKind(kind)
         .setAmount(MoneyCodec.toProto(minor, booking.getCurrency()))
-        .setRefundFailed(booking.getRefundFailed())
+        .setRefundFailed(kind == Kind.KIND_REFUND && BookingMoney.hasFailedRefund(booking))
         .setPayment(ResourceNames.payment(booking.getPaymentId()))
         .build();
   }

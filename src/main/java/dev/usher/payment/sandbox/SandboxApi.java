@@ -15,6 +15,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
@@ -230,7 +231,8 @@ final class SandboxApi {
 
   private Response routeStripe(Request request, FormParams params) {
     request.version().ifPresent(StripeRules::requireVersion);
-    var change = request.isPost() ? change(request, params) : null;
+    var written = new CompletableFuture<Void>();
+    var change = request.isPost() ? change(request, params, written) : null;
     boolean isKnown =
         List.of(INTENTS, METHODS, CUSTOMERS, REFUNDS, DISPUTES).stream()
             .anyMatch(request.path()::startsWith);
@@ -240,7 +242,9 @@ final class SandboxApi {
     StripeRules.requireKnownParameters(request.method() + " " + request.pattern(), params);
     StripeJsonWriter.requireExpandable(params, request.isGet() && request.id().isEmpty());
     if (change != null) {
-      return write(request, params, change);
+      var response = write(request, params, change);
+      written.complete(null);
+      return response;
     }
     if (request.pattern().equals(METHODS + "/ID")
         && TestCards.number("pm_card_", request.id()).isPresent()) {
@@ -262,7 +266,7 @@ final class SandboxApi {
             && request.path().equals(METHODS));
   }
 
-  private Change change(Request request, FormParams params) {
+  private Change change(Request request, FormParams params, CompletableFuture<Void> written) {
     var id = request.id();
     return switch (request.pattern()) {
       case METHODS -> (state, now) -> commands.createMethod(state, params, now);
@@ -275,7 +279,7 @@ final class SandboxApi {
       case INTENTS + "/ID/capture" ->
           withDispute((state, now) -> commands.capture(state, id, params));
       case INTENTS + "/ID/cancel" -> (state, now) -> commands.cancel(state, id);
-      case REFUNDS -> (state, now) -> refund(state, params, now);
+      case REFUNDS -> (state, now) -> refund(state, params, now, written);
       case DISPUTES + "/ID" -> (state, now) -> reversals.submitEvidence(state, id, params);
       case DISPUTES + "/ID/close" -> (state, now) -> reversals.close(state, id);
       default -> throw unknownUrl(request);
@@ -287,7 +291,8 @@ final class SandboxApi {
   }
 
   /** Also schedules what a fault or the test card does to the refund later. */
-  private Decision refund(LedgerState state, FormParams params, long nowMs) {
+  private Decision refund(
+      LedgerState state, FormParams params, long nowMs, CompletableFuture<Void> written) {
     var pendingFor = faults.consume(SandboxFault.REFUND_PENDING);
     var decision = reversals.refund(state, params, pendingFor.isPresent(), nowMs);
     if (decision.error() == null
@@ -298,21 +303,12 @@ final class SandboxApi {
               || RefundsAndDisputes.wasPaidWith(state, refund.intentId(), CardOutcome.REFUND_FAILS);
       Change finish = (later, now) -> reversals.finishRefund(later, refund.id(), fails);
       if (fails || refund.pending()) {
-        // On another thread, which waits until the ledger has applied this decision.
-        faults.after(
-            pendingFor.or(() -> failsAfter).orElse(TEST_CARD_DELAY),
-            () -> Thread.startVirtualThread(() -> writeUnlessClosed(finish)));
+        var delay = pendingFor.or(() -> failsAfter).orElse(TEST_CARD_DELAY);
+        var unused =
+            written.thenRun(() -> faults.after(delay, () -> ledger.write(withEvents(finish))));
       }
     }
     return decision;
-  }
-
-  private void writeUnlessClosed(Change change) {
-    try {
-      ledger.write(withEvents(change));
-    } catch (ApiException closed) {
-      // The refund keeps its status until POST /usher/refunds changes it.
-    }
   }
 
   private Response write(Request request, FormParams params, Change change) {

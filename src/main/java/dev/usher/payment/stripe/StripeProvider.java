@@ -3,6 +3,7 @@ package dev.usher.payment.stripe;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.RequestBudget;
+import dev.usher.payment.Reversal;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
@@ -318,8 +318,8 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs) {
-    return queries.failedRefunds(createdAfterMs);
+  public CompletionStage<Lookup<Reversal.Listing>> reversals(Reversal.Query query) {
+    return StripeReversals.list(http, queries.reader().clusterName(), query);
   }
 
   @Override

@@ -12,13 +12,11 @@ import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -115,39 +113,6 @@ final class StripeQueries {
   CompletionStage<Lookup<OptionalLong>> findRefundAmount(String paymentId, int sequence) {
     var params = Map.of("payment_intent", paymentId, "limit", Integer.toString(MAX_PAGE_SIZE));
     return query(REFUNDS, params, refunds -> amountOf(refunds, Integer.toString(sequence)));
-  }
-
-  /** Reads the refunds page by page: there is no search for failed ones. */
-  CompletionStage<Lookup<Set<String>>> failedRefunds(long createdAfterMs) {
-    return failedRefunds(createdAfterMs / 1000, new LinkedHashSet<>(), "");
-  }
-
-  private CompletionStage<Lookup<Set<String>>> failedRefunds(
-      long createdAfterSeconds, Set<String> before, String startingAfter) {
-    var params = new LinkedHashMap<String, String>();
-    params.put("limit", Integer.toString(MAX_PAGE_SIZE));
-    params.put("created[gte]", Long.toString(createdAfterSeconds));
-    if (!startingAfter.isEmpty()) {
-      params.put("starting_after", startingAfter);
-    }
-    return query(REFUNDS, params, Function.<JsonNode>identity())
-        .thenCompose(
-            page ->
-                switch (page) {
-                  case LookupFailed<JsonNode>(var message) ->
-                      CompletableFuture.completedFuture(new LookupFailed<>(message));
-                  case Found<JsonNode>(var body) -> {
-                    for (var refund : body.path("data")) {
-                      if (isFailed(refund)) {
-                        before.add(refund.path("payment_intent").asText());
-                      }
-                    }
-                    yield body.path("has_more").asBoolean()
-                        ? failedRefunds(
-                            createdAfterSeconds, before, PaymentIntentReader.lastId(body))
-                        : CompletableFuture.completedFuture(new Found<>(before));
-                  }
-                });
   }
 
   private static boolean isFailed(JsonNode refund) {

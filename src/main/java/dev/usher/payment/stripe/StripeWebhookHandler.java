@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -23,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives Stripe's webhook events. An event only says which booking's payment to query; its
- * content is not used. Duplicates of the last {@value #MAX_REMEMBERED_EVENTS} events are ignored.
+ * Receives Stripe's webhook events. An event only says which payment to query; its content is not
+ * used. Duplicates of the last {@value #MAX_REMEMBERED_EVENTS} events are ignored.
  */
 public final class StripeWebhookHandler implements PaymentWebhookHandler {
   static final int MAX_REMEMBERED_EVENTS = 10_000;
@@ -32,8 +33,9 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
   private static final Logger LOG = LoggerFactory.getLogger(StripeWebhookHandler.class);
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
-  /** The type of the only event that matters without a waiting saga. */
-  private static final String REFUND_FAILED = "\"refund.failed\"";
+  /** The types of the events that matter without a waiting saga. */
+  private static final Pattern REVERSAL =
+      Pattern.compile("\"type\"\\s*:\\s*\"(refund\\.|charge\\.refund|charge\\.dispute\\.)");
 
   /** Anyone can send invalid events; they must not fill the disk with log lines. */
   private static final Duration REFUSAL_LOG_INTERVAL = Duration.ofMinutes(1);
@@ -73,27 +75,33 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
       logRefusal(status);
       return false;
     }
-    if (new String(body, StandardCharsets.UTF_8).contains(REFUND_FAILED)) {
-      read(body, bookingId -> listener.refundFailed());
+    if (REVERSAL.matcher(new String(body, StandardCharsets.UTF_8)).find()) {
+      read(body, StripeWebhookHandler::paymentId, listener::paymentReversed);
     } else {
       listener
           .isWaiting()
           .thenAccept(
               waiting -> {
                 if (waiting) {
-                  read(body, listener::paymentChanged);
+                  read(body, StripeWebhookHandler::bookingId, listener::paymentChanged);
                 }
               });
     }
     return true;
   }
 
-  private void read(byte[] body, Consumer<String> notify) {
+  private void read(byte[] body, Function<JsonNode, String> subject, Consumer<String> notify) {
     var event = parse(body);
-    var bookingId = bookingId(event);
-    if (!bookingId.isEmpty() && isNew(event.path("id").asText())) {
-      notify.accept(bookingId);
+    var id = subject.apply(event);
+    if (!id.isEmpty() && isNew(event.path("id").asText())) {
+      notify.accept(id);
     }
+  }
+
+  /** Of a charge, a refund or a dispute; empty if it has none. */
+  private static String paymentId(JsonNode event) {
+    var id = event.path("data").path("object").path("payment_intent").asText("");
+    return StripeQueries.isId(id) ? id : "";
   }
 
   /** Logs the first refusal immediately, then one line per interval with the number of refusals. */

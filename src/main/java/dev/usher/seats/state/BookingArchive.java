@@ -131,6 +131,12 @@ final class BookingArchive {
     count += block.getBookingsCount();
   }
 
+  Stream<BookingRecord> withReversals(ArchivedBookings block) {
+    return block.getBookingsList().stream()
+        .filter(booking -> booking.getReversalsCount() > 0)
+        .map(booking -> Codec.decode(events.get(block.getEventId()), booking).booking());
+  }
+
   /** Similar event ids are far apart, and the seats of one event share few pages of the index. */
   private static int seatHash(String eventId, int position) {
     return eventId.hashCode() * HASH_SPREAD + position;
@@ -332,6 +338,7 @@ final class BookingArchive {
               .setRefundFailed(booking.getRefundFailed())
               .setWrittenOffMinor(booking.getWrittenOffMinor())
               .addAllStaffActions(booking.getStaffActionsList())
+              .addAllReversals(booking.getReversalsList())
               .setSoldRevision(sold.soldRevision())
               .setRevision(booking.getRevision());
       switch (booking.getState()) {
@@ -389,6 +396,7 @@ final class BookingArchive {
               .setWrittenOffMinor(archived.getWrittenOffMinor())
               .addAllStaffActions(archived.getStaffActionsList())
               .setCreateTimeMillis(archived.getCreateTimeMillis())
+              .addAllReversals(archived.getReversalsList())
               .setRevision(archived.getRevision());
       if (!archived.getHoldId().isEmpty()) {
         booking.setHoldId(decodeId(archived.getHoldId()));

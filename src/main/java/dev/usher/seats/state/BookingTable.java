@@ -5,6 +5,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.SeatLimits;
@@ -138,6 +139,8 @@ final class BookingTable {
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   private final TreeSet<Pending> pendingSettlements =
       new TreeSet<>(Comparator.comparingLong(Pending::sinceRevision).thenComparing(Pending::key));
+  // Includes archived bookings.
+  private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BY_EVENT);
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
 
   BookingTable(EventTable events, ScratchFile.Factory files) {
@@ -269,6 +272,22 @@ final class BookingTable {
         .toList();
   }
 
+  List<BookingRecord> withOpenReversals(int limit) {
+    return openReversals.stream().limit(limit).map(this::get).toList();
+  }
+
+  /** Takes each state of a booking in turn; the last one counts. */
+  void indexReversals(BookingRecord booking) {
+    if (booking.getReversalsCount() == 0) {
+      return;
+    }
+    if (isSold(booking) && !BookingMoney.open(booking).isEmpty()) {
+      openReversals.add(sharedKeyOf(booking));
+    } else {
+      openReversals.remove(keyOf(booking));
+    }
+  }
+
   Map<SettlementKind, SettlementBacklog> settlementBacklog() {
     Map<SettlementKind, SettlementBacklog> all = new EnumMap<>(SettlementKind.class);
     for (var pending : pendingSettlements) {
@@ -379,6 +398,7 @@ final class BookingTable {
             open,
             before != null && before.isInArchive());
     putRow(row);
+    indexReversals(booking);
     if (openBefore.purgeMs() != NEVER) {
       purgeQueue.remove(openBefore.purgeMs(), key);
     }
@@ -562,6 +582,7 @@ final class BookingTable {
             state.getPendingSinceRevision(),
             state.getPendingSinceMillis());
     putRow(Row.of(key, state.getBooking(), state.getSoldRevision(), open, isInArchive));
+    indexReversals(state.getBooking());
     if (purgeMs != NEVER) {
       purgeQueue.add(purgeMs, key);
     }
@@ -590,6 +611,7 @@ final class BookingTable {
     byUser.clear();
     soldById.clear();
     pendingSettlements.clear();
+    openReversals.clear();
     purgeQueue.clear();
   }
 

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -41,10 +42,16 @@ import java.util.stream.IntStream;
 final class BookingTransitions {
   private final EventTable events;
   private final BookingTable bookings;
+  private final ReversalHandler reversals;
 
   BookingTransitions(EventTable events, BookingTable bookings) {
     this.events = events;
     this.bookings = bookings;
+    this.reversals = new ReversalHandler(bookings);
+  }
+
+  ReversalHandler reversals() {
+    return reversals;
   }
 
   SeatResult recordCapture(long index, long timeMs, RecordCapture command) {
@@ -148,22 +155,9 @@ final class BookingTransitions {
   private SeatResult recordRefund(
       long index, long timeMs, BookingRecord booking, long refundedMinor) {
     if (refundedMinor > booking.getCapturedMinor()) {
-      return SeatResults.refused(
-          SeatResults.refusal(
-              SeatRefusalReason.REFUND_EXCEEDS_CAPTURE,
-              "Refunded "
-                  + refundedMinor
-                  + " minor units for "
-                  + nameOf(booking)
-                  + ", but only "
-                  + booking.getCapturedMinor()
-                  + " were captured.",
-              "refunded",
-              Long.toString(refundedMinor),
-              "captured",
-              Long.toString(booking.getCapturedMinor())));
+      return SeatResults.refused(refundExceedsCapture(booking, refundedMinor));
     }
-    if (refundedMinor <= booking.getRefundedMinor()) {
+    if (refundedMinor <= booking.getRefundedMinor() || booking.getReversalsCount() > 0) {
       return SeatResults.done(booking);
     }
     if (!booking.getRefundPending()) {
@@ -180,12 +174,29 @@ final class BookingTransitions {
             .setRefundPending(refundedMinor < booking.getCapturedMinor()));
   }
 
+  static Refusal refundExceedsCapture(BookingRecord booking, long refundedMinor) {
+    return SeatResults.refusal(
+        SeatRefusalReason.REFUND_EXCEEDS_CAPTURE,
+        "Refunded "
+            + refundedMinor
+            + " minor units for "
+            + nameOf(booking)
+            + ", but only "
+            + booking.getCapturedMinor()
+            + " were captured.",
+        "refunded",
+        Long.toString(refundedMinor),
+        "captured",
+        Long.toString(booking.getCapturedMinor()));
+  }
+
   /** The bank has returned a refund: it is pending again, and the provider cannot make it. */
   SeatResult recordFailedRefund(long index, long timeMs, RecordFailedRefund command) {
     return change(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking ->
             command.getRefundedMinor() < 0
+                    || booking.getReversalsCount() > 0
                     || command.getRefundedMinor() >= booking.getRefundedMinor()
                 ? SeatResults.done(booking)
                 : put(
@@ -202,6 +213,12 @@ final class BookingTransitions {
     return change(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
+          if (booking.getReversalsCount() > 0) {
+            var reviewed = reversals.writeOff(index, timeMs, booking, command.getStaff());
+            if (reviewed.isPresent()) {
+              return reviewed.get();
+            }
+          }
           if (!booking.getVoidPending() && !booking.getRefundPending()) {
             return isRepeated(booking, command.getStaff())
                 ? SeatResults.done(booking)
@@ -210,7 +227,10 @@ final class BookingTransitions {
                     nameOf(booking),
                     nameOf(booking)
                         + " has no pending void or refund. A booking that is not cancelled has to"
-                        + " be cancelled first.");
+                        + " be cancelled first."
+                        + (BookingMoney.open(booking).isEmpty()
+                            ? ""
+                            : " Its refund or dispute at the provider is not decided yet."));
           }
           var writtenOff =
               booking.toBuilder()
@@ -288,7 +308,7 @@ final class BookingTransitions {
             .setState(State.STATE_CANCELLED)
             .setCapturePending(false)
             .setVoidPending(booking.getCapturePending())
-            .setRefundPending(booking.getCapturedMinor() > booking.getRefundedMinor());
+            .setRefundPending(BookingMoney.refundable(booking) > 0);
     if (command.hasStaff()) {
       cancelled.addStaffActions(command.getStaff().toBuilder().setTimeMillis(timeMs));
     }
@@ -388,6 +408,15 @@ final class BookingTransitions {
               SeatResults.ticketRedeemed(
                   SeatResourceName.ticket(BookingTable.keyOf(booking), command.getSeatId()),
                   earlier.get()));
+    }
+    var block = BookingMoney.ticketBlock(booking);
+    if (block.isPresent()) {
+      var ticket = SeatResourceName.ticket(BookingTable.keyOf(booking), command.getSeatId());
+      var cause =
+          block.get() == SeatRefusalReason.TICKET_DISPUTED
+              ? "the buyer has disputed its payment."
+              : "its payment was refunded.";
+      return SeatResults.refused(block.get(), ticket, ticket + " is not valid: " + cause);
     }
     var redemption =
         TicketRedemption.newBuilder()

@@ -177,6 +177,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case RECORD_REFUND -> transitions.recordRefund(index, timeMs, command.getRecordRefund());
       case RECORD_FAILED_REFUND ->
           transitions.recordFailedRefund(index, timeMs, command.getRecordFailedRefund());
+      case RECORD_REVERSALS ->
+          transitions.reversals().record(index, timeMs, command.getRecordReversals());
       case WRITE_OFF_SETTLEMENT ->
           transitions.writeOff(index, timeMs, command.getWriteOffSettlement());
       case CANCEL_BOOKING ->
@@ -277,6 +279,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   private void restoreBlock(Bytes piece, ArchivedBookings block) {
     bookings.archive().addPiece(piece, block);
+    bookings.archive().withReversals(block).forEach(bookings::indexReversals);
     if (isOldSnapshot) {
       block.getBookingsList().stream()
           .filter(booking -> !booking.getCancelled() && !booking.getReleased())
@@ -450,6 +453,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
       return bookings.pendingSettlements(except, limit);
+    }
+
+    @Override
+    public List<BookingRecord> withOpenReversals(int limit) {
+      return bookings.withOpenReversals(limit);
     }
 
     @Override

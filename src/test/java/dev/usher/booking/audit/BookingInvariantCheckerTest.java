@@ -150,7 +150,11 @@ class BookingInvariantCheckerTest {
             new Difference(
                 Promise.REDEEMED_MEANS_KEPT,
                 "events/show/bookings/b1",
-                "redeemed, but 2500 were refunded"));
+                "redeemed, but 2500 were refunded"),
+            new Difference(
+                Promise.CONFIRMED_MEANS_PAID,
+                "events/show/bookings/b1",
+                "recorded as refunded 0, at the provider 2500"));
   }
 
   @Test

@@ -174,7 +174,8 @@ public class PaymentRecoveryTest {
     node.book(order("ann", "r1", "a-1"));
     node.cancel("ann", "r1");
     fixture.fakeProvider.returnRefunds();
-    var search = new FailedRefundRecovery(fixture.backend, System::currentTimeMillis);
+    var search = new ReversalRecovery(fixture.backend, System::currentTimeMillis);
+    BookingFixture.await(search.sweepIfDue());
 
     var found = BookingFixture.await(search.find(Set.of()));
     found.forEach(payment -> assertThat(BookingFixture.await(search.complete(payment))).isTrue());

@@ -176,6 +176,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public List<BookingRecord> withOpenReversals(int limit) {
+      return now.withOpenReversals(limit);
+    }
+
+    @Override
     public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
       return empty ? Map.of() : now.settlementBacklog();
     }

@@ -4,17 +4,16 @@ import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.payment.PaymentProvider.Authorized;
-import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.Settled;
+import dev.usher.payment.Reversal;
 import dev.usher.payment.stripe.StripeProvider;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -152,9 +151,19 @@ class FaultInjectorTest {
     assertThat(fixture.get("/v1/refunds?payment_intent=" + id).body())
         .contains("\"status\":\"failed\"");
     long createdMs = fixture.payment(id).createTimeMs();
-    assertThat(await(fixture.provider.failedRefunds(createdMs))).isEqualTo(new Found<>(Set.of(id)));
-    assertThat(await(fixture.provider.failedRefunds(createdMs + 3_600_000)))
-        .isEqualTo(new Found<>(Set.of()));
+    assertThat(
+            SandboxFixture.found(
+                    fixture.provider.reversals(
+                        new Reversal.Query(Reversal.Kind.REFUND, "", createdMs, "")))
+                .reversals())
+        .extracting(Reversal::state)
+        .containsExactly(Reversal.State.REFUND_FAILED);
+    assertThat(
+            SandboxFixture.found(
+                    fixture.provider.reversals(
+                        new Reversal.Query(Reversal.Kind.REFUND, "", createdMs + 3_600_000, "")))
+                .reversals())
+        .isEmpty();
   }
 
   @Test

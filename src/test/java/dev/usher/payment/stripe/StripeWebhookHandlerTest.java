@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Events that were signed by Stripe's Java client. */
@@ -105,16 +107,18 @@ class StripeWebhookHandlerTest {
             "webhook=refused signature=MALFORMED events=100");
   }
 
-  @Test
-  void aRefundThatTheBankReturnedIsReportedOnceWhoeverWaits() throws Exception {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"refund.failed", "refund.created", "charge.refunded", "charge.dispute.closed"})
+  void aRefundOrDisputeNamesItsPaymentOnceWhoeverWaits(String type) throws Exception {
     var listener =
         new PaymentWebhookHandler.PaymentListener() {
           @Override
           public void paymentChanged(String bookingId) {}
 
           @Override
-          public void refundFailed() {
-            news.add("refund failed");
+          public void paymentReversed(String paymentId) {
+            news.add(paymentId);
           }
 
           @Override
@@ -125,14 +129,14 @@ class StripeWebhookHandlerTest {
     var handler = new StripeWebhookHandler(SECRET, clock, listener);
     var body =
         """
-        {"id":"evt_5","type": "refund.failed","data":{"object":{"object":"refund",
-         "status":"failed","metadata":{"booking_id":"b1"}}}}
-        """;
+        {"id":"evt_5","type": "%s","data":{"object":{"payment_intent":"pi_1","metadata":{}}}}
+        """
+            .formatted(type);
 
     handler.receive(signed(body), body.getBytes(StandardCharsets.UTF_8));
     handler.receive(signed(body), body.getBytes(StandardCharsets.UTF_8));
 
-    assertThat(news).containsExactly("refund failed");
+    assertThat(news).containsExactly("pi_1");
   }
 
   @Test
@@ -142,18 +146,6 @@ class StripeWebhookHandlerTest {
     assertThat(receive(signed(event("evt_2")), event("evt_2"))).isTrue();
 
     assertThat(news).hasSize(2);
-  }
-
-  @Test
-  void anEventOfARefundNotifiesTheListener() throws Exception {
-    var body =
-        """
-        {"id":"evt_3","type":"charge.refunded","data":{"object":{"object":"charge",
-         "id":"ch_1","payment_intent":"pi_1","metadata":{"booking_id":"b1"}}}}
-        """;
-    receive(signed(body), body);
-
-    assertThat(news).containsExactly("b1");
   }
 
   @Test

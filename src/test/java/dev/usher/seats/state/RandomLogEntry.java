@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +33,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     ATTEMPT_HOLD,
     REFUSE,
     CANCEL_UNFINISHED,
+    REVERSED,
+    WRITTEN_OFF,
     FENCE,
     RELEASE,
     REDEEM
@@ -100,6 +103,18 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   SeatGroupStateFixture.commit(bookingId, userId, money, seats),
                   "PAYMENT_DECLINED");
           case CANCEL_UNFINISHED -> SeatGroupStateFixture.cancelUnfinished(bookingId, userId);
+          case REVERSED -> {
+            int state = 1 + amount % 6;
+            var id = (state <= 3 ? "re_" : "du_") + hold;
+            var reversal =
+                SeatGroupStateFixture.reversal(
+                    id,
+                    ReversalRecord.State.forNumber(state),
+                    (1 + hold) * SeatGroupStateFixture.STALLS_PRICE / 2);
+            yield SeatGroupStateFixture.reversed(
+                bookingId, reversal.toBuilder().setNumber(user).build());
+          }
+          case WRITTEN_OFF -> SeatGroupStateFixture.writtenOff(bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);

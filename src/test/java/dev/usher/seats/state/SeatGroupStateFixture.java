@@ -19,11 +19,15 @@ import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.RecordAttempt;
+import dev.usher.seats.proto.RecordReversals;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.RefuseBooking;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.WriteOffSettlement;
 import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -390,6 +394,36 @@ public final class SeatGroupStateFixture {
     var command = cancel(bookingId, userId);
     command.getCancelBookingBuilder().setUnfinishedOnly(true);
     return command;
+  }
+
+  static ReversalRecord reversal(String id, ReversalRecord.State state, long amountMinor) {
+    return ReversalRecord.newBuilder()
+        .setId(id)
+        .setState(state)
+        .setAmountMinor(amountMinor)
+        .build();
+  }
+
+  static SeatCommand.Builder reversed(String bookingId, ReversalRecord... reversals) {
+    return SeatCommand.newBuilder()
+        .setRecordReversals(
+            RecordReversals.newBuilder()
+                .setEventId(EVENT)
+                .setBookingId(bookingId)
+                .setPaymentId(voided(bookingId).getRecordVoid().getPaymentId())
+                .addAllReversals(List.of(reversals)));
+  }
+
+  static SeatCommand.Builder writtenOff(String bookingId) {
+    return SeatCommand.newBuilder()
+        .setWriteOffSettlement(
+            WriteOffSettlement.newBuilder()
+                .setEventId(EVENT)
+                .setBookingId(bookingId)
+                .setStaff(
+                    StaffAction.newBuilder()
+                        .setUserId("finance")
+                        .setReason("settled with the buyer")));
   }
 
   static SeatCommand.Builder fence(String bookingId) {

@@ -3,6 +3,8 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
@@ -10,7 +12,9 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -55,6 +59,32 @@ class SeatGroupStateProperties {
       assertThat(group.view().pendingSettlements(1000))
           .containsExactlyInAnyOrderElementsOf(
               bookings(group).stream().filter(BookingTable::hasPendingSettlement).toList());
+    }
+  }
+
+  /** Starts with paid bookings, which random entries seldom make, and archives all but one. */
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void reversalsAddUpAndStayListedThroughArchiveAndRestart(
+      @ForAll("logs") List<RandomLogEntry> log) {
+    var group =
+        new SeatGroupStateFixture(
+                ClusterVersion.NEWEST, ScratchFile.Factory.inTemporaryDirectory(), 1)
+            .with(SeatGroupStateFixture.event(EVENT));
+    IntStream.range(0, 4).forEach(i -> group.confirmed("b" + i, "user-" + i % 3, "a-" + (i + 1)));
+    for (var step : log) {
+      play(group, step);
+      if (step.delay().toSeconds() % 16 == 1) {
+        group.restart();
+      }
+      bookings(group).forEach(SeatGroupStateProperties::assertMoneyAddsUp);
+      assertThat(group.view().withOpenReversals(1000))
+          .isEqualTo(
+              bookings(group).stream()
+                  .filter(
+                      booking ->
+                          booking.getState() != State.STATE_REJECTED
+                              && !BookingMoney.open(booking).isEmpty())
+                  .toList());
     }
   }
 
@@ -223,7 +253,11 @@ class SeatGroupStateProperties {
     assertThat(booking.getCapturePending()).isEqualTo(booking.getState() == State.STATE_COMMITTED);
     boolean kept = booking.getState() == State.STATE_CONFIRMED;
     // G9: captured money is the price of a confirmed booking, was refunded, or is to be refunded.
-    assertThat(booking.getRefundPending()).isEqualTo(!kept && captured > refunded);
+    long pending = BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING);
+    long lost = BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
+    assertThat(refunded + pending).isLessThanOrEqualTo(captured);
+    assertThat(booking.getRefundPending())
+        .isEqualTo(!kept && captured > refunded + pending + lost + booking.getWrittenOffMinor());
     if (booking.getVoidPending()) {
       assertThat(captured).as("a void is pending only when nothing was captured").isZero();
     }
@@ -231,7 +265,8 @@ class SeatGroupStateProperties {
     if (kept) {
       assertThat(captured)
           .isEqualTo(booking.getSeatIdsCount() * SeatGroupStateFixture.STALLS_PRICE);
-      assertThat(refunded).isZero();
+      assertThat(refunded)
+          .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
     }
   }
 }

@@ -3,10 +3,12 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CancelBooking;
 import dev.usher.seats.proto.RedeemTicket;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TicketRedemption;
@@ -96,7 +98,8 @@ class SeatTicketProperties {
         .map(
             booking ->
                 switch (booking.getState()) {
-                  case STATE_CONFIRMED -> "done";
+                  case STATE_CONFIRMED ->
+                      BookingMoney.ticketBlock(booking).map(Enum::name).orElse("done");
                   case STATE_COMMITTED -> "TICKET_UNPAID";
                   case STATE_CANCELLED -> "TICKET_CANCELLED";
                   case STATE_FENCED,
@@ -133,7 +136,9 @@ class SeatTicketProperties {
   private static void assertIsKept(BookingRecord booking) {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
     assertThat(booking.getCapturedMinor()).isEqualTo(booking.getTotalMinor());
-    assertThat(booking.getRefundedMinor()).isZero();
+    assertThat(booking.getRefundedMinor())
+        .as("refunded only at the provider")
+        .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
     assertThat(BookingTable.hasPendingSettlement(booking)).isFalse();
   }
 

@@ -1,0 +1,229 @@
+package dev.usher.booking;
+
+import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.PaymentProvider.Found;
+import dev.usher.payment.PaymentProvider.LookupFailed;
+import dev.usher.payment.Reversal;
+import dev.usher.payment.Reversal.Kind;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.RecordReversals;
+import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.SeatCommand;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads refunds and disputes at the provider, compares them with the log, and records them there.
+ * Idempotent. Stages fail with an {@link UnrecordedException}, or with the replica's exception when
+ * a group has no leader. Safe for any thread.
+ */
+public final class ReversalRecorder {
+  private static final Logger LOG = LoggerFactory.getLogger(ReversalRecorder.class);
+  private static final Pattern BOOKING = Pattern.compile("events/([^/]+)/bookings/([^/]+)");
+
+  /**
+   * A page of the provider's list.
+   *
+   * @param unrecorded the reversals that the log does not have in this state
+   * @param oldestMs when the page's last reversal was created
+   * @param next empty on the last page
+   */
+  public record ComparedPage(List<Reversal> unrecorded, long oldestMs, String next) {}
+
+  /** The provider or the log did not answer; try again. */
+  public static final class UnrecordedException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    UnrecordedException(String reason) {
+      super(reason, null, false, false);
+    }
+  }
+
+  private final PaymentProvider payments;
+  private final SeatGroups seats;
+  private final Duration timeout;
+
+  public ReversalRecorder(BookingDependencies backend) {
+    this.payments = backend.payments();
+    this.seats = backend.seats();
+    this.timeout = backend.timeout();
+  }
+
+  /** False while a seat group has members of a release that cannot record reversals. */
+  public boolean isSupported() {
+    return seats.all().stream().allMatch(group -> group.clusterVersion() >= ClusterVersion.V5);
+  }
+
+  /** Records the reversals of a payment, if it is a booking's. Makes two requests. */
+  public CompletionStage<Optional<BookingRecord>> record(String paymentId) {
+    return readAll(paymentId)
+        .thenCompose(
+            read ->
+                (read.isEmpty() ? noBooking() : bookingOf(read.getFirst()))
+                    .thenCompose(
+                        booking ->
+                            booking.isEmpty()
+                                ? noBooking()
+                                : record(booking.get(), read).thenApply(Optional::of)));
+  }
+
+  /**
+   * Records the reversals of a booking's payment.
+   *
+   * @param withDisputes false saves a request
+   */
+  CompletionStage<BookingRecord> record(BookingRecord booking, boolean withDisputes) {
+    var paymentId = booking.getPaymentId();
+    return (withDisputes ? readAll(paymentId) : read(Kind.REFUND, paymentId))
+        .thenCompose(read -> record(booking, read));
+  }
+
+  private CompletionStage<List<Reversal>> readAll(String paymentId) {
+    return read(Kind.REFUND, paymentId)
+        .thenCombine(
+            read(Kind.DISPUTE, paymentId),
+            (refunds, disputes) -> Stream.concat(refunds.stream(), disputes.stream()).toList());
+  }
+
+  /** Oldest first. */
+  private CompletionStage<List<Reversal>> read(Kind kind, String paymentId) {
+    return list(new Reversal.Query(kind, paymentId, 0, ""))
+        .thenApply(listing -> listing.reversals().reversed());
+  }
+
+  private CompletionStage<Reversal.Listing> list(Reversal.Query query) {
+    return payments
+        .reversals(query)
+        .thenApply(
+            lookup ->
+                switch (lookup) {
+                  case Found<Reversal.Listing>(var listing) -> listing;
+                  case LookupFailed<Reversal.Listing>(var reason) ->
+                      throw new UnrecordedException(reason);
+                });
+  }
+
+  private CompletionStage<BookingRecord> record(BookingRecord booking, List<Reversal> read) {
+    if (read.stream().allMatch(reversal -> isRecorded(booking, reversal))) {
+      return CompletableFuture.completedFuture(booking);
+    }
+    var command =
+        RecordReversals.newBuilder()
+            .setEventId(booking.getEventId())
+            .setBookingId(booking.getBookingId())
+            .setPaymentId(booking.getPaymentId())
+            .addAllReversals(read.stream().map(ReversalRecorder::toRecord).toList());
+    return seats
+        .propose("", SeatCommand.newBuilder().setRecordReversals(command).build(), timeout)
+        .thenApply(
+            outcome -> {
+              if (!(outcome instanceof SeatOutcome.Applied applied)) {
+                throw new UnrecordedException("not recorded: " + outcome);
+              }
+              read.stream()
+                  .filter(each -> !isRecorded(booking, each))
+                  .forEach(ReversalRecorder::log);
+              return applied.done().getBooking();
+            });
+  }
+
+  private static void log(Reversal reversal) {
+    if (reversal.sequence() == 0 || reversal.state() != Reversal.State.REFUND_SUCCEEDED) {
+      LOG.warn(
+          "reversal={} id={} booking={} hint=usher settlement list",
+          reversal.state(),
+          reversal.id(),
+          reversal.bookingName());
+    }
+  }
+
+  /** Compares one page of the provider's list with the log. Makes one request. */
+  public CompletionStage<ComparedPage> compare(Kind kind, long sinceMs, String startingAfter) {
+    return list(new Reversal.Query(kind, "", sinceMs, startingAfter))
+        .thenCompose(
+            listing -> {
+              var all = listing.reversals();
+              var reads =
+                  all.stream().map(each -> unlessRecorded(each).toCompletableFuture()).toList();
+              return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
+                  .thenApply(
+                      done ->
+                          new ComparedPage(
+                              reads.stream().flatMap(each -> each.join().stream()).toList(),
+                              all.isEmpty() ? Long.MAX_VALUE : all.getLast().createTimeMs(),
+                              listing.next()));
+            });
+  }
+
+  private CompletionStage<Optional<Reversal>> unlessRecorded(Reversal reversal) {
+    return bookingOf(reversal)
+        .thenApply(
+            booking ->
+                booking.filter(found -> !isRecorded(found, reversal)).map(found -> reversal));
+  }
+
+  /** Empty unless the log has the payment as captured, or is about to. */
+  private CompletionStage<Optional<BookingRecord>> bookingOf(Reversal reversal) {
+    var ids = BOOKING.matcher(reversal.bookingName());
+    if (!ids.matches()) {
+      return noBooking();
+    }
+    var eventId = ids.group(1);
+    var bookingId = ids.group(2);
+    return seats
+        .groupOf(eventId)
+        .read(view -> view.booking(eventId, bookingId), timeout)
+        .thenApply(
+            booking ->
+                booking
+                    .filter(found -> found.getPaymentId().equals(reversal.paymentId()))
+                    .filter(
+                        found ->
+                            found.getCapturedMinor() > 0
+                                || found.getCapturePending()
+                                || found.getVoidPending()));
+  }
+
+  private static CompletionStage<Optional<BookingRecord>> noBooking() {
+    return CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  private static boolean isRecorded(BookingRecord booking, Reversal reversal) {
+    if (booking.getReversalsCount() == 0) {
+      // Before cluster version 5 the log had only the sum of the refunds.
+      return reversal.state() == Reversal.State.REFUND_SUCCEEDED
+          && reversal.sequence() > 0
+          && reversal.amountMinor() <= booking.getRefundedMinor();
+    }
+    int state = toRecord(reversal).getStateValue();
+    return booking.getReversalsList().stream()
+        .anyMatch(known -> known.getId().equals(reversal.id()) && known.getStateValue() >= state);
+  }
+
+  private static ReversalRecord toRecord(Reversal reversal) {
+    return ReversalRecord.newBuilder()
+        .setId(reversal.id())
+        .setAmountMinor(reversal.amountMinor())
+        .setNumber(reversal.sequence())
+        .setState(
+            switch (reversal.state()) {
+              case REFUND_PENDING -> ReversalRecord.State.STATE_REFUND_PENDING;
+              case REFUND_SUCCEEDED -> ReversalRecord.State.STATE_REFUND_SUCCEEDED;
+              case REFUND_FAILED -> ReversalRecord.State.STATE_REFUND_FAILED;
+              case DISPUTE_OPEN -> ReversalRecord.State.STATE_DISPUTE_OPEN;
+              case DISPUTE_LOST -> ReversalRecord.State.STATE_DISPUTE_LOST;
+              case DISPUTE_WON -> ReversalRecord.State.STATE_DISPUTE_WON;
+            })
+        .build();
+  }
+}
