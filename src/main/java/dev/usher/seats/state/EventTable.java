@@ -11,6 +11,7 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.EventState;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.Refusal;
@@ -341,6 +342,14 @@ final class EventTable {
 
     SeatInventory seats() {
       return seats;
+    }
+
+    /** One of the lists that the event has had. List 0 has the prices that it was created with. */
+    PriceList priceList(int number) {
+      if (number != 0) {
+        throw new IllegalArgumentException(id() + " has no price list " + number);
+      }
+      return PriceList.newBuilder().addAllPrices(definition.getPricesList()).build();
     }
 
     String currency() {

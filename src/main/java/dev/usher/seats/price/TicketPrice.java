@@ -1,0 +1,59 @@
+package dev.usher.seats.price;
+
+import dev.usher.seats.proto.KindRecord;
+import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PriceRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The price of one ticket in minor units. Quotes, commits and receipts all get it from {@link #of}.
+ *
+ * @param kind the default instance for a full-price ticket
+ * @param priceMinor final: the fee and VAT are inside
+ * @param vatRate inside the price less the fee, in hundredths of a percent; empty if not stated
+ */
+public record TicketPrice(
+    KindRecord kind, long priceMinor, long feeMinor, OptionalInt vatRate, OptionalInt feeVatRate) {
+  private static final int WHOLE = 10_000;
+
+  /**
+   * Empty if the list has no such kind, or does not sell it in the category.
+   *
+   * @param kindId empty for a full-price ticket
+   */
+  public static Optional<TicketPrice> of(PriceList list, String category, String kindId) {
+    if (kindId.isEmpty()) {
+      return of(list, KindRecord.getDefaultInstance(), list.getPricesList(), category);
+    }
+    return list.getKindsList().stream()
+        .filter(kind -> kind.getKindId().equals(kindId))
+        .findFirst()
+        .flatMap(kind -> of(list, kind, kind.getPricesList(), category));
+  }
+
+  private static Optional<TicketPrice> of(
+      PriceList list, KindRecord kind, List<PriceRecord> prices, String category) {
+    var vatRate = list.hasVatRate() ? OptionalInt.of(list.getVatRate()) : OptionalInt.empty();
+    var feeVatRate = list.hasFeeVatRate() ? OptionalInt.of(list.getFeeVatRate()) : vatRate;
+    for (var price : prices) {
+      if (price.getCategory().equals(category)) {
+        long minor = price.getPriceMinor();
+        return Optional.of(
+            new TicketPrice(kind, minor, Math.min(minor, list.getFeeMinor()), vatRate, feeVatRate));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * The VAT inside an amount that is not negative, rounded half up.
+   *
+   * @param rate in hundredths of a percent
+   */
+  public static long vatInside(long grossMinor, int rate) {
+    long divisor = (long) WHOLE + rate;
+    return (2 * Math.multiplyExact(grossMinor, rate) + divisor) / (2 * divisor);
+  }
+}
