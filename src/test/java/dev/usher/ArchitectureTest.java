@@ -64,6 +64,7 @@ class ArchitectureTest {
     // Replicated state
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
     allow("seats", "raft", "replica..", "seats.plan");
+    allow("seats.price", "seats.proto");
     allow("seats.storage", "raft");
     allow("seats.state", "raft", "replica..", "seats", "seats.plan", "seats.storage");
     allow("seats.pretix", "seats", "seats.state");
@@ -113,8 +114,9 @@ class ArchitectureTest {
         "booking",
         "chat..");
     // Server
-    allow("grpc.limit");
-    allow("grpc", "raft", "replica..", "seats", "directory", "auth..", "payment", "grpc.limit");
+    allow("grpc.policy", "auth");
+ allow("grpc.limit", "grpc.policy");
+    allow("grpc", "raft", "replica..", "seats", "directory", "auth..", "payment", "grpc.limit", "grpc.policy");
     allow(
         "grpc.booking",
         "raft",
@@ -137,7 +139,7 @@ class ArchitectureTest {
         "booking",
         "booking.audit",
         "grpc");
-    allow("grpc.web", "grpc", "grpc.limit");
+    allow("grpc.web", "grpc", "grpc.limit", "grpc.policy");
     allow(
         "grpc.service",
         "replica..",

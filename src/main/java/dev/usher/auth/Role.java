@@ -1,6 +1,6 @@
 package dev.usher.auth;
 
-/** Roles of accounts. {@code MethodRoles} lists the API methods that each role may call. */
+/** Roles of accounts. Each {@code rpc} of the API names those that may call it. */
 public enum Role {
   CUSTOMER,
   BOX_OFFICE,

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.policy.MethodPolicy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -42,14 +43,15 @@ public final class CallAudit {
     this.clock = clock;
   }
 
-  /**
-   * Runs a call. Records its outcome if it has to be recorded.
-   *
-   * @param method full name, {@code package.Service/Method}
-   */
-  <T> CompletionStage<T> run(
-      String method, Message request, CallContext call, Supplier<CompletionStage<T>> body) {
-    if (!method.startsWith(AuthService.name + "/") && !isStaff(call)) {
+  /** Runs a call. Records its outcome if its policy says so. */
+  <T> CompletionStage<T> run(MethodPolicy policy, Message request, CallContext call, Supplier<CompletionStage<T>> body) {
+    boolean isRecorded =
+        switch (policy.declared().getAudit()) {
+          case AUDIT_ALL -> true;
+          case AUDIT_STAFF -> isStaff(call);
+          case AUDIT_UNSPECIFIED, UNRECOGNIZED -> false;
+        };
+    if (!isRecorded) {
       return body.get();
     }
     var log = call.caller().isPresent() ? logs.changes() : logs.access();
@@ -66,7 +68,7 @@ public final class CallAudit {
                       .or(() -> response instanceof Message made ? subject(made) : Optional.empty())
                       .or(() -> emailDigest(request))
                       .orElse("");
-              return log.append(record(method, subject, call, outcome(failure)))
+              return log.append(record(policy.name(), subject, call, outcome(failure)))
                   .<T>thenCompose(
                       written ->
                           failure == null

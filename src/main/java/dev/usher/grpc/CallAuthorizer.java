@@ -1,5 +1,7 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.api.policy.v1.Policy;
 import com.google.protobuf.Message;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
@@ -26,14 +28,13 @@ import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * Runs the methods of one service: checks deadline, session, role and the limits of the account
+ * Runs the methods of the API by their {@linkplain MethodPolicy policies}: checks deadline, session, role and the limits of the account
  * first, and fails the call when its deadline passes.
  */
 public final class CallAuthorizer {
   private static final String BEARER = "bearer ";
   private static final int MAX_TOKEN_LENGTH = 512;
 
-  private final String service;
   private final ActorSystem<?> system;
   private final ActorRef<AuthActorMessages.Request> auth;
   private final CallLimiter limits;
@@ -42,14 +43,12 @@ public final class CallAuthorizer {
   private final CallTracer tracer;
 
   public CallAuthorizer(
-      String service,
       ActorSystem<?> system,
       ActorRef<AuthActorMessages.Request> auth,
       CallLimiter limits,
       LongSupplier nanoTime,
       CallAudit audit,
       CallTracer tracer) {
-    this.service = service;
     this.system = system;
     this.auth = auth;
     this.limits = limits;
@@ -58,98 +57,52 @@ public final class CallAuthorizer {
     this.tracer = tracer;
   }
 
-  /** Runs a method that changes nothing. After the deadline it fails with DEADLINE_EXCEEDED. */
-  public <T> CompletionStage<T> read(
-      String method, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
-    return unary(
-        method,
-        metadata,
-        () ->
-            CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.READ_TIMEOUT, nanoTime),
-        ApiErrors::deadlineExceeded,
-        body);
-  }
-
   /**
-   * Runs a method that changes something. After the deadline it fails with UNAVAILABLE
-   * (OUTCOME_UNKNOWN).
+   * Runs the method that takes this request. A long-running one has to stop its work when the call
+   * {@linkplain CallContext#isExpired is expired}.
    */
-  public <T> CompletionStage<T> write(
-      String method, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
-    return unary(
-        method,
-        metadata,
-        () ->
-            CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime),
-        ApiErrors::outcomeUnknown,
-        body);
-  }
-
-  /** As {@link #write}, but audited if the caller is staff or the call concerns accounts. */
-  public <T> CompletionStage<T> audited(
-      String method,
-      Metadata metadata,
-      Message request,
-      Function<CallContext, CompletionStage<T>> body) {
-    return write(
-        method,
-        metadata,
-        call -> audit.run(service + "/" + method, request, call, () -> body.apply(call)));
-  }
-
-  /**
-   * As {@link #write}, but the client may allow more than a minute. The method has to stop its work
-   * when the call {@linkplain CallContext#isExpired is expired}.
-   *
-   * @param isAudited whether the call is recorded in the audit log
-   */
-  public <T> CompletionStage<T> longRunning(
-      String method,
-      Metadata metadata,
-      Message request,
-      boolean isAudited,
-      Function<CallContext, CompletionStage<T>> body) {
-    return unary(
-        method,
-        metadata,
-        () ->
-            CallContext.CallDeadline.ofLongRunning(
-                metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime),
-        ApiErrors::outcomeUnknown,
-        call ->
-            isAudited
-                ? audit.run(service + "/" + method, request, call, () -> body.apply(call))
-                : body.apply(call));
-  }
-
-  /** As {@link #stream}, but its start is recorded in the audit log. */
-  public <T> Source<T, NotUsed> auditedStream(
-      String method,
-      Metadata metadata,
-      Message request,
-      Function<CallContext, Source<T, NotUsed>> body) {
-    return stream(
-        method,
-        metadata,
-        call ->
-            Source.completionStage(
-                    audit.run(
-                        service + "/" + method,
-                        request,
-                        call,
-                        () -> CompletableFuture.completedStage(body.apply(call))))
-                .flatMapConcat(source -> source));
-  }
-
-  /** Runs a streaming method. It ends at the client's deadline; without one it has no limit. */
-  public <T> Source<T, NotUsed> stream(
-      String method, Metadata metadata, Function<CallContext, Source<T, NotUsed>> body) {
+  public <T> CompletionStage<T> unary(Message request, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
+    var policy = MethodPolicy.ofRequest(request, false);
+    Supplier<ApiErrors.CallException> lateError =
+        policy.declared().getEffect() == Policy.Effect.EFFECT_READ ? ApiErrors::deadlineExceeded : ApiErrors::outcomeUnknown;
     try {
-      var deadline =
-          CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.READ_TIMEOUT, nanoTime);
+      var deadline = deadlineOf(policy, metadata);
+      return tracer.trace(
+          policy.method().getService().getFullName(),
+          policy.method().getName(),
+          metadata.getText(CallTracer.HEADER),
+          CallAuthorizer::errorType,
+          () ->
+              authorize(policy, metadata, deadline)
+                  .thenCompose(
+                      call -> {
+                        var work = audit.run(policy, request, call, () -> body.apply(call));
+                        return withDeadline(counted(call, work), deadline, lateError);
+                      }));
+    } catch (ApiErrors.CallException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  private CallContext.CallDeadline deadlineOf(MethodPolicy policy, Metadata metadata) {
+    return switch (policy.declared().getEffect()) {
+      case EFFECT_WRITE -> CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
+      case EFFECT_LONG_WRITE -> CallContext.CallDeadline.ofLongRunning(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
+      case EFFECT_READ, EFFECT_UNSPECIFIED, UNRECOGNIZED -> CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.READ_TIMEOUT, nanoTime);
+    };
+  }
+
+  /**
+   * Runs the streaming method that takes this request. It ends at the client's deadline; without one
+   * it has no limit. The audit log records its start.
+   */
+  public <T> Source<T, NotUsed> stream(Message request, Metadata metadata, Function<CallContext, Source<T, NotUsed>> body) {
+    var policy = MethodPolicy.ofRequest(request, true);
+    try {
+      var deadline = deadlineOf(policy, metadata);
       var opened =
-          Source.completionStage(authorize(method, metadata, deadline))
-              .flatMapConcat(call -> counted(call, body.apply(call)));
+          Source.completionStage(authorize(policy, metadata, deadline))
+              .flatMapConcat(call -> counted(call, audited(policy, request, call, body)));
       return metadata.getText(CallContext.CallDeadline.HEADER).isEmpty()
           ? opened
           : opened
@@ -158,6 +111,13 @@ public final class CallAuthorizer {
     } catch (ApiErrors.CallException e) {
       return Source.failed(e);
     }
+  }
+
+  private <T> Source<T, NotUsed> audited(MethodPolicy policy, Message request, CallContext call, Function<CallContext, Source<T, NotUsed>> body) {
+    return policy.declared().getAudit() == Policy.Audit.AUDIT_UNSPECIFIED
+        ? body.apply(call)
+        : Source.completionStage(audit.run(policy, request, call, () -> CompletableFuture.completedStage(body.apply(call))))
+            .flatMapConcat(source -> source);
   }
 
   /**
@@ -231,28 +191,6 @@ public final class CallAuthorizer {
     return response;
   }
 
-  private <T> CompletionStage<T> unary(
-      String method,
-      Metadata metadata,
-      Supplier<CallContext.CallDeadline> parseDeadline,
-      Supplier<ApiErrors.CallException> lateError,
-      Function<CallContext, CompletionStage<T>> body) {
-    try {
-      var deadline = parseDeadline.get();
-      return tracer.trace(
-          service,
-          method,
-          metadata.getText(CallTracer.HEADER),
-          CallAuthorizer::errorType,
-          () ->
-              authorize(method, metadata, deadline)
-                  .thenCompose(
-                      call -> withDeadline(counted(call, body.apply(call)), deadline, lateError)));
-    } catch (ApiErrors.CallException e) {
-      return CompletableFuture.failedFuture(e);
-    }
-  }
-
   private static String errorType(Throwable failure) {
     return failure instanceof ApiErrors.CallException error
         ? error.reason().name()
@@ -261,31 +199,23 @@ public final class CallAuthorizer {
 
   /** Identifies the caller and checks its role. */
   private CompletionStage<CallContext> authorize(
-      String method, Metadata metadata, CallContext.CallDeadline deadline) {
-    var fullName = service + "/" + method;
-    var access =
-        MethodRoles.of(fullName)
-            .orElseThrow(() -> new IllegalStateException(fullName + " is not in MethodRoles"));
+      MethodPolicy policy, Metadata metadata, CallContext.CallDeadline deadline) {
     var client =
         metadata
             .getText(ClientAddress.HEADER)
             .map(ClientAddress::parse)
             .orElse(ClientAddress.UNKNOWN);
     var anonymous = new CallContext(Optional.empty(), client, deadline);
-    return switch (access) {
-      case MethodRoles.Access.Public all -> CompletableFuture.completedFuture(anonymous);
-      case MethodRoles.Access.OptionalSession optional -> {
-        var token = token(metadata);
-        yield token.isEmpty()
-            ? CompletableFuture.completedFuture(anonymous)
-            : authenticate(anonymous, token.get(), optional.linearizable())
-                .thenApply(call -> count(call, fullName));
-      }
-      case MethodRoles.Access.RequiresRole required ->
-          authenticate(
-                  anonymous, token(metadata).orElseThrow(CallAuthorizer::sessionRequired), true)
-              .thenApply(call -> count(requireRole(call, required, fullName), fullName));
-    };
+    var session = policy.declared().getSession();
+    if (session == Policy.Session.SESSION_IGNORED) {
+      return CompletableFuture.completedFuture(anonymous);
+    }
+    var token = token(metadata);
+    if (token.isEmpty() && policy.roles().isEmpty()) {
+      return CompletableFuture.completedFuture(anonymous);
+    }
+    return authenticate(anonymous, token.orElseThrow(CallAuthorizer::sessionRequired), session != Policy.Session.SESSION_OPTIONAL_STALE)
+        .thenApply(call -> count(requireRole(call, policy), policy.name()));
   }
 
   private CallContext count(CallContext call, String method) {
@@ -339,9 +269,9 @@ public final class CallAuthorizer {
         : new CompletionException(failure);
   }
 
-  private CallContext requireRole(
-      CallContext call, MethodRoles.Access.RequiresRole required, String method) {
-    if (required.roles().stream().noneMatch(call::has)) {
+  private CallContext requireRole(CallContext call, MethodPolicy required) {
+    if (!required.roles().isEmpty() && required.roles().stream().noneMatch(call::has)) {
+      var method = required.name();
       audit.refused(method, call);
       var roles = required.roles().stream().map(Enum::name).sorted().toList();
       throw ApiErrors.of(

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
@@ -21,16 +22,6 @@ import java.util.function.LongSupplier;
 record HeapPressureGuard(LongSupplier usedBytes, long maxHeapBytes) {
   /** The rest is for requests, snapshots and the collector. */
   private static final int MAX_PERCENT = 75;
-
-  private static final Set<String> ADDING_METHODS =
-      Set.of(
-          AuthService.name + "/CreateUser",
-          CatalogService.name + "/CreateVenue",
-          CatalogService.name + "/CreateEvent",
-          BookingService.name + "/CreateHold",
-          BookingService.name + "/CreateBooking",
-          PaymentService.name + "/CreatePaymentMethod",
-          ChatbotService.name + "/SendMessage");
 
   static HeapPressureGuard ofProcess() {
     var oldGeneration =
@@ -56,7 +47,7 @@ record HeapPressureGuard(LongSupplier usedBytes, long maxHeapBytes) {
    * @param path of the request: {@code /service/method}
    */
   boolean refuses(String path) {
-    return ADDING_METHODS.contains(path.substring(Math.min(1, path.length())))
+    return MethodPolicy.declaredFor(path.substring(Math.min(1, path.length()))).getAddsState()
         && usedBytes.getAsLong() > maxHeapBytes / 100 * MAX_PERCENT;
   }
 }

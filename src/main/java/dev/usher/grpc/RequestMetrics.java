@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.policy.MethodPolicy;
 import io.grpc.Status;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -40,7 +41,7 @@ public final class RequestMetrics {
   void responded(String method, HttpResponse response, Timer.Sample started) {
     if (response.entity().isStrict()) {
       // The client supplies the method name: only known ones may become label values.
-      var label = MethodRoles.of(method).isPresent() ? method : "unknown";
+      var label = MethodPolicy.find(method).isPresent() ? method : "unknown";
       started.stop(timers.computeIfAbsent(new Series(label, status(response)), this::timer));
     }
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.cluster.v1.ClusterService;
@@ -35,7 +36,7 @@ import org.apache.pekko.util.ByteString;
 
 /**
  * Entry point of all calls: passes each gRPC request to its service. Rejects unknown methods (those
- * not in {@link MethodRoles}), compressed or large messages, callers above their {@linkplain
+ * without a {@link MethodPolicy}), compressed or large messages, callers above their {@linkplain
  * CallLimiter limits}, and new calls while the node drains.
  */
 public final class RequestRouter {
@@ -44,16 +45,6 @@ public final class RequestRouter {
 
   /** Flag and length before each message (gRPC over HTTP/2, "Length-Prefixed-Message"). */
   static final int FRAME_HEADER_BYTES = 5;
-
-  /**
-   * Methods with large responses. Pekko would compress all responses, which wastes time on small
-   * ones.
-   */
-  private static final Set<String> COMPRESSED_METHODS =
-      Set.of(
-          BookingService.name + "/ListSeats",
-          CatalogService.name + "/GetSeatingPlan",
-          ClusterService.name + "/ExportSnapshot");
 
   /** One service's handler, as generated. */
   @FunctionalInterface
@@ -78,6 +69,11 @@ public final class RequestRouter {
       ExceptionMapper exceptionMapper,
       RequestMetrics metrics,
       ActorSystem<?> system) {
+    // Reads all policies, so that a node with an incomplete one does not start.
+    MethodPolicy.all().stream()
+        .filter(policy -> !services.containsKey(policy.method().getService().getFullName()))
+        .findFirst()
+        .ifPresent(policy -> { throw new IllegalArgumentException(policy.name() + " is not served"); });
     this.services = Map.copyOf(services);
     this.drainControl = drainControl;
     this.limits = limits;
@@ -112,7 +108,7 @@ public final class RequestRouter {
     int slash = method.indexOf('/');
     var service = slash < 0 ? method : method.substring(0, slash);
     var handler = services.get(service);
-    if (handler == null || !(service.equals(REFLECTION) || MethodRoles.of(method).isPresent())) {
+    if (handler == null || !(service.equals(REFLECTION) || MethodPolicy.find(method).isPresent())) {
       return reject(
           request, ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "There is no method " + method + "."));
     }
@@ -136,7 +132,8 @@ public final class RequestRouter {
     } catch (ApiErrors.CallException invalidTimeout) {
       return reject(request, invalidTimeout);
     }
-    if (!COMPRESSED_METHODS.contains(method)) {
+    // Pekko would compress all responses, which wastes time on small ones.
+    if (!MethodPolicy.declaredFor(method).getLargeResponse()) {
       limited = limited.removeHeader("grpc-accept-encoding");
     }
     return drainControl.admit(
@@ -196,7 +193,7 @@ public final class RequestRouter {
 
   /** gRPC-Web in text mode is base64, four bytes for three, and JSON needs about as much more. */
   private static long maxEntityBytes(String method) {
-    return (CallLimiter.maxMessageBytes(method) + FRAME_HEADER_BYTES) * 4L / 3 + 4;
+    return (MethodPolicy.maxRequestBytes(method) + FRAME_HEADER_BYTES) * 4L / 3 + 4;
   }
 
   private Flow<ByteString, ByteString, NotUsed> withinSizeLimit(HttpRequest request) {
@@ -325,7 +322,7 @@ public final class RequestRouter {
       }
 
       private RuntimeException tooLarge() {
-        return ApiErrors.messageTooLarge(CallLimiter.maxMessageBytes(method));
+        return ApiErrors.messageTooLarge(MethodPolicy.maxRequestBytes(method));
       }
 
       @Override

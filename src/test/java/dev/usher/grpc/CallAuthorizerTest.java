@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.policy.MethodPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
@@ -46,18 +47,18 @@ class CallAuthorizerTest {
   }
 
   static Stream<String> guarded() {
-    return MethodRoles.methods().stream()
+    return MethodPolicy.all().stream().map(MethodPolicy::name)
         .filter(
             method ->
-                MethodRoles.of(method).orElseThrow() instanceof MethodRoles.Access.RequiresRole)
+                !MethodPolicy.find(method).orElseThrow().roles().isEmpty())
         .sorted();
   }
 
   static Stream<String> unguarded() {
-    return MethodRoles.methods().stream()
+    return MethodPolicy.all().stream().map(MethodPolicy::name)
         .filter(
             method ->
-                !(MethodRoles.of(method).orElseThrow() instanceof MethodRoles.Access.RequiresRole))
+                MethodPolicy.find(method).orElseThrow().roles().isEmpty())
         .filter(method -> !method.endsWith("/Watch"))
         .sorted();
   }

@@ -48,7 +48,6 @@ class ExpensiveCallsTest {
     audit = AuditLogs.open(directory, 128 << 20);
     authorizer =
         new CallAuthorizer(
-            "Service",
             KIT.system(),
             KIT.system().ignoreRef(),
             limits,

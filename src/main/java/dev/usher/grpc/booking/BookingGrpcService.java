@@ -95,7 +95,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<ListSeatsResponse> listSeats(ListSeatsRequest in, Metadata metadata) {
-    return authorizer.read("ListSeats", metadata, call -> listSeats(in, call));
+    return authorizer.unary(in, metadata, call -> listSeats(in, call));
   }
 
   private CompletionStage<ListSeatsResponse> listSeats(ListSeatsRequest in, CallContext call) {
@@ -158,7 +158,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public Source<WatchSeatsResponse, NotUsed> watchSeats(WatchSeatsRequest in, Metadata metadata) {
-    return authorizer.stream("WatchSeats", metadata, call -> watchSeats(in, call));
+    return authorizer.stream(in, metadata, call -> watchSeats(in, call));
   }
 
   private Source<WatchSeatsResponse, NotUsed> watchSeats(WatchSeatsRequest in, CallContext call) {
@@ -186,7 +186,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Hold> createHold(CreateHoldRequest in, Metadata metadata) {
-    return authorizer.write("CreateHold", metadata, call -> createHold(in, call));
+    return authorizer.unary(in, metadata, call -> createHold(in, call));
   }
 
   private CompletionStage<Hold> createHold(CreateHoldRequest in, CallContext call) {
@@ -252,17 +252,17 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Hold> getHold(GetHoldRequest in, Metadata metadata) {
-    return authorizer.read("GetHold", metadata, call -> holds.get(in, call));
+    return authorizer.unary(in, metadata, call -> holds.get(in, call));
   }
 
   @Override
   public CompletionStage<ListHoldsResponse> listHolds(ListHoldsRequest in, Metadata metadata) {
-    return authorizer.read("ListHolds", metadata, call -> holds.list(in, call));
+    return authorizer.unary(in, metadata, call -> holds.list(in, call));
   }
 
   @Override
   public CompletionStage<Hold> extendHold(ExtendHoldRequest in, Metadata metadata) {
-    return authorizer.write("ExtendHold", metadata, call -> extendHold(in, call));
+    return authorizer.unary(in, metadata, call -> extendHold(in, call));
   }
 
   private CompletionStage<Hold> extendHold(ExtendHoldRequest in, CallContext call) {
@@ -286,7 +286,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Empty> deleteHold(DeleteHoldRequest in, Metadata metadata) {
-    return authorizer.write("DeleteHold", metadata, call -> deleteHold(in, call));
+    return authorizer.unary(in, metadata, call -> deleteHold(in, call));
   }
 
   private CompletionStage<Empty> deleteHold(DeleteHoldRequest in, CallContext call) {
@@ -308,28 +308,28 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Booking> createBooking(CreateBookingRequest in, Metadata metadata) {
-    return authorizer.write("CreateBooking", metadata, call -> bookings.create(in, call));
+    return authorizer.unary(in, metadata, call -> bookings.create(in, call));
   }
 
   @Override
   public CompletionStage<Booking> getBooking(GetBookingRequest in, Metadata metadata) {
-    return authorizer.read("GetBooking", metadata, call -> bookings.get(in, call));
+    return authorizer.unary(in, metadata, call -> bookings.get(in, call));
   }
 
   @Override
   public CompletionStage<ListBookingsResponse> listBookings(
       ListBookingsRequest in, Metadata metadata) {
-    return authorizer.read("ListBookings", metadata, call -> bookings.list(in, call));
+    return authorizer.unary(in, metadata, call -> bookings.list(in, call));
   }
 
   @Override
   public CompletionStage<Booking> cancelBooking(CancelBookingRequest in, Metadata metadata) {
-    return authorizer.audited("CancelBooking", metadata, in, call -> bookings.cancel(in, call));
+    return authorizer.unary(in, metadata, call -> bookings.cancel(in, call));
   }
 
   @Override
   public CompletionStage<Ticket> redeemTicket(RedeemTicketRequest in, Metadata metadata) {
-    return authorizer.audited("RedeemTicket", metadata, in, call -> redeemTicket(in, call));
+    return authorizer.unary(in, metadata, call -> redeemTicket(in, call));
   }
 
   private CompletionStage<Ticket> redeemTicket(RedeemTicketRequest in, CallContext call) {
@@ -385,14 +385,13 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   @Override
   public CompletionStage<ListTicketKeysResponse> listTicketKeys(
       ListTicketKeysRequest in, Metadata metadata) {
-    return authorizer.read("ListTicketKeys", metadata, call -> ticketCodes.list(call.timeout()));
+    return authorizer.unary(in, metadata, call -> ticketCodes.list(call.timeout()));
   }
 
   @Override
   public CompletionStage<ListTicketKeysResponse> rotateTicketKey(
       RotateTicketKeyRequest in, Metadata metadata) {
-    return authorizer.audited(
-        "RotateTicketKey", metadata, in, call -> ticketCodes.rotate(in, requestIds, call));
+    return authorizer.unary(in, metadata, call -> ticketCodes.rotate(in, requestIds, call));
   }
 
   private CompletionStage<SeatOutcome.Applied> propose(

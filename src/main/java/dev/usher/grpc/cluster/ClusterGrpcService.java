@@ -82,23 +82,19 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
   @Override
   public CompletionStage<ClusterStatus> getClusterStatus(
       GetClusterStatusRequest in, Metadata metadata) {
-    return authorizer.read(
-        "GetClusterStatus",
-        metadata,
-        call -> cluster.status().thenApply(ClusterGrpcService::message));
+    return authorizer.unary(in, metadata, call -> cluster.status().thenApply(ClusterGrpcService::message));
   }
 
   @Override
   public Source<ExportSnapshotResponse, NotUsed> exportSnapshot(
       ExportSnapshotRequest in, Metadata metadata) {
-    return authorizer.auditedStream(
-        "ExportSnapshot", metadata, in, call -> snapshots.export(in, call));
+    return authorizer.stream(in, metadata, call -> snapshots.export(in, call));
   }
 
   @Override
   public CompletionStage<VerifyConsistencyResponse> verifyConsistency(
       VerifyConsistencyRequest in, Metadata metadata) {
-    return authorizer.read("VerifyConsistency", metadata, call -> verifyConsistency(in, call));
+    return authorizer.unary(in, metadata, call -> verifyConsistency(in, call));
   }
 
   private CompletionStage<VerifyConsistencyResponse> verifyConsistency(
@@ -182,12 +178,12 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
   @Override
   public Source<WatchClusterResponse, NotUsed> watchCluster(
       WatchClusterRequest in, Metadata metadata) {
-    return authorizer.stream("WatchCluster", metadata, call -> watch.watch());
+    return authorizer.stream(in, metadata, call -> watch.watch());
   }
 
   @Override
   public CompletionStage<GetMetricsResponse> getMetrics(GetMetricsRequest in, Metadata metadata) {
-    return authorizer.read("GetMetrics", metadata, call -> readMetrics());
+    return authorizer.unary(in, metadata, call -> readMetrics());
   }
 
   private CompletionStage<GetMetricsResponse> readMetrics() {
@@ -201,7 +197,7 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
   @Override
   public CompletionStage<ClusterStatus> transferLeadership(
       TransferLeadershipRequest in, Metadata metadata) {
-    return authorizer.audited("TransferLeadership", metadata, in, call -> transferLeadership(in));
+    return authorizer.unary(in, metadata, call -> transferLeadership(in));
   }
 
   private CompletionStage<ClusterStatus> transferLeadership(TransferLeadershipRequest in) {
@@ -240,27 +236,27 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
 
   @Override
   public CompletionStage<ClusterStatus> addMember(AddMemberRequest in, Metadata metadata) {
-    return authorizer.audited("AddMember", metadata, in, call -> members.add(in, call));
+    return authorizer.unary(in, metadata, call -> members.add(in, call));
   }
 
   @Override
   public CompletionStage<ClusterStatus> promoteMember(PromoteMemberRequest in, Metadata metadata) {
-    return authorizer.audited("PromoteMember", metadata, in, call -> members.promote(in, call));
+    return authorizer.unary(in, metadata, call -> members.promote(in, call));
   }
 
   @Override
   public CompletionStage<ClusterStatus> removeMember(RemoveMemberRequest in, Metadata metadata) {
-    return authorizer.audited("RemoveMember", metadata, in, call -> members.remove(in, call));
+    return authorizer.unary(in, metadata, call -> members.remove(in, call));
   }
 
   @Override
   public CompletionStage<ClusterStatus> drainMember(DrainMemberRequest in, Metadata metadata) {
-    return authorizer.audited("DrainMember", metadata, in, call -> members.drain(in, call));
+    return authorizer.unary(in, metadata, call -> members.drain(in, call));
   }
 
   @Override
   public CompletionStage<ClusterStatus> undrainMember(UndrainMemberRequest in, Metadata metadata) {
-    return authorizer.audited("UndrainMember", metadata, in, call -> members.undrain(in, call));
+    return authorizer.unary(in, metadata, call -> members.undrain(in, call));
   }
 
   static Optional<GroupId> parseGroup(String name, Violations violations) {

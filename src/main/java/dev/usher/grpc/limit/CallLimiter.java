@@ -1,5 +1,7 @@
 package dev.usher.grpc.limit;
 
+import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.api.policy.v1.Policy;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.usher.api.auth.v1.AuthService;
@@ -30,28 +32,6 @@ public final class CallLimiter {
    * @param message what was exceeded, as a sentence
    */
   public record Refusal(String message, Duration retryAfter) {}
-
-  /** Each costs a password hash, 0.1 s of CPU time. */
-  private static final Set<String> LOGINS =
-      Set.of(
-          AuthService.name + "/ChangePassword",
-          AuthService.name + "/CreateSession",
-          AuthService.name + "/CreateUser");
-
-  private static final String CREATE_VENUE = CatalogService.name + "/CreateVenue";
-  private static final String SEND_MESSAGE = ChatbotService.name + "/SendMessage";
-
-  /** Each is a request to the payment provider, whose rate limit is shared by all buyers. */
-  private static final Set<String> PROVIDER_CALLS =
-      Set.of(
-          PaymentService.name + "/CreatePaymentMethod",
-          PaymentService.name + "/GetPayment",
-          PaymentService.name + "/ListPayments");
-
-  private static final int MAX_MESSAGE_BYTES = 64 << 10;
-
-  /** A seating plan of 4 MiB and the other fields. */
-  private static final int MAX_VENUE_BYTES = (4 << 20) + MAX_MESSAGE_BYTES;
 
   /** How long an idle conversation is kept. */
   private static final Duration CONVERSATION_LIFETIME = Duration.ofHours(1);
@@ -158,7 +138,7 @@ public final class CallLimiter {
     // Behind a proxy, a blocked address has no connection that could be closed.
     var block = floods.remainingBlock(network);
     var wait = block.isZero() ? requestsByAddress.count(network) : block;
-    if (wait.isZero() && LOGINS.contains(method)) {
+    if (wait.isZero() && costs(method, Policy.Cost.COST_PASSWORD_HASH)) {
       return refusal(network, logins.count(network), "logins and new accounts");
     }
     return refusal(network, wait, "requests");
@@ -206,10 +186,10 @@ public final class CallLimiter {
       return Optional.empty();
     }
     var wait = requestsByAccount.count(userId);
-    if (wait.isZero() && method.equals(SEND_MESSAGE)) {
+    if (wait.isZero() && costs(method, Policy.Cost.COST_CHAT_MESSAGE)) {
       return refusal(messages.count(userId), "messages of your account");
     }
-    if (wait.isZero() && PROVIDER_CALLS.contains(method)) {
+    if (wait.isZero() && costs(method, Policy.Cost.COST_PROVIDER_REQUEST)) {
       return countPayment(userId);
     }
     return refusal(wait, "requests of your account");
@@ -294,9 +274,8 @@ public final class CallLimiter {
         .orElseGet(() -> new StreamCaller(client.network(), settings.streamsPerAddress()));
   }
 
-  /** Size of the largest request of a method. */
-  public static int maxMessageBytes(String method) {
-    return method.equals(CREATE_VENUE) ? MAX_VENUE_BYTES : MAX_MESSAGE_BYTES;
+  private static boolean costs(String method, Policy.Cost cost) {
+    return MethodPolicy.declaredFor(method).getCost() == cost;
   }
 
   /** Counts bytes of a request that has not arrived completely. False if there are too many. */

@@ -74,24 +74,24 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
   @Override
   public CompletionStage<PaymentMethod> createPaymentMethod(
       CreatePaymentMethodRequest in, Metadata metadata) {
-    return authorizer.write("CreatePaymentMethod", metadata, call -> methods.create(in, call));
+    return authorizer.unary(in, metadata, call -> methods.create(in, call));
   }
 
   @Override
   public CompletionStage<ListPaymentMethodsResponse> listPaymentMethods(
       ListPaymentMethodsRequest in, Metadata metadata) {
-    return authorizer.read("ListPaymentMethods", metadata, call -> methods.list(in, call));
+    return authorizer.unary(in, metadata, call -> methods.list(in, call));
   }
 
   @Override
   public CompletionStage<Empty> deletePaymentMethod(
       DeletePaymentMethodRequest in, Metadata metadata) {
-    return authorizer.write("DeletePaymentMethod", metadata, call -> methods.delete(in, call));
+    return authorizer.unary(in, metadata, call -> methods.delete(in, call));
   }
 
   @Override
   public CompletionStage<Payment> getPayment(GetPaymentRequest in, Metadata metadata) {
-    return authorizer.read("GetPayment", metadata, call -> getPayment(in, call));
+    return authorizer.unary(in, metadata, call -> getPayment(in, call));
   }
 
   private CompletionStage<Payment> getPayment(GetPaymentRequest in, CallContext call) {
@@ -113,7 +113,7 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
   @Override
   public CompletionStage<ListPaymentsResponse> listPayments(
       ListPaymentsRequest in, Metadata metadata) {
-    return authorizer.read("ListPayments", metadata, call -> listPayments(in, call));
+    return authorizer.unary(in, metadata, call -> listPayments(in, call));
   }
 
   private CompletionStage<ListPaymentsResponse> listPayments(
@@ -164,33 +164,28 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
 
   @Override
   public CompletionStage<Payment> createPayment(CreatePaymentRequest in, Metadata metadata) {
-    return authorizer.audited("CreatePayment", metadata, in, call -> calls.create(in, call));
+    return authorizer.unary(in, metadata, call -> calls.create(in, call));
   }
 
   @Override
   public CompletionStage<Payment> capturePayment(CapturePaymentRequest in, Metadata metadata) {
-    return authorizer.audited("CapturePayment", metadata, in, call -> calls.capture(in, call));
+    return authorizer.unary(in, metadata, call -> calls.capture(in, call));
   }
 
   @Override
   public CompletionStage<Payment> cancelPayment(CancelPaymentRequest in, Metadata metadata) {
-    return authorizer.audited("CancelPayment", metadata, in, call -> calls.cancel(in, call));
+    return authorizer.unary(in, metadata, call -> calls.cancel(in, call));
   }
 
   @Override
   public CompletionStage<Payment> createRefund(CreateRefundRequest in, Metadata metadata) {
-    return authorizer.audited("CreateRefund", metadata, in, call -> calls.refund(in, call));
+    return authorizer.unary(in, metadata, call -> calls.refund(in, call));
   }
 
   @Override
   public CompletionStage<ReconcilePaymentsResponse> reconcilePayments(
       ReconcilePaymentsRequest in, Metadata metadata) {
-    return authorizer.longRunning(
-        "ReconcilePayments",
-        metadata,
-        in,
-        in.getRepair(),
-        call ->
+    return authorizer.unary(in, metadata, call ->
             reconciliation
                 .run(in.getRepair(), Timestamps.toMillis(in.getStartTime()), call::isExpired)
                 .thenApply(PaymentGrpcService::response)
@@ -200,14 +195,13 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
   @Override
   public CompletionStage<ListPendingSettlementsResponse> listPendingSettlements(
       ListPendingSettlementsRequest in, Metadata metadata) {
-    return authorizer.read("ListPendingSettlements", metadata, settlements::list);
+    return authorizer.unary(in, metadata, settlements::list);
   }
 
   @Override
   public CompletionStage<Empty> writeOffSettlement(
       WriteOffSettlementRequest in, Metadata metadata) {
-    return authorizer.audited(
-        "WriteOffSettlement", metadata, in, call -> settlements.writeOff(in, call));
+    return authorizer.unary(in, metadata, call -> settlements.writeOff(in, call));
   }
 
   private static ReconcilePaymentsResponse toError(Throwable failure) {

@@ -83,8 +83,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<User> createUser(CreateUserRequest in, Metadata metadata) {
-    return authorizer.audited(
-        "CreateUser", metadata, in, call -> authorizer.inTurn(call, () -> createUser(in, call)));
+    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> createUser(in, call)));
   }
 
   private CompletionStage<User> createUser(CreateUserRequest in, CallContext call) {
@@ -120,7 +119,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<User> getUser(GetUserRequest in, Metadata metadata) {
-    return authorizer.read("GetUser", metadata, call -> getUser(in, call));
+    return authorizer.unary(in, metadata, call -> getUser(in, call));
   }
 
   private CompletionStage<User> getUser(GetUserRequest in, CallContext call) {
@@ -150,7 +149,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, Metadata metadata) {
-    return authorizer.read("ListUsers", metadata, call -> listUsers(in, call));
+    return authorizer.unary(in, metadata, call -> listUsers(in, call));
   }
 
   private CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, CallContext call) {
@@ -178,7 +177,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<User> updateUser(UpdateUserRequest in, Metadata metadata) {
-    return authorizer.audited("UpdateUser", metadata, in, call -> updateUser(in, call));
+    return authorizer.unary(in, metadata, call -> updateUser(in, call));
   }
 
   private CompletionStage<User> updateUser(UpdateUserRequest in, CallContext call) {
@@ -211,7 +210,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Empty> eraseUser(EraseUserRequest in, Metadata metadata) {
-    return authorizer.audited("EraseUser", metadata, in, call -> eraseUser(in, call));
+    return authorizer.unary(in, metadata, call -> eraseUser(in, call));
   }
 
   private CompletionStage<Empty> eraseUser(EraseUserRequest in, CallContext call) {
@@ -234,11 +233,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Empty> changePassword(ChangePasswordRequest in, Metadata metadata) {
-    return authorizer.audited(
-        "ChangePassword",
-        metadata,
-        in,
-        call -> authorizer.inTurn(call, () -> changePassword(in, call)));
+    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> changePassword(in, call)));
   }
 
   private CompletionStage<Empty> changePassword(ChangePasswordRequest in, CallContext call) {
@@ -264,7 +259,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
   @Override
   public CompletionStage<ResetPasswordResponse> resetPassword(
       ResetPasswordRequest in, Metadata metadata) {
-    return authorizer.audited("ResetPassword", metadata, in, call -> resetPassword(in, call));
+    return authorizer.unary(in, metadata, call -> resetPassword(in, call));
   }
 
   private CompletionStage<ResetPasswordResponse> resetPassword(
@@ -284,10 +279,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
   @Override
   public CompletionStage<TotpSecret> createTotpSecret(
       CreateTotpSecretRequest in, Metadata metadata) {
-    return authorizer.read(
-        "CreateTotpSecret",
-        metadata,
-        call ->
+    return authorizer.unary(in, metadata, call ->
             request(
                 AuthActorMessages.NewTotpSecret.class,
                 replyTo ->
@@ -302,7 +294,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<EnableTotpResponse> enableTotp(EnableTotpRequest in, Metadata metadata) {
-    return authorizer.audited("EnableTotp", metadata, in, call -> enableTotp(in, call));
+    return authorizer.unary(in, metadata, call -> enableTotp(in, call));
   }
 
   private CompletionStage<EnableTotpResponse> enableTotp(EnableTotpRequest in, CallContext call) {
@@ -331,7 +323,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Empty> disableTotp(DisableTotpRequest in, Metadata metadata) {
-    return authorizer.audited("DisableTotp", metadata, in, call -> disableTotp(in, call));
+    return authorizer.unary(in, metadata, call -> disableTotp(in, call));
   }
 
   private CompletionStage<Empty> disableTotp(DisableTotpRequest in, CallContext call) {
@@ -357,11 +349,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Session> createSession(CreateSessionRequest in, Metadata metadata) {
-    return authorizer.audited(
-        "CreateSession",
-        metadata,
-        in,
-        call -> authorizer.inTurn(call, () -> createSession(in, call)));
+    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> createSession(in, call)));
   }
 
   private CompletionStage<Session> createSession(CreateSessionRequest in, CallContext call) {
@@ -389,7 +377,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
   @Override
   public CompletionStage<ListSessionsResponse> listSessions(
       ListSessionsRequest in, Metadata metadata) {
-    return authorizer.read("ListSessions", metadata, call -> listSessions(in, call));
+    return authorizer.unary(in, metadata, call -> listSessions(in, call));
   }
 
   private CompletionStage<ListSessionsResponse> listSessions(
@@ -408,7 +396,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Empty> deleteSession(DeleteSessionRequest in, Metadata metadata) {
-    return authorizer.audited("DeleteSession", metadata, in, call -> deleteSession(in, call));
+    return authorizer.unary(in, metadata, call -> deleteSession(in, call));
   }
 
   private CompletionStage<Empty> deleteSession(DeleteSessionRequest in, CallContext call) {

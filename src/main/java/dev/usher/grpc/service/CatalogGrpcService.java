@@ -63,7 +63,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Venue> createVenue(CreateVenueRequest in, Metadata metadata) {
-    return authorizer.audited("CreateVenue", metadata, in, call -> createVenue(in, call));
+    return authorizer.unary(in, metadata, call -> createVenue(in, call));
   }
 
   private CompletionStage<Venue> createVenue(CreateVenueRequest in, CallContext call) {
@@ -77,10 +77,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Venue> getVenue(GetVenueRequest in, Metadata metadata) {
-    return authorizer.read(
-        "GetVenue",
-        metadata,
-        call -> {
+    return authorizer.unary(in, metadata, call -> {
           var violations = new Violations();
           var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
           violations.check();
@@ -101,7 +98,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<ListVenuesResponse> listVenues(ListVenuesRequest in, Metadata metadata) {
-    return authorizer.read("ListVenues", metadata, call -> listVenues(in, call));
+    return authorizer.unary(in, metadata, call -> listVenues(in, call));
   }
 
   private CompletionStage<ListVenuesResponse> listVenues(ListVenuesRequest in, CallContext call) {
@@ -129,10 +126,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, Metadata metadata) {
-    return authorizer.read(
-        "GetSeatingPlan",
-        metadata,
-        call -> authorizer.inTurn(call, () -> getSeatingPlan(in, call)));
+    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> getSeatingPlan(in, call)));
   }
 
   /** A plan never changes, so a lagging replica is as good as any, unless the plan is new. */
@@ -165,7 +159,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Event> createEvent(CreateEventRequest in, Metadata metadata) {
-    return authorizer.audited("CreateEvent", metadata, in, call -> createEvent(in, call));
+    return authorizer.unary(in, metadata, call -> createEvent(in, call));
   }
 
   private CompletionStage<Event> createEvent(CreateEventRequest in, CallContext call) {
@@ -199,10 +193,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Event> getEvent(GetEventRequest in, Metadata metadata) {
-    return authorizer.read(
-        "GetEvent",
-        metadata,
-        call -> {
+    return authorizer.unary(in, metadata, call -> {
           var violations = new Violations();
           var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
           violations.check();
@@ -224,7 +215,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<ListEventsResponse> listEvents(ListEventsRequest in, Metadata metadata) {
-    return authorizer.read("ListEvents", metadata, call -> listEvents(in, call));
+    return authorizer.unary(in, metadata, call -> listEvents(in, call));
   }
 
   private CompletionStage<ListEventsResponse> listEvents(ListEventsRequest in, CallContext call) {
@@ -258,7 +249,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Event> publishEvent(PublishEventRequest in, Metadata metadata) {
-    return authorizer.audited("PublishEvent", metadata, in, call -> publishEvent(in, call));
+    return authorizer.unary(in, metadata, call -> publishEvent(in, call));
   }
 
   private CompletionStage<Event> publishEvent(PublishEventRequest in, CallContext call) {

@@ -62,7 +62,7 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
   @Override
   public CompletionStage<SendMessageResponse> sendMessage(
       SendMessageRequest in, Metadata metadata) {
-    return authorizer.write("SendMessage", metadata, call -> sendMessage(in, call));
+    return authorizer.unary(in, metadata, call -> sendMessage(in, call));
   }
 
   private CompletionStage<SendMessageResponse> sendMessage(
@@ -120,7 +120,7 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
 
   @Override
   public CompletionStage<Empty> resetConversation(ResetConversationRequest in, Metadata metadata) {
-    return authorizer.write("ResetConversation", metadata, call -> resetConversation(in, call));
+    return authorizer.unary(in, metadata, call -> resetConversation(in, call));
   }
 
   private CompletionStage<Empty> resetConversation(ResetConversationRequest in, CallContext call) {
@@ -147,8 +147,7 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
   @Override
   public CompletionStage<ListIntentsResponse> listIntents(
       ListIntentsRequest in, Metadata metadata) {
-    return authorizer.read(
-        "ListIntents", metadata, call -> CompletableFuture.completedFuture(listIntents(in)));
+    return authorizer.unary(in, metadata, call -> CompletableFuture.completedFuture(listIntents(in)));
   }
 
   private ListIntentsResponse listIntents(ListIntentsRequest in) {

@@ -224,13 +224,13 @@ public final class EdgeServices {
         AuthService.name,
         AuthServicePowerApiHandlerFactory.create(
                 new AuthGrpcService(
-                    authorizer(AuthService.name), system, deps.auth(), cards, requestIds),
+                    authorizer(), system, deps.auth(), cards, requestIds),
                 exceptionMapper,
                 system)
             ::apply,
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
-                new CatalogGrpcService(authorizer(CatalogService.name), deps.seats(), requestIds),
+                new CatalogGrpcService(authorizer(), deps.seats(), requestIds),
                 exceptionMapper,
                 system)
             ::apply,
@@ -242,7 +242,7 @@ public final class EdgeServices {
         ChatbotService.name,
         ChatbotServicePowerApiHandlerFactory.create(
                 new ChatbotGrpcService(
-                    authorizer(ChatbotService.name),
+                    authorizer(),
                     deps.chat().chats(),
                     deps.chat().conversationIds(),
                     requestIds,
@@ -263,7 +263,7 @@ public final class EdgeServices {
         new TicketCodeService(deps.payments().directory(), deps.seats(), deps.runtime().random());
     var service =
         new BookingGrpcService(
-            authorizer(BookingService.name),
+            authorizer(),
             deps.seats(),
             new BookingRpcHandler(deps.bookings(), deps.seats(), ticketCodes, requestIds, limits),
             ticketCodes,
@@ -289,7 +289,7 @@ public final class EdgeServices {
   private PaymentGrpcService payments(PaymentMethodRpcHandler cards) {
     var backend = deps.payments();
     return new PaymentGrpcService(
-        authorizer(PaymentService.name),
+        authorizer(),
         backend.client(),
         new NonBookingPaymentRpcHandler(
             backend.client(), backend.directory(), InstantSource.system()),
@@ -301,7 +301,7 @@ public final class EdgeServices {
   private ClusterGrpcService cluster() {
     var control = deps.cluster().control();
     return new ClusterGrpcService(
-        authorizer(ClusterService.name),
+        authorizer(),
         control,
         new MemberRpcHandler(deps.cluster().members(), control, requestIds),
         requestIds,
@@ -314,15 +314,14 @@ public final class EdgeServices {
   private HealthGrpcService health() {
     var names = SERVICES.stream().map(ServiceDescription::name).collect(Collectors.toSet());
     return new HealthGrpcService(
-        authorizer(Health.name),
+        authorizer(),
         names,
         () -> deps.runtime().ready().getAsBoolean() && drainControl.isOpen(),
         drainControl);
   }
 
-  private CallAuthorizer authorizer(String service) {
+  private CallAuthorizer authorizer() {
     return new CallAuthorizer(
-        service,
         system,
         deps.auth(),
         limits,

@@ -57,7 +57,7 @@ final class HealthGrpcService implements HealthPowerApi {
 
   @Override
   public Source<HealthCheckResponse, NotUsed> watch(HealthCheckRequest in, Metadata metadata) {
-    return authorizer.stream("Watch", metadata, call -> watch(in));
+    return authorizer.stream(in, metadata, call -> watch(in));
   }
 
   private Source<HealthCheckResponse, NotUsed> watch(HealthCheckRequest in) {

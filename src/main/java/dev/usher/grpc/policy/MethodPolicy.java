@@ -1,0 +1,96 @@
+package dev.usher.grpc.policy;
+
+import dev.usher.api.auth.v1.AuthProto;
+import dev.usher.api.booking.v1.BookingProto;
+import dev.usher.api.catalog.v1.CatalogProto;
+import dev.usher.api.chatbot.v1.ChatbotProto;
+import dev.usher.api.cluster.v1.ClusterProto;
+import dev.usher.api.payment.v1.PaymentProto;
+import dev.usher.api.health.v1.Health;
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Message;
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.api.policy.v1.PolicyProto;
+import dev.usher.auth.Role;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A method of the API with the policy that its {@code rpc} declares (policy.proto).
+ *
+ * @param name {@code package.Service/Method}
+ * @param roles one of which a caller needs; empty if the method needs no session
+ */
+public record MethodPolicy(String name, MethodDescriptor method, Policy declared, Set<Role> roles) {
+  private static final int DEFAULT_REQUEST_KIB = 64;
+
+  /** The health service's proto is gRPC's, so its policy is here. */
+  private static final Policy HEALTH =
+      Policy.newBuilder().setSession(Policy.Session.SESSION_IGNORED).setEffect(Policy.Effect.EFFECT_READ).build();
+
+  private static final Map<String, MethodPolicy> BY_NAME =
+      Stream.of(AuthProto.getDescriptor(), BookingProto.getDescriptor(), CatalogProto.getDescriptor(), ChatbotProto.getDescriptor(), ClusterProto.getDescriptor(), PaymentProto.getDescriptor(), Health.description.descriptor())
+          .flatMap(file -> file.getServices().stream())
+          .flatMap(service -> service.getMethods().stream())
+          .map(method -> of(method, declaredBy(method)))
+          .collect(Collectors.toUnmodifiableMap(MethodPolicy::name, Function.identity()));
+
+  /** No two methods of a kind may share a request message. */
+  private static final Map<Request, MethodPolicy> BY_REQUEST =
+      BY_NAME.values().stream()
+          .collect(Collectors.toUnmodifiableMap(policy -> new Request(policy.method.getInputType().getFullName(), policy.method.isServerStreaming()), Function.identity()));
+
+  private record Request(String message, boolean isStream) {}
+
+  private static Policy declaredBy(MethodDescriptor method) {
+    return method.getService().getFullName().equals(Health.name) ? HEALTH : method.getOptions().getExtension(PolicyProto.policy);
+  }
+
+  /**
+   * @throws IllegalArgumentException if the policy is incomplete
+   */
+  static MethodPolicy of(MethodDescriptor method, Policy declared) {
+    var name = method.getService().getFullName() + "/" + method.getName();
+    boolean hasSession = declared.getSession() != Policy.Session.SESSION_UNSPECIFIED;
+    if (hasSession == (declared.getRolesCount() > 0) || declared.getEffect() == Policy.Effect.EFFECT_UNSPECIFIED) {
+      throw new IllegalArgumentException(name + " needs a policy with an effect, and with either roles or a session");
+    }
+    var roles =
+        declared.getSession() == Policy.Session.SESSION_REQUIRED
+            ? Set.copyOf(EnumSet.allOf(Role.class))
+            : declared.getRolesList().stream().map(Role::valueOf).collect(Collectors.toUnmodifiableSet());
+    return new MethodPolicy(name, method, declared, roles);
+  }
+
+  /** Empty for an unknown method. */
+  public static Optional<MethodPolicy> find(String name) {
+    return Optional.ofNullable(BY_NAME.get(name));
+  }
+
+  /** Of the method that takes this request. */
+  public static MethodPolicy ofRequest(Message request, boolean isStream) {
+    var key = new Request(request.getDescriptorForType().getFullName(), isStream);
+    return Optional.ofNullable(BY_REQUEST.get(key)).orElseThrow(() -> new IllegalArgumentException("no method for " + key));
+  }
+
+  public static Collection<MethodPolicy> all() {
+    return BY_NAME.values();
+  }
+
+  /** The policy of a method, or the defaults for any other request. */
+  public static Policy declaredFor(String name) {
+    return find(name).map(MethodPolicy::declared).orElse(Policy.getDefaultInstance());
+  }
+
+  /** Size of the largest request of a method. */
+  public static int maxRequestBytes(String name) {
+    int kib = declaredFor(name).getMaxRequestKib();
+    return (kib == 0 ? DEFAULT_REQUEST_KIB : kib) << 10;
+  }
+}
