@@ -39,7 +39,8 @@ class ArchitectureTest {
 
   /**
    * Packages below {@code dev.usher} and the packages that each may use. {@code raft..} includes
-   * sub-packages. Everyone may use libraries, the generated API, {@code retry} and {@code trace}.
+   * sub-packages. Everyone may use libraries, the generated API, {@code error}, {@code retry} and
+   * {@code trace}.
    */
   private static final Map<String, List<String>> ALLOWED = new TreeMap<>();
 
@@ -51,6 +52,7 @@ class ArchitectureTest {
     // Consensus and replication
     allow("tls");
     allow("retry");
+    allow("error");
     allow("trace");
     allow("raft");
     allow("raft.core", "raft");
@@ -115,10 +117,21 @@ class ArchitectureTest {
         "chat..");
     // Server
     allow("grpc.policy", "auth");
- allow("grpc.limit", "grpc.policy");
-    allow("grpc", "raft", "replica..", "seats", "directory", "auth..", "payment", "grpc.limit", "grpc.policy");
+    allow("grpc.limit", "grpc.policy");
+    allow(
+        "grpc",
+        "raft",
+        "replica..",
+        "seats",
+        "directory",
+        "auth..",
+        "payment",
+        "grpc.limit",
+        "grpc.policy");
     allow(
         "grpc.booking",
+        "payment",
+        "grpc.limit",
         "raft",
         "replica..",
         "seats",
@@ -250,7 +263,7 @@ class ArchitectureTest {
 
   private static DescribedPredicate<JavaClass> isForbidden(String own, List<String> allowed) {
     String[] packages =
-        Stream.concat(Stream.of(own, "api..", "retry", "trace"), allowed.stream())
+        Stream.concat(Stream.of(own, "api..", "error", "retry", "trace"), allowed.stream())
             .map(ArchitectureTest::fullName)
             .flatMap(name -> Stream.of(name, name.replaceFirst("\\.\\.$", "") + ".proto.."))
             .toArray(String[]::new);

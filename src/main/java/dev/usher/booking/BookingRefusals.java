@@ -1,6 +1,6 @@
 package dev.usher.booking;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import java.time.Duration;
@@ -17,8 +17,7 @@ public final class BookingRefusals {
   }
 
   static Refusal notFound(String name) {
-    return of(
-        SeatRefusalReason.RESOURCE_NOT_FOUND.name(), "There is no " + name + ".", "name", name);
+    return of(ErrorReason.RESOURCE_NOT_FOUND.name(), "There is no " + name + ".", "name", name);
   }
 
   static Refusal requestIdReused() {
@@ -31,14 +30,14 @@ public final class BookingRefusals {
 
   /** Whether a refusal is about the call's form or a limit, and so says nothing about the order. */
   static boolean isOfCall(Refusal refusal) {
-    return refusal.getReason().equals(SeatRefusalReason.REQUEST_ID_REUSED.name())
-        || refusal.getReason().equals(SeatRefusalReason.MALFORMED_COMMAND.name())
+    return refusal.getReason().equals(ErrorReason.REQUEST_ID_REUSED.name())
+        || refusal.getReason().equals(ErrorReason.MALFORMED_COMMAND.name())
         || refusal.getReason().equals(THROTTLED);
   }
 
   static Refusal paymentMethodMissing() {
     return of(
-        SeatRefusalReason.MALFORMED_COMMAND.name(),
+        ErrorReason.MALFORMED_COMMAND.name(),
         "payment_method: required when the total is above 0",
         "field",
         "payment_method");
@@ -107,7 +106,7 @@ public final class BookingRefusals {
 
   static Refusal priceChanged(BookingOrder.Price price) {
     return of(
-        SeatRefusalReason.PRICE_CHANGED.name(),
+        ErrorReason.PRICE_CHANGED.name(),
         "The seats cost " + price.totalMinor() + " minor units of " + price.currency() + ".",
         "total",
         Long.toString(price.totalMinor()),

@@ -1,9 +1,9 @@
 package dev.usher.booking;
 
 import dev.usher.directory.AccountDirectoryOutcome;
-import dev.usher.directory.AccountDirectoryRefusalReason;
 import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.EnteredAtProvider;
 import dev.usher.payment.PaymentProvider.MethodCreated;
 import dev.usher.raft.Bytes;
@@ -70,7 +70,7 @@ final class SavedCards {
                         && refused
                             .refusal()
                             .getReason()
-                            .equals(AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT.name())
+                            .equals(ErrorReason.PAYMENT_METHOD_LIMIT.name())
                     ? backend
                         .payments()
                         .deletePaymentMethod(card.paymentMethodId())

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.directory.proto.DirectoryDone;
 import dev.usher.directory.proto.DirectoryRefusal;
 import dev.usher.directory.proto.DirectoryResult;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import java.util.Optional;
 
@@ -27,18 +28,18 @@ final class DirectoryResults {
     return DONE;
   }
 
-  static DirectoryResult refused(AccountDirectoryRefusalReason reason, String message) {
+  static DirectoryResult refused(ErrorReason reason, String message) {
     return DirectoryResult.newBuilder()
         .setRefusal(DirectoryRefusal.newBuilder().setReason(reason.name()).setMessage(message))
         .build();
   }
 
   static DirectoryResult notFound(String name) {
-    return refused(AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, "There is no " + name + ".");
+    return refused(ErrorReason.RESOURCE_NOT_FOUND, "There is no " + name + ".");
   }
 
   static DirectoryResult malformed(String problem) {
-    return refused(AccountDirectoryRefusalReason.MALFORMED_COMMAND, problem);
+    return refused(ErrorReason.MALFORMED_COMMAND, problem);
   }
 
   static Optional<DirectoryResult> malformedIf(boolean malformed, String problem) {

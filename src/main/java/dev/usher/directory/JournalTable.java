@@ -14,6 +14,7 @@ import dev.usher.directory.proto.JournalPendingState;
 import dev.usher.directory.proto.JournalRowState;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.SaveSnapshot;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
@@ -77,7 +78,7 @@ final class JournalTable implements AccountDirectoryView.JournalView {
       return row.hasAll(events)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              AccountDirectoryRefusalReason.JOURNAL_CONFLICT,
+              ErrorReason.JOURNAL_CONFLICT,
               "Another instance of "
                   + id
                   + " wrote event "
@@ -281,7 +282,7 @@ final class JournalTable implements AccountDirectoryView.JournalView {
   }
 
   private static DirectoryResult full(String message) {
-    return DirectoryResults.refused(AccountDirectoryRefusalReason.JOURNAL_FULL, message);
+    return DirectoryResults.refused(ErrorReason.JOURNAL_FULL, message);
   }
 
   @Override

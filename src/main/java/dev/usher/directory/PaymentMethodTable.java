@@ -5,6 +5,7 @@ import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.RemovePaymentMethod;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.StateDigest;
 import java.util.HashMap;
 import java.util.List;
@@ -43,12 +44,12 @@ final class PaymentMethodTable {
       return existing.equals(method)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              AccountDirectoryRefusalReason.PAYMENT_METHOD_EXISTS,
+              ErrorReason.PAYMENT_METHOD_EXISTS,
               "This payment method already exists; enter the card again.");
     }
     if (methodsOf(userId).size() >= AccountDirectoryLimits.MAX_PAYMENT_METHODS_PER_USER) {
       return DirectoryResults.refused(
-          AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT,
+          ErrorReason.PAYMENT_METHOD_LIMIT,
           "An account has at most "
               + AccountDirectoryLimits.MAX_PAYMENT_METHODS_PER_USER
               + " payment methods; delete one first (DeletePaymentMethod).");

@@ -8,6 +8,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.RenewSessions;
 import dev.usher.directory.proto.SessionState;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
@@ -63,13 +64,11 @@ final class SessionTable {
       return existing != null && isRepeat(existing, command.getUserId(), token)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              AccountDirectoryRefusalReason.SESSION_EXISTS,
-              "This session already exists; log in again.");
+              ErrorReason.SESSION_EXISTS, "This session already exists; log in again.");
     }
     if (user.get().lockedUntilMs() > timeMs) {
       return DirectoryResults.refused(
-          AccountDirectoryRefusalReason.LOGIN_THROTTLED,
-          "Too many failed logins; wait, then log in again.");
+          ErrorReason.LOGIN_THROTTLED, "Too many failed logins; wait, then log in again.");
     }
     var refusal =
         command.hasCredentials()

@@ -7,6 +7,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.OldTicketKeyState;
 import dev.usher.directory.proto.RotateTicketKey;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ final class TicketKeyTable {
       old.clear();
     } else if (old.size() == AccountDirectoryLimits.MAX_OLD_TICKET_KEYS) {
       return DirectoryResults.refused(
-          AccountDirectoryRefusalReason.DIRECTORY_FULL,
+          ErrorReason.DIRECTORY_FULL,
           "Tickets with "
               + old.size()
               + " older keys are still valid. Wait until their events are over, or revoke the"

@@ -12,6 +12,7 @@ import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.SetTotp;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.UserState;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
@@ -57,12 +58,12 @@ final class UserTable {
       return existing != null && isRepeat(existing, user)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              AccountDirectoryRefusalReason.USER_EXISTS,
+              ErrorReason.USER_EXISTS,
               "An account with this email address already exists; log in instead.");
     }
     if (users.size() >= AccountDirectoryLimits.MAX_USERS) {
       return DirectoryResults.refused(
-          AccountDirectoryRefusalReason.DIRECTORY_FULL,
+          ErrorReason.DIRECTORY_FULL,
           "The directory is full: it has " + AccountDirectoryLimits.MAX_USERS + " accounts.");
     }
     put(user);
@@ -265,8 +266,7 @@ final class UserTable {
         : checked.getTotpStep() <= account.getTotpStep()) {
       return Optional.of(
           DirectoryResults.refused(
-              AccountDirectoryRefusalReason.TOTP_CODE_INVALID,
-              "This code was already used; wait for the next one."));
+              ErrorReason.TOTP_CODE_INVALID, "This code was already used; wait for the next one."));
     }
     put(
         user.withAccount(
@@ -286,7 +286,7 @@ final class UserTable {
         ? Optional.empty()
         : Optional.of(
             DirectoryResults.refused(
-                AccountDirectoryRefusalReason.CREDENTIALS_INVALID,
+                ErrorReason.CREDENTIALS_INVALID,
                 "The account was changed at the same time; try again."));
   }
 
@@ -305,7 +305,7 @@ final class UserTable {
 
   private static DirectoryResult lastOperator() {
     return DirectoryResults.refused(
-        AccountDirectoryRefusalReason.LAST_OPERATOR,
+        ErrorReason.LAST_OPERATOR,
         "This is the only operator that can log in; give another account the role first.");
   }
 

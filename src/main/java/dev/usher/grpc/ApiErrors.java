@@ -8,6 +8,7 @@ import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
 import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.GroupUnavailableException;

@@ -1,15 +1,15 @@
 package dev.usher.grpc;
 
-import dev.usher.grpc.policy.MethodPolicy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
-import dev.usher.api.auth.v1.AuthService;
 import dev.usher.auth.Role;
 import dev.usher.auth.audit.AuditLog;
 import dev.usher.auth.audit.AuditLogs;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.policy.MethodPolicy;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.InstantSource;
@@ -44,14 +44,15 @@ public final class CallAudit {
   }
 
   /** Runs a call. Records its outcome if its policy says so. */
-  <T> CompletionStage<T> run(MethodPolicy policy, Message request, CallContext call, Supplier<CompletionStage<T>> body) {
+  <T> CompletionStage<T> run(
+      MethodPolicy policy, Message request, CallContext call, Supplier<CompletionStage<T>> body) {
     boolean isRecorded =
         switch (policy.declared().getAudit()) {
           case AUDIT_ALL -> true;
           case AUDIT_STAFF -> isStaff(call);
           case AUDIT_UNSPECIFIED, UNRECOGNIZED -> false;
         };
-    if (!isRecorded) {
+    if (!isRecorded || !policy.meetsAuditCondition(request)) {
       return body.get();
     }
     var log = call.caller().isPresent() ? logs.changes() : logs.access();

@@ -1,13 +1,14 @@
 package dev.usher.grpc;
 
-import dev.usher.grpc.policy.MethodPolicy;
-import dev.usher.api.policy.v1.Policy;
 import com.google.protobuf.Message;
+import dev.usher.api.policy.v1.Policy;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.trace.CallTracer;
 import dev.usher.trace.TraceContext;
@@ -28,8 +29,8 @@ import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
- * Runs the methods of the API by their {@linkplain MethodPolicy policies}: checks deadline, session, role and the limits of the account
- * first, and fails the call when its deadline passes.
+ * Runs the methods of the API by their {@linkplain MethodPolicy policies}: checks deadline,
+ * session, role and the limits of the account first, and fails the call when its deadline passes.
  */
 public final class CallAuthorizer {
   private static final String BEARER = "bearer ";
@@ -61,10 +62,13 @@ public final class CallAuthorizer {
    * Runs the method that takes this request. A long-running one has to stop its work when the call
    * {@linkplain CallContext#isExpired is expired}.
    */
-  public <T> CompletionStage<T> unary(Message request, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
+  public <T> CompletionStage<T> unary(
+      Message request, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
     var policy = MethodPolicy.ofRequest(request, false);
     Supplier<ApiErrors.CallException> lateError =
-        policy.declared().getEffect() == Policy.Effect.EFFECT_READ ? ApiErrors::deadlineExceeded : ApiErrors::outcomeUnknown;
+        policy.declared().getEffect() == Policy.Effect.EFFECT_READ
+            ? ApiErrors::deadlineExceeded
+            : ApiErrors::outcomeUnknown;
     try {
       var deadline = deadlineOf(policy, metadata);
       return tracer.trace(
@@ -86,17 +90,22 @@ public final class CallAuthorizer {
 
   private CallContext.CallDeadline deadlineOf(MethodPolicy policy, Metadata metadata) {
     return switch (policy.declared().getEffect()) {
-      case EFFECT_WRITE -> CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
-      case EFFECT_LONG_WRITE -> CallContext.CallDeadline.ofLongRunning(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
-      case EFFECT_READ, EFFECT_UNSPECIFIED, UNRECOGNIZED -> CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.READ_TIMEOUT, nanoTime);
+      case EFFECT_WRITE ->
+          CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
+      case EFFECT_LONG_WRITE ->
+          CallContext.CallDeadline.ofLongRunning(
+              metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
+      case EFFECT_READ, EFFECT_UNSPECIFIED, UNRECOGNIZED ->
+          CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.READ_TIMEOUT, nanoTime);
     };
   }
 
   /**
-   * Runs the streaming method that takes this request. It ends at the client's deadline; without one
-   * it has no limit. The audit log records its start.
+   * Runs the streaming method that takes this request. It ends at the client's deadline; without
+   * one it has no limit. The audit log records its start.
    */
-  public <T> Source<T, NotUsed> stream(Message request, Metadata metadata, Function<CallContext, Source<T, NotUsed>> body) {
+  public <T> Source<T, NotUsed> stream(
+      Message request, Metadata metadata, Function<CallContext, Source<T, NotUsed>> body) {
     var policy = MethodPolicy.ofRequest(request, true);
     try {
       var deadline = deadlineOf(policy, metadata);
@@ -113,10 +122,19 @@ public final class CallAuthorizer {
     }
   }
 
-  private <T> Source<T, NotUsed> audited(MethodPolicy policy, Message request, CallContext call, Function<CallContext, Source<T, NotUsed>> body) {
+  private <T> Source<T, NotUsed> audited(
+      MethodPolicy policy,
+      Message request,
+      CallContext call,
+      Function<CallContext, Source<T, NotUsed>> body) {
     return policy.declared().getAudit() == Policy.Audit.AUDIT_UNSPECIFIED
         ? body.apply(call)
-        : Source.completionStage(audit.run(policy, request, call, () -> CompletableFuture.completedStage(body.apply(call))))
+        : Source.completionStage(
+                audit.run(
+                    policy,
+                    request,
+                    call,
+                    () -> CompletableFuture.completedStage(body.apply(call))))
             .flatMapConcat(source -> source);
   }
 
@@ -214,7 +232,10 @@ public final class CallAuthorizer {
     if (token.isEmpty() && policy.roles().isEmpty()) {
       return CompletableFuture.completedFuture(anonymous);
     }
-    return authenticate(anonymous, token.orElseThrow(CallAuthorizer::sessionRequired), session != Policy.Session.SESSION_OPTIONAL_STALE)
+    return authenticate(
+            anonymous,
+            token.orElseThrow(CallAuthorizer::sessionRequired),
+            session != Policy.Session.SESSION_OPTIONAL_STALE)
         .thenApply(call -> count(requireRole(call, policy), policy.name()));
   }
 

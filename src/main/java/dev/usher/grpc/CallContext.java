@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.ClientAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -58,7 +59,7 @@ public record CallContext(
     /** Upper limit, regardless of the client's timeout. */
     static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Upper limit of {@link CallAuthorizer#longRunning}. */
+    /** Upper limit for a long-running method. */
     private static final Duration MAX_LONG_TIMEOUT = Duration.ofDays(1);
 
     /** Time reserved for the response to travel. */

@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.health.v1.Health;
+import dev.usher.error.ErrorReason;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,7 @@
 package dev.usher.grpc;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.GroupUnavailableException;
 import io.grpc.Status;
 import io.grpc.StatusException;

@@ -1,15 +1,9 @@
 package dev.usher.grpc;
 
 import dev.usher.grpc.policy.MethodPolicy;
-import dev.usher.api.auth.v1.AuthService;
-import dev.usher.api.booking.v1.BookingService;
-import dev.usher.api.catalog.v1.CatalogService;
-import dev.usher.api.chatbot.v1.ChatbotService;
-import dev.usher.api.payment.v1.PaymentService;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
-import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.policy.MethodPolicy;
 import io.grpc.Status;
 import io.micrometer.core.instrument.MeterRegistry;

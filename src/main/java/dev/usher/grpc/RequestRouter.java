@@ -1,15 +1,12 @@
 package dev.usher.grpc;
 
-import dev.usher.grpc.policy.MethodPolicy;
-import dev.usher.api.booking.v1.BookingService;
-import dev.usher.api.catalog.v1.CatalogService;
-import dev.usher.api.cluster.v1.ClusterService;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.policy.MethodPolicy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -73,7 +70,10 @@ public final class RequestRouter {
     MethodPolicy.all().stream()
         .filter(policy -> !services.containsKey(policy.method().getService().getFullName()))
         .findFirst()
-        .ifPresent(policy -> { throw new IllegalArgumentException(policy.name() + " is not served"); });
+        .ifPresent(
+            policy -> {
+              throw new IllegalArgumentException(policy.name() + " is not served");
+            });
     this.services = Map.copyOf(services);
     this.drainControl = drainControl;
     this.limits = limits;

@@ -3,10 +3,10 @@ package dev.usher.journal;
 import com.typesafe.config.Config;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
-import dev.usher.directory.AccountDirectoryRefusalReason;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryRefusal;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +96,7 @@ final class JournalClient {
 
   private static CompletionStage<Done> refused(DirectoryRefusal refusal) {
     return CompletableFuture.failedFuture(
-        refusal.getReason().equals(AccountDirectoryRefusalReason.JOURNAL_CONFLICT.name())
+        refusal.getReason().equals(ErrorReason.JOURNAL_CONFLICT.name())
             ? new JournalConflictException(refusal.getMessage())
             : new JournalFullException(refusal.getMessage()));
   }

@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.ReversalRecord;
@@ -65,12 +66,12 @@ public final class BookingMoney {
   }
 
   /** Why the tickets of a confirmed booking do not admit; empty if they do. */
-  public static Optional<SeatRefusalReason> ticketBlock(BookingRecordOrBuilder booking) {
+  public static Optional<ErrorReason> ticketBlock(BookingRecordOrBuilder booking) {
     if (has(booking, State.STATE_DISPUTE_OPEN) || has(booking, State.STATE_DISPUTE_LOST)) {
-      return Optional.of(SeatRefusalReason.TICKET_DISPUTED);
+      return Optional.of(ErrorReason.TICKET_DISPUTED);
     }
     return booking.getReversalsCount() > 0 && refundable(booking) == 0
-        ? Optional.of(SeatRefusalReason.TICKET_REFUNDED)
+        ? Optional.of(ErrorReason.TICKET_REFUNDED)
         : Optional.empty();
   }
 

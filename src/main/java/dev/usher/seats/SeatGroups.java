@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Batcher;
 import dev.usher.replica.Proposal;
@@ -203,7 +204,7 @@ public final class SeatGroups {
 
   /** The id of another order is reported as the request key of another request would be. */
   private static SeatOutcome refused(long revision, Refusal refusal) {
-    return refusal.getReason().equals(SeatRefusalReason.REQUEST_ID_REUSED.name())
+    return refusal.getReason().equals(ErrorReason.REQUEST_ID_REUSED.name())
         ? new SeatOutcome.Rejected(ProposalOutcome.Reason.REQUEST_ID_REUSED)
         : new SeatOutcome.Refused(revision, refusal);
   }

@@ -13,8 +13,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
+import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.PaymentState;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
@@ -163,7 +163,7 @@ public class BookingSagaTest {
     assertThat(reasonOf(node.book(paying("ann", "r4", "pm-ann", "h-bob"))))
         .isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(reasonOf(node.book(paying("ann", "r5", "", "", "a-1"))))
-        .isEqualTo(SeatRefusalReason.MALFORMED_COMMAND.name());
+        .isEqualTo(ErrorReason.MALFORMED_COMMAND.name());
     assertThat(reasonOf(node.book(order("ann", "r6", "a-1", "a-2", "a-3", "a-4", "a-5"))))
         .isEqualTo("SEAT_LIMIT_PER_BOOKING");
     assertThat(reasonOf(node.book(withExpectedTotal(order("ann", "r7", "a-1"), 1, "EUR"))))

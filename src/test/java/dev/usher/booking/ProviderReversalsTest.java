@@ -9,10 +9,10 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.cli.local.SandboxClient;
+import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.seats.BookingMoney;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.lang.reflect.Proxy;
@@ -136,7 +136,7 @@ class ProviderReversalsTest {
 
     assertThat(reconcile(true)).singleElement().asString().contains("but not cancelled");
     assertThat(booking().getRefundedMinor()).isEqualTo(PRICE);
-    assertThat(BookingMoney.ticketBlock(booking())).hasValue(SeatRefusalReason.TICKET_REFUNDED);
+    assertThat(BookingMoney.ticketBlock(booking())).hasValue(ErrorReason.TICKET_REFUNDED);
 
     node.cancel("ann", "r1");
     assertThat(reconcile(false)).isEmpty();
@@ -203,7 +203,7 @@ class ProviderReversalsTest {
     recover();
 
     assertThat(BookingMoney.ticketBlock(fixture.record("ann", "r2").orElseThrow()))
-        .hasValue(SeatRefusalReason.TICKET_DISPUTED);
+        .hasValue(ErrorReason.TICKET_DISPUTED);
     assertThat(reconcile(false)).singleElement().asString().contains("the payment is disputed");
   }
 

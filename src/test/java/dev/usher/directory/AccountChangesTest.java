@@ -18,6 +18,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.directory.proto.CheckedCredentials;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class AccountChangesTest {
     var login = login("s1", 1, CheckedCredentials.newBuilder().setVersion(0));
     directory.done(password("ann", "new hash", ""));
 
-    directory.refused(AccountDirectoryRefusalReason.CREDENTIALS_INVALID, login);
+    directory.refused(ErrorReason.CREDENTIALS_INVALID, login);
     directory.done(login("s1", 1, CheckedCredentials.newBuilder().setVersion(1)));
   }
 
@@ -74,13 +75,11 @@ class AccountChangesTest {
     var credentials = CheckedCredentials.newBuilder().setVersion(1).setTotpStep(100);
 
     directory.done(login("s1", 1, credentials));
-    directory.refused(AccountDirectoryRefusalReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
+    directory.refused(ErrorReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
     directory.refused(
-        AccountDirectoryRefusalReason.TOTP_CODE_INVALID,
-        login("s2", 2, credentials.clone().setTotpStep(99)));
+        ErrorReason.TOTP_CODE_INVALID, login("s2", 2, credentials.clone().setTotpStep(99)));
     directory.refused(
-        AccountDirectoryRefusalReason.TOTP_CODE_INVALID,
-        login("s2", 2, credentials.clone().clearTotpStep()));
+        ErrorReason.TOTP_CODE_INVALID, login("s2", 2, credentials.clone().clearTotpStep()));
     directory.done(login("s2", 2, credentials.setTotpStep(101)));
   }
 
@@ -93,7 +92,7 @@ class AccountChangesTest {
             .setRecoveryCodeSha256(ByteString.copyFrom(token(7).toArray()));
 
     directory.done(login("s1", 1, credentials));
-    directory.refused(AccountDirectoryRefusalReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
+    directory.refused(ErrorReason.TOTP_CODE_INVALID, login("s2", 2, credentials));
   }
 
   @Test
@@ -125,13 +124,13 @@ class AccountChangesTest {
     directory.done(operator("op", "op@example.org"));
     assertThat(directory.view().hasOperator()).isTrue();
 
-    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, roles("op", "CUSTOMER"));
-    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, disabled("op", true));
-    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, erase("op"));
+    directory.refused(ErrorReason.LAST_OPERATOR, roles("op", "CUSTOMER"));
+    directory.refused(ErrorReason.LAST_OPERATOR, disabled("op", true));
+    directory.refused(ErrorReason.LAST_OPERATOR, erase("op"));
 
     directory.done(roles("ann", "OPERATOR"));
     directory.done(erase("op"));
-    directory.refused(AccountDirectoryRefusalReason.LAST_OPERATOR, disabled("ann", true));
+    directory.refused(ErrorReason.LAST_OPERATOR, disabled("ann", true));
   }
 
   @Test

@@ -20,6 +20,7 @@ import dev.usher.directory.proto.RotateTicketKey;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.SetTotp;
 import dev.usher.directory.proto.UpdateUser;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
@@ -94,7 +95,7 @@ final class AccountDirectoryStateFixture {
   }
 
   /** Returns the message. */
-  String refused(AccountDirectoryRefusalReason reason, DirectoryCommand.Builder command) {
+  String refused(ErrorReason reason, DirectoryCommand.Builder command) {
     var refusal = raw(Bytes.wrap(command.build().toByteArray())).getRefusal();
     assertThat(refusal.getReason()).isEqualTo(reason.name());
     assertThat(refusal.getMessage()).isNotBlank();
@@ -104,13 +105,13 @@ final class AccountDirectoryStateFixture {
   void malformedUser(Consumer<CreateUser.Builder> fault) {
     var command = user("bob", "bob@example.org");
     fault.accept(command.getCreateUserBuilder());
-    refused(AccountDirectoryRefusalReason.MALFORMED_COMMAND, command);
+    refused(ErrorReason.MALFORMED_COMMAND, command);
   }
 
   void malformedSession(Consumer<CreateSession.Builder> fault) {
     var command = session("s1", "ann", 1);
     fault.accept(command.getCreateSessionBuilder());
-    refused(AccountDirectoryRefusalReason.MALFORMED_COMMAND, command);
+    refused(ErrorReason.MALFORMED_COMMAND, command);
   }
 
   static DirectoryCommand.Builder user(String userId, String email) {

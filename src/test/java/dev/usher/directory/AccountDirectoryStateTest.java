@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
@@ -39,8 +40,8 @@ class AccountDirectoryStateTest {
 
   @Test
   void anAddressHasOneAccount() {
-    directory.refused(AccountDirectoryRefusalReason.USER_EXISTS, user("bob", "ann@example.org"));
-    directory.refused(AccountDirectoryRefusalReason.USER_EXISTS, user("ann", "bob@example.org"));
+    directory.refused(ErrorReason.USER_EXISTS, user("bob", "ann@example.org"));
+    directory.refused(ErrorReason.USER_EXISTS, user("ann", "bob@example.org"));
 
     assertThat(directory.view().userByEmail("bob@example.org")).isEmpty();
     assertThat(directory.view().userCount()).isEqualTo(1);
@@ -95,7 +96,7 @@ class AccountDirectoryStateTest {
   void somebodyElsesSessionIsNotFound() {
     directory.done(session("s1", "ann", 1));
 
-    directory.refused(AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, delete("s1", "bob"));
+    directory.refused(ErrorReason.RESOURCE_NOT_FOUND, delete("s1", "bob"));
     assertThat(directory.view().session(token(1))).isPresent();
   }
 
@@ -104,13 +105,13 @@ class AccountDirectoryStateTest {
     directory.done(session("s1", "ann", 1));
 
     directory.done(session("s1", "ann", 1));
-    directory.refused(AccountDirectoryRefusalReason.SESSION_EXISTS, session("s1", "ann", 2));
-    directory.refused(AccountDirectoryRefusalReason.SESSION_EXISTS, session("s2", "ann", 1));
+    directory.refused(ErrorReason.SESSION_EXISTS, session("s1", "ann", 2));
+    directory.refused(ErrorReason.SESSION_EXISTS, session("s2", "ann", 1));
   }
 
   @Test
   void aSessionNeedsAnAccountATokenHashAndALifetime() {
-    directory.refused(AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, session("s1", "nobody", 1));
+    directory.refused(ErrorReason.RESOURCE_NOT_FOUND, session("s1", "nobody", 1));
     directory.malformedSession(s -> s.setSessionId(""));
     directory.malformedSession(s -> s.setTokenSha256(ByteString.copyFromUtf8("short")));
     directory.malformedSession(s -> s.setAbsoluteLifetimeMillis(0));
@@ -135,12 +136,9 @@ class AccountDirectoryStateTest {
     assertThat(directory.view().paymentMethod("pm_1"))
         .contains(new AccountDirectoryView.PaymentMethod("pm_1", "ann", "visa", "4242", 11, 2040));
     directory.done(card("pm_1", "ann", "4242"));
-    directory.refused(
-        AccountDirectoryRefusalReason.PAYMENT_METHOD_EXISTS, card("pm_1", "ann", "0002"));
-    directory.refused(
-        AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, card("pm_2", "nobody", "4242"));
-    directory.refused(
-        AccountDirectoryRefusalReason.MALFORMED_COMMAND, card("pm_3", "ann", "4242424242424242"));
+    directory.refused(ErrorReason.PAYMENT_METHOD_EXISTS, card("pm_1", "ann", "0002"));
+    directory.refused(ErrorReason.RESOURCE_NOT_FOUND, card("pm_2", "nobody", "4242"));
+    directory.refused(ErrorReason.MALFORMED_COMMAND, card("pm_3", "ann", "4242424242424242"));
   }
 
   @Test
@@ -160,14 +158,11 @@ class AccountDirectoryStateTest {
       directory.done(card("pm_" + i, "ann", "4242"));
     }
 
-    assertThat(
-            directory.refused(
-                AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT, card("pm_20", "ann", "4242")))
+    assertThat(directory.refused(ErrorReason.PAYMENT_METHOD_LIMIT, card("pm_20", "ann", "4242")))
         .contains("DeletePaymentMethod");
     directory.done(remove("pm_7", "ann"));
     directory.done(card("pm_20", "ann", "4242"));
-    directory.refused(
-        AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT, card("pm_21", "ann", "4242"));
+    directory.refused(ErrorReason.PAYMENT_METHOD_LIMIT, card("pm_21", "ann", "4242"));
   }
 
   @Test
@@ -190,17 +185,12 @@ class AccountDirectoryStateTest {
     directory.done(user("bob", "bob@example.org"));
     directory.done(card("pm_1", "ann", "4242"));
 
-    var others =
-        directory.refused(AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, remove("pm_1", "bob"));
+    var others = directory.refused(ErrorReason.RESOURCE_NOT_FOUND, remove("pm_1", "bob"));
     directory.done(remove("pm_1", "ann"));
 
-    assertThat(
-            directory.refused(
-                AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, remove("pm_1", "bob")))
+    assertThat(directory.refused(ErrorReason.RESOURCE_NOT_FOUND, remove("pm_1", "bob")))
         .isEqualTo(others);
-    assertThat(
-            directory.refused(
-                AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, remove("pm_1", "ann")))
+    assertThat(directory.refused(ErrorReason.RESOURCE_NOT_FOUND, remove("pm_1", "ann")))
         .isEqualTo(others);
   }
 
@@ -255,7 +245,7 @@ class AccountDirectoryStateTest {
     assertThat(other.model.digest()).isEqualTo(directory.model.digest());
 
     directory.done(remove("pm_1", "ann"));
-    other.refused(AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND, remove("pm_2", "ann"));
+    other.refused(ErrorReason.RESOURCE_NOT_FOUND, remove("pm_2", "ann"));
     assertThat(other.model.digest()).isNotEqualTo(directory.model.digest());
   }
 
@@ -271,7 +261,7 @@ class AccountDirectoryStateTest {
     assertThat(directory.view().ticketKeys()).isEqualTo(first);
     var shortKey = ticketKey(3);
     shortKey.getCreateTicketKeyBuilder().setPrivateKey(ByteString.copyFromUtf8("short"));
-    directory.refused(AccountDirectoryRefusalReason.MALFORMED_COMMAND, shortKey);
+    directory.refused(ErrorReason.MALFORMED_COMMAND, shortKey);
   }
 
   @Test
@@ -299,8 +289,7 @@ class AccountDirectoryStateTest {
     }
     assertThat(
             directory.refused(
-                AccountDirectoryRefusalReason.DIRECTORY_FULL,
-                rotatedKey(99, directory.timeMs() + 1000)))
+                ErrorReason.DIRECTORY_FULL, rotatedKey(99, directory.timeMs() + 1000)))
         .contains("revoke the keys");
 
     directory.done(rotatedKey(100, 0));

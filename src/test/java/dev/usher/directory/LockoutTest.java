@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RecordLoginFailure;
+import dev.usher.error.ErrorReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +49,7 @@ class LockoutTest {
   void noSessionBeginsDuringALockout() {
     directory.fail(5);
 
-    directory.refused(AccountDirectoryRefusalReason.LOGIN_THROTTLED, session("s1", "ann", 1));
+    directory.refused(ErrorReason.LOGIN_THROTTLED, session("s1", "ann", 1));
     directory.advanceTime(Duration.ofSeconds(1));
     directory.done(session("s1", "ann", 1));
   }
@@ -73,7 +74,7 @@ class LockoutTest {
   @Test
   void aFailureOfAnUnknownAccountIsNotFound() {
     directory.refused(
-        AccountDirectoryRefusalReason.RESOURCE_NOT_FOUND,
+        ErrorReason.RESOURCE_NOT_FOUND,
         DirectoryCommand.newBuilder()
             .setRecordLoginFailure(RecordLoginFailure.newBuilder().setUserId("nobody")));
   }

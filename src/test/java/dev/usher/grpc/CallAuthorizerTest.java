@@ -1,6 +1,5 @@
 package dev.usher.grpc;
 
-import dev.usher.grpc.policy.MethodPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
@@ -12,6 +11,7 @@ import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.ListEventsResponse;
 import dev.usher.api.cluster.v1.ClusterService;
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAuthActor;
@@ -47,18 +47,16 @@ class CallAuthorizerTest {
   }
 
   static Stream<String> guarded() {
-    return MethodPolicy.all().stream().map(MethodPolicy::name)
-        .filter(
-            method ->
-                !MethodPolicy.find(method).orElseThrow().roles().isEmpty())
+    return MethodPolicy.all().stream()
+        .map(MethodPolicy::name)
+        .filter(method -> !MethodPolicy.find(method).orElseThrow().roles().isEmpty())
         .sorted();
   }
 
   static Stream<String> unguarded() {
-    return MethodPolicy.all().stream().map(MethodPolicy::name)
-        .filter(
-            method ->
-                MethodPolicy.find(method).orElseThrow().roles().isEmpty())
+    return MethodPolicy.all().stream()
+        .map(MethodPolicy::name)
+        .filter(method -> MethodPolicy.find(method).orElseThrow().roles().isEmpty())
         .filter(method -> !method.endsWith("/Watch"))
         .sorted();
   }

@@ -3,6 +3,7 @@ package dev.usher.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.chat.language.LanguageReader;
+import dev.usher.error.ErrorReason;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;

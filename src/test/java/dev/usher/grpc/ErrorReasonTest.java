@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.rpc.Code;
 import com.google.rpc.RetryInfo;
-import dev.usher.directory.AccountDirectoryRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ProposalOutcome;
-import dev.usher.seats.SeatRefusalReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -41,18 +40,6 @@ class ErrorReasonTest {
           "NOTIFY_SUCCESS",
           "OFFER_INTENT",
           "REQ_MORE");
-
-  @ParameterizedTest
-  @EnumSource(SeatRefusalReason.class)
-  void everyReasonOfTheSeatsHasACode(SeatRefusalReason reason) {
-    assertThat(ErrorReason.of(reason.name())).isPresent();
-  }
-
-  @ParameterizedTest
-  @EnumSource(AccountDirectoryRefusalReason.class)
-  void everyReasonOfTheDirectoryHasACode(AccountDirectoryRefusalReason reason) {
-    assertThat(ErrorReason.of(reason.name())).isPresent();
-  }
 
   @ParameterizedTest
   @EnumSource(ProposalOutcome.Reason.class)

@@ -6,6 +6,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.commit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.statemachine.HeldReplica;
@@ -52,7 +53,7 @@ class SeatGroupsTest {
     assertThat(bookingOf(second)).isEqualTo("b2");
     assertThat(bookingOf(last)).isEqualTo("b4");
     assertThat(((SeatOutcome.Refused) wrong.join()).refusal().getReason())
-        .isEqualTo(SeatRefusalReason.CAPTURE_MISMATCH.name());
+        .isEqualTo(ErrorReason.CAPTURE_MISMATCH.name());
   }
 
   @Test

@@ -108,7 +108,7 @@ public sealed interface DialogueAction {
    * No hold.
    *
    * @param reason an {@code ErrorInfo.reason}
-   * @param details of a refusal; see {@link dev.usher.seats.SeatRefusalReason}
+   * @param details of a refusal; see {@link dev.usher.error.ErrorReason}
    * @param outcomeUnknown whether the seats may be held after all
    */
   record HoldFailed(String reason, Map<String, String> details, boolean outcomeUnknown)

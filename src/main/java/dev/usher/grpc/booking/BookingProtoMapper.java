@@ -9,12 +9,12 @@ import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.booking.v1.SeatMapChange;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
@@ -243,7 +243,7 @@ final class BookingProtoMapper {
       BookingMoney.ticketBlock(record)
           .map(
               reason ->
-                  reason == SeatRefusalReason.TICKET_DISPUTED
+                  reason == ErrorReason.TICKET_DISPUTED
                       ? Booking.TicketBlock.TICKET_BLOCK_DISPUTED
                       : Booking.TicketBlock.TICKET_BLOCK_REFUNDED)
           .ifPresent(message::setTicketBlock);

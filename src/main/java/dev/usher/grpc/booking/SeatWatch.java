@@ -1,8 +1,8 @@
 package dev.usher.grpc.booking;
 
 import dev.usher.api.booking.v1.WatchSeatsResponse;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.ErrorReason;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.SeatWatch.WatchStart.StartResult;

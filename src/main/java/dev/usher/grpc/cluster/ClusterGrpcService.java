@@ -22,10 +22,10 @@ import dev.usher.api.cluster.v1.VerifyConsistencyRequest;
 import dev.usher.api.cluster.v1.VerifyConsistencyResponse;
 import dev.usher.api.cluster.v1.WatchClusterRequest;
 import dev.usher.api.cluster.v1.WatchClusterResponse;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ErrorReason;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -82,7 +82,8 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
   @Override
   public CompletionStage<ClusterStatus> getClusterStatus(
       GetClusterStatusRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> cluster.status().thenApply(ClusterGrpcService::message));
+    return authorizer.unary(
+        in, metadata, call -> cluster.status().thenApply(ClusterGrpcService::message));
   }
 
   @Override

@@ -1,17 +1,12 @@
 package dev.usher.grpc.limit;
 
-import dev.usher.grpc.policy.MethodPolicy;
-import dev.usher.api.policy.v1.Policy;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.usher.api.auth.v1.AuthService;
-import dev.usher.api.catalog.v1.CatalogService;
-import dev.usher.api.chatbot.v1.ChatbotService;
-import dev.usher.api.payment.v1.PaymentService;
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.policy.MethodPolicy;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;

@@ -25,10 +25,10 @@ import dev.usher.auth.Role;
 import dev.usher.booking.audit.BookingInvariantChecker;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ErrorReason;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
@@ -185,7 +185,10 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
   @Override
   public CompletionStage<ReconcilePaymentsResponse> reconcilePayments(
       ReconcilePaymentsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call ->
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
             reconciliation
                 .run(in.getRepair(), Timestamps.toMillis(in.getStartTime()), call::isExpired)
                 .thenApply(PaymentGrpcService::response)

@@ -10,14 +10,13 @@ import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.booking.BookingRefusals;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
-import dev.usher.directory.AccountDirectoryRefusalReason;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RemovePaymentMethod;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ErrorReason;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
@@ -157,10 +156,7 @@ public final class PaymentMethodRpcHandler {
   private CompletionStage<AccountDirectoryOutcome> deleteIfOverLimit(
       AccountDirectoryOutcome outcome, String id, CallContext call) {
     return outcome instanceof AccountDirectoryOutcome.Refused refused
-            && refused
-                .refusal()
-                .getReason()
-                .equals(AccountDirectoryRefusalReason.PAYMENT_METHOD_LIMIT.name())
+            && refused.refusal().getReason().equals(ErrorReason.PAYMENT_METHOD_LIMIT.name())
         ? deleteAtProvider(id, call).thenApply(any -> outcome)
         : CompletableFuture.completedStage(outcome);
   }

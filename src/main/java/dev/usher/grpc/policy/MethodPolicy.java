@@ -1,14 +1,14 @@
 package dev.usher.grpc.policy;
 
+import com.google.protobuf.Descriptors.MethodDescriptor;
+import com.google.protobuf.Message;
 import dev.usher.api.auth.v1.AuthProto;
 import dev.usher.api.booking.v1.BookingProto;
 import dev.usher.api.catalog.v1.CatalogProto;
 import dev.usher.api.chatbot.v1.ChatbotProto;
 import dev.usher.api.cluster.v1.ClusterProto;
-import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.health.v1.Health;
-import com.google.protobuf.Descriptors.MethodDescriptor;
-import com.google.protobuf.Message;
+import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
 import dev.usher.auth.Role;
@@ -32,10 +32,20 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
 
   /** The health service's proto is gRPC's, so its policy is here. */
   private static final Policy HEALTH =
-      Policy.newBuilder().setSession(Policy.Session.SESSION_IGNORED).setEffect(Policy.Effect.EFFECT_READ).build();
+      Policy.newBuilder()
+          .setSession(Policy.Session.SESSION_IGNORED)
+          .setEffect(Policy.Effect.EFFECT_READ)
+          .build();
 
   private static final Map<String, MethodPolicy> BY_NAME =
-      Stream.of(AuthProto.getDescriptor(), BookingProto.getDescriptor(), CatalogProto.getDescriptor(), ChatbotProto.getDescriptor(), ClusterProto.getDescriptor(), PaymentProto.getDescriptor(), Health.description.descriptor())
+      Stream.of(
+              AuthProto.getDescriptor(),
+              BookingProto.getDescriptor(),
+              CatalogProto.getDescriptor(),
+              ChatbotProto.getDescriptor(),
+              ClusterProto.getDescriptor(),
+              PaymentProto.getDescriptor(),
+              Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())
           .flatMap(service -> service.getMethods().stream())
           .map(method -> of(method, declaredBy(method)))
@@ -44,12 +54,20 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
   /** No two methods of a kind may share a request message. */
   private static final Map<Request, MethodPolicy> BY_REQUEST =
       BY_NAME.values().stream()
-          .collect(Collectors.toUnmodifiableMap(policy -> new Request(policy.method.getInputType().getFullName(), policy.method.isServerStreaming()), Function.identity()));
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  policy ->
+                      new Request(
+                          policy.method.getInputType().getFullName(),
+                          policy.method.isServerStreaming()),
+                  Function.identity()));
 
   private record Request(String message, boolean isStream) {}
 
   private static Policy declaredBy(MethodDescriptor method) {
-    return method.getService().getFullName().equals(Health.name) ? HEALTH : method.getOptions().getExtension(PolicyProto.policy);
+    return method.getService().getFullName().equals(Health.name)
+        ? HEALTH
+        : method.getOptions().getExtension(PolicyProto.policy);
   }
 
   /**
@@ -58,14 +76,23 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
   static MethodPolicy of(MethodDescriptor method, Policy declared) {
     var name = method.getService().getFullName() + "/" + method.getName();
     boolean hasSession = declared.getSession() != Policy.Session.SESSION_UNSPECIFIED;
-    if (hasSession == (declared.getRolesCount() > 0) || declared.getEffect() == Policy.Effect.EFFECT_UNSPECIFIED) {
-      throw new IllegalArgumentException(name + " needs a policy with an effect, and with either roles or a session");
+    if (hasSession == (declared.getRolesCount() > 0)
+        || declared.getEffect() == Policy.Effect.EFFECT_UNSPECIFIED) {
+      throw new IllegalArgumentException(
+          name + " needs a policy with an effect, and with either roles or a session");
     }
     var roles =
         declared.getSession() == Policy.Session.SESSION_REQUIRED
             ? Set.copyOf(EnumSet.allOf(Role.class))
-            : declared.getRolesList().stream().map(Role::valueOf).collect(Collectors.toUnmodifiableSet());
+            : declared.getRolesList().stream()
+                .map(Role::valueOf)
+                .collect(Collectors.toUnmodifiableSet());
     return new MethodPolicy(name, method, declared, roles);
+  }
+
+  public boolean meetsAuditCondition(Message request) {
+    var field = method.getInputType().findFieldByName(declared.getAuditIf());
+    return field == null || request.getField(field).equals(true);
   }
 
   /** Empty for an unknown method. */
@@ -76,7 +103,8 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
   /** Of the method that takes this request. */
   public static MethodPolicy ofRequest(Message request, boolean isStream) {
     var key = new Request(request.getDescriptorForType().getFullName(), isStream);
-    return Optional.ofNullable(BY_REQUEST.get(key)).orElseThrow(() -> new IllegalArgumentException("no method for " + key));
+    return Optional.ofNullable(BY_REQUEST.get(key))
+        .orElseThrow(() -> new IllegalArgumentException("no method for " + key));
   }
 
   public static Collection<MethodPolicy> all() {

@@ -28,10 +28,10 @@ import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ErrorReason;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
@@ -83,7 +83,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<User> createUser(CreateUserRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> createUser(in, call)));
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> createUser(in, call)));
   }
 
   private CompletionStage<User> createUser(CreateUserRequest in, CallContext call) {
@@ -233,7 +234,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Empty> changePassword(ChangePasswordRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> changePassword(in, call)));
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> changePassword(in, call)));
   }
 
   private CompletionStage<Empty> changePassword(ChangePasswordRequest in, CallContext call) {
@@ -279,7 +281,10 @@ final class AuthGrpcService implements AuthServicePowerApi {
   @Override
   public CompletionStage<TotpSecret> createTotpSecret(
       CreateTotpSecretRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call ->
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
             request(
                 AuthActorMessages.NewTotpSecret.class,
                 replyTo ->
@@ -349,7 +354,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   @Override
   public CompletionStage<Session> createSession(CreateSessionRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> createSession(in, call)));
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> createSession(in, call)));
   }
 
   private CompletionStage<Session> createSession(CreateSessionRequest in, CallContext call) {

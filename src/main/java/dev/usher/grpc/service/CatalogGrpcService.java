@@ -17,10 +17,10 @@ import dev.usher.api.catalog.v1.ListVenuesResponse;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ErrorReason;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
@@ -77,7 +77,10 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Venue> getVenue(GetVenueRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> {
+    return authorizer.unary(
+        in,
+        metadata,
+        call -> {
           var violations = new Violations();
           var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
           violations.check();
@@ -126,7 +129,8 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> authorizer.inTurn(call, () -> getSeatingPlan(in, call)));
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> getSeatingPlan(in, call)));
   }
 
   /** A plan never changes, so a lagging replica is as good as any, unless the plan is new. */
@@ -193,7 +197,10 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
 
   @Override
   public CompletionStage<Event> getEvent(GetEventRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> {
+    return authorizer.unary(
+        in,
+        metadata,
+        call -> {
           var violations = new Violations();
           var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
           violations.check();

@@ -147,7 +147,8 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
   @Override
   public CompletionStage<ListIntentsResponse> listIntents(
       ListIntentsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> CompletableFuture.completedFuture(listIntents(in)));
+    return authorizer.unary(
+        in, metadata, call -> CompletableFuture.completedFuture(listIntents(in)));
   }
 
   private ListIntentsResponse listIntents(ListIntentsRequest in) {

@@ -223,8 +223,7 @@ public final class EdgeServices {
     return Map.of(
         AuthService.name,
         AuthServicePowerApiHandlerFactory.create(
-                new AuthGrpcService(
-                    authorizer(), system, deps.auth(), cards, requestIds),
+                new AuthGrpcService(authorizer(), system, deps.auth(), cards, requestIds),
                 exceptionMapper,
                 system)
             ::apply,

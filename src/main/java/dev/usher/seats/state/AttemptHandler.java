@@ -1,9 +1,9 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelBooking;
 import dev.usher.seats.proto.CommitBooking;
@@ -212,7 +212,7 @@ final class AttemptHandler {
   private static Refusal cancelled(ResourceKey key) {
     var name = SeatResourceName.booking(key);
     return SeatResults.refusal(
-        SeatRefusalReason.PAYMENT_CANCELLED,
+        ErrorReason.PAYMENT_CANCELLED,
         "The payment of " + name + " was cancelled; it is not charged.",
         "name",
         name);
@@ -252,7 +252,7 @@ final class AttemptHandler {
       var name = SeatResourceName.booking(AttemptTable.keyOf(due.get().getOrder()));
       var refusal =
           SeatResults.refusal(
-              SeatRefusalReason.PAYMENT_TIMED_OUT,
+              ErrorReason.PAYMENT_TIMED_OUT,
               "The payment of " + name + " did not finish in time; it is not charged.",
               "name",
               name);

@@ -1,6 +1,6 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.AttemptEnd;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -46,7 +46,7 @@ final class BookingRejections {
   static Refusal fenced(ResourceKey key) {
     var name = SeatResourceName.booking(key);
     return SeatResults.refusal(
-        SeatRefusalReason.BOOKING_FENCED,
+        ErrorReason.BOOKING_FENCED,
         name + " was abandoned before it was committed; book again with a new request id.",
         "name",
         name);
@@ -67,7 +67,7 @@ final class BookingRejections {
                 attempt.<List<String>>map(PaymentAttempt::getSeatIdsList).orElse(seatIds))
             .setState(State.STATE_REJECTED)
             .setVoidPending(!order.getPaymentId().isEmpty());
-    boolean isCancelled = refusal.getReason().equals(SeatRefusalReason.PAYMENT_CANCELLED.name());
+    boolean isCancelled = refusal.getReason().equals(ErrorReason.PAYMENT_CANCELLED.name());
     if (isCancelled || attempt.isPresent()) {
       record.setAttemptEnd(
           isCancelled ? AttemptEnd.ATTEMPT_END_CANCELLED : AttemptEnd.ATTEMPT_END_FAILED);

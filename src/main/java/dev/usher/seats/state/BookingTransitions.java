@@ -1,7 +1,7 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CancelBooking;
@@ -68,7 +68,7 @@ final class BookingTransitions {
     if (capturedMinor != booking.getTotalMinor()) {
       return SeatResults.refused(
           SeatResults.refusal(
-              SeatRefusalReason.CAPTURE_MISMATCH,
+              ErrorReason.CAPTURE_MISMATCH,
               "Captured "
                   + capturedMinor
                   + " minor units for "
@@ -124,7 +124,7 @@ final class BookingTransitions {
           if (!booking.getPaymentId().equals(command.getPaymentId())) {
             return SeatResults.refused(
                 SeatResults.refusal(
-                    SeatRefusalReason.PAYMENT_MISMATCH,
+                    ErrorReason.PAYMENT_MISMATCH,
                     "Payment "
                         + command.getPaymentId()
                         + " does not belong to "
@@ -162,7 +162,7 @@ final class BookingTransitions {
     }
     if (!booking.getRefundPending()) {
       return SeatResults.refused(
-          SeatRefusalReason.REFUND_NOT_OWED,
+          ErrorReason.REFUND_NOT_OWED,
           nameOf(booking),
           "No refund is pending for " + nameOf(booking) + "; cancel it first.");
     }
@@ -176,7 +176,7 @@ final class BookingTransitions {
 
   static Refusal refundExceedsCapture(BookingRecord booking, long refundedMinor) {
     return SeatResults.refusal(
-        SeatRefusalReason.REFUND_EXCEEDS_CAPTURE,
+        ErrorReason.REFUND_EXCEEDS_CAPTURE,
         "Refunded "
             + refundedMinor
             + " minor units for "
@@ -223,7 +223,7 @@ final class BookingTransitions {
             return isRepeated(booking, command.getStaff())
                 ? SeatResults.done(booking)
                 : SeatResults.refused(
-                    SeatRefusalReason.SETTLEMENT_NOT_PENDING,
+                    ErrorReason.SETTLEMENT_NOT_PENDING,
                     nameOf(booking),
                     nameOf(booking)
                         + " has no pending void or refund. A booking that is not cancelled has to"
@@ -293,7 +293,7 @@ final class BookingTransitions {
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
-                SeatRefusalReason.REFUND_WINDOW_CLOSED,
+                ErrorReason.REFUND_WINDOW_CLOSED,
                 nameOf(booking)
                     + " can no longer be cancelled: its event is archived. Refund the payment at"
                     + " the payment provider.",
@@ -329,7 +329,7 @@ final class BookingTransitions {
                       booking.toBuilder().setState(State.STATE_RELEASED).setCapturePending(false));
               case STATE_CONFIRMED ->
                   SeatResults.refused(
-                      SeatRefusalReason.BOOKING_PAID,
+                      ErrorReason.BOOKING_PAID,
                       nameOf(booking),
                       nameOf(booking) + " is paid; cancel it instead.");
               case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED ->
@@ -382,12 +382,12 @@ final class BookingTransitions {
       case STATE_CONFIRMED -> redeemConfirmed(index, timeMs, booking, command);
       case STATE_COMMITTED ->
           SeatResults.refused(
-              SeatRefusalReason.TICKET_UNPAID,
+              ErrorReason.TICKET_UNPAID,
               ticket,
               ticket + " is not paid yet; try again when its booking is confirmed.");
       case STATE_CANCELLED ->
           SeatResults.refused(
-              SeatRefusalReason.TICKET_CANCELLED,
+              ErrorReason.TICKET_CANCELLED,
               ticket,
               ticket + " is not valid: its booking was cancelled.");
       // These never had tickets.
@@ -413,7 +413,7 @@ final class BookingTransitions {
     if (block.isPresent()) {
       var ticket = SeatResourceName.ticket(BookingTable.keyOf(booking), command.getSeatId());
       var cause =
-          block.get() == SeatRefusalReason.TICKET_DISPUTED
+          block.get() == ErrorReason.TICKET_DISPUTED
               ? "the buyer has disputed its payment."
               : "its payment was refunded.";
       return SeatResults.refused(block.get(), ticket, ticket + " is not valid: " + cause);

@@ -1,8 +1,8 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CommitBooking;
@@ -73,7 +73,7 @@ final class CommitBookingHandler {
     boolean isOwner = existing.getUserId().equals(command.getUserId());
     if (isOwner && isOtherOrder(existing, command)) {
       return SeatResults.refused(
-          SeatRefusalReason.REQUEST_ID_REUSED,
+          ErrorReason.REQUEST_ID_REUSED,
           name,
           name + " already exists for another order; use another request id.");
     }

@@ -1,12 +1,12 @@
 package dev.usher.seats.state;
 
 import com.google.protobuf.ByteString;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.EventState;
@@ -76,7 +76,7 @@ final class EventTable {
       return existing.isDefinedBy(command)
           ? SeatResults.done()
           : SeatResults.refused(
-              SeatRefusalReason.EVENT_EXISTS,
+              ErrorReason.EVENT_EXISTS,
               SeatResourceName.event(eventId),
               SeatResourceName.event(eventId) + " already exists; use another id.");
     }
@@ -391,11 +391,11 @@ final class EventTable {
     Optional<Refusal> checkOnSale(long timeMs) {
       if (!published) {
         return Optional.of(
-            refusal(SeatRefusalReason.SALE_NOT_STARTED, "The sale of %s has not started."));
+            refusal(ErrorReason.SALE_NOT_STARTED, "The sale of %s has not started."));
       }
       return timeMs < saleEndMs() || neverEnds.getAsBoolean()
           ? Optional.empty()
-          : Optional.of(refusal(SeatRefusalReason.SALE_ENDED, "The sale of %s has ended."));
+          : Optional.of(refusal(ErrorReason.SALE_ENDED, "The sale of %s has ended."));
     }
 
     /** At log time {@code timeMs}. */
@@ -404,11 +404,10 @@ final class EventTable {
           ? Optional.empty()
           : Optional.of(
               refusal(
-                  SeatRefusalReason.REFUND_WINDOW_CLOSED,
-                  "Bookings of %s can no longer be cancelled."));
+                  ErrorReason.REFUND_WINDOW_CLOSED, "Bookings of %s can no longer be cancelled."));
     }
 
-    private Refusal refusal(SeatRefusalReason reason, String message) {
+    private Refusal refusal(ErrorReason reason, String message) {
       var name = SeatResourceName.event(definition.getEventId());
       return SeatResults.refusal(reason, message.formatted(name), "name", name);
     }

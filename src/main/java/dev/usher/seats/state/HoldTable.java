@@ -1,10 +1,10 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.plan.SeatChooser.Chosen;
 import dev.usher.seats.plan.SeatChooser.Insufficient;
 import dev.usher.seats.proto.BestSeats;
@@ -124,7 +124,7 @@ final class HoldTable {
     return same
         ? SeatResults.done(existing)
         : SeatResults.refused(
-            SeatRefusalReason.REQUEST_ID_REUSED,
+            ErrorReason.REQUEST_ID_REUSED,
             name,
             name + " already exists for other seats; use another request id.");
   }
@@ -151,7 +151,7 @@ final class HoldTable {
 
   private static Refusal tooManyUnused(Duration wait) {
     return SeatResults.refusal(
-        SeatRefusalReason.SEAT_LIMIT_PER_USER,
+        ErrorReason.SEAT_LIMIT_PER_USER,
         "You held seats of this event for hours without booking them. You can book free seats"
             + " now, or hold seats again in "
             + (wait.toHours() + 1)
@@ -178,7 +178,7 @@ final class HoldTable {
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
-                SeatRefusalReason.SEAT_LIMIT_PER_USER,
+                ErrorReason.SEAT_LIMIT_PER_USER,
                 "You have "
                     + has
                     + " seats of this event; one person can have at most "
@@ -199,7 +199,7 @@ final class HoldTable {
     return limitsUsers && tooMany
         ? Optional.of(
             SeatResults.refusal(
-                SeatRefusalReason.SEAT_LIMIT_PER_USER,
+                ErrorReason.SEAT_LIMIT_PER_USER,
                 "You hold "
                     + held
                     + " seats of this event; at most "
@@ -221,7 +221,7 @@ final class HoldTable {
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
-                SeatRefusalReason.HOLD_MAX_TTL,
+                ErrorReason.HOLD_MAX_TTL,
                 "A hold lasts at most " + SeatLimits.MAX_HOLD_TTL.toMinutes() + " minutes.",
                 "limit",
                 Long.toString(limitMs)));
@@ -615,7 +615,7 @@ final class HoldTable {
       var name = SeatResourceName.event(event.definition().getEventId());
       if (found.free() == 0 && !event.seats().hasMatch(request)) {
         return SeatResults.refusal(
-            SeatRefusalReason.RESOURCE_NOT_FOUND,
+            ErrorReason.RESOURCE_NOT_FOUND,
             name + " has no seat" + describeScope(request) + ".",
             "name",
             name);
@@ -630,13 +630,13 @@ final class HoldTable {
           };
       if (found.free() == 0) {
         return SeatResults.refusal(
-            SeatRefusalReason.SOLD_OUT,
+            ErrorReason.SOLD_OUT,
             name + " has no free seat" + describeScope(request) + ".",
             details);
       }
       boolean apart = found.free() >= request.getCount();
       return SeatResults.refusal(
-          SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS,
+          ErrorReason.NOT_ENOUGH_ADJACENT_SEATS,
           "Seats free%s%s: %d; ask for fewer%s."
               .formatted(
                   describeScope(request),

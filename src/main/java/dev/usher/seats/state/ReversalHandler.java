@@ -1,8 +1,8 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RecordReversals;
 import dev.usher.seats.proto.Refusal;
@@ -66,7 +66,7 @@ final class ReversalHandler {
     }
     return Optional.of(
         SeatResults.refusal(
-            SeatRefusalReason.PAYMENT_MISMATCH,
+            ErrorReason.PAYMENT_MISMATCH,
             "No capture of " + command.getPaymentId() + " is recorded for the booking.",
             "payment",
             command.getPaymentId()));

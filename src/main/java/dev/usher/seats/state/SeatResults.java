@@ -1,6 +1,6 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.HoldRecord;
@@ -48,14 +48,14 @@ final class SeatResults {
   }
 
   /** Refuses with the resource name as the only detail. */
-  static SeatResult refused(SeatRefusalReason reason, String name, String message) {
+  static SeatResult refused(ErrorReason reason, String name, String message) {
     return refused(refusal(reason, message, "name", name));
   }
 
   /**
    * @param details alternating keys and values
    */
-  static Refusal refusal(SeatRefusalReason reason, String message, String... details) {
+  static Refusal refusal(ErrorReason reason, String message, String... details) {
     var refusal = Refusal.newBuilder().setReason(reason.name()).setMessage(message);
     for (int i = 0; i < details.length; i += 2) {
       refusal.addDetails(detail(details[i], details[i + 1]));
@@ -68,11 +68,11 @@ final class SeatResults {
   }
 
   static Refusal malformed(String field, String problem) {
-    return refusal(SeatRefusalReason.MALFORMED_COMMAND, field + ": " + problem, "field", field);
+    return refusal(ErrorReason.MALFORMED_COMMAND, field + ": " + problem, "field", field);
   }
 
   static Refusal notFound(String name) {
-    return refusal(SeatRefusalReason.RESOURCE_NOT_FOUND, "There is no " + name + ".", "name", name);
+    return refusal(ErrorReason.RESOURCE_NOT_FOUND, "There is no " + name + ".", "name", name);
   }
 
   static Refusal seatsNotFound(String eventId, List<String> seatIds) {
@@ -85,7 +85,7 @@ final class SeatResults {
   static Refusal seatsUnavailable(List<String> seatIds, long revision) {
     var seats = String.join(",", seatIds);
     return refusal(
-        SeatRefusalReason.SEAT_UNAVAILABLE,
+        ErrorReason.SEAT_UNAVAILABLE,
         "No longer free: " + seats + ".",
         "seats",
         seats,
@@ -109,7 +109,7 @@ final class SeatResults {
 
   static Refusal holdExpired(String holdId, List<String> seatIds, long revision) {
     return refusal(
-        SeatRefusalReason.HOLD_EXPIRED,
+        ErrorReason.HOLD_EXPIRED,
         "Hold " + holdId + " has expired; hold or book the seats again.",
         "hold",
         holdId,
@@ -123,7 +123,7 @@ final class SeatResults {
   static Refusal holdBooked(BookingRecord booking, long revision) {
     var name = SeatResourceName.booking(BookingTable.keyOf(booking));
     return refusal(
-        SeatRefusalReason.HOLD_EXPIRED,
+        ErrorReason.HOLD_EXPIRED,
         "Hold " + booking.getHoldId() + " was already booked as " + name + ".",
         "hold",
         booking.getHoldId(),
@@ -135,7 +135,7 @@ final class SeatResults {
 
   static Refusal seatLimit(int limit) {
     return refusal(
-        SeatRefusalReason.SEAT_LIMIT_PER_BOOKING,
+        ErrorReason.SEAT_LIMIT_PER_BOOKING,
         "This event allows at most " + limit + " seats in one hold or booking.",
         "limit",
         Integer.toString(limit));
@@ -143,7 +143,7 @@ final class SeatResults {
 
   static Refusal priceChanged(long totalMinor, String currency) {
     return refusal(
-        SeatRefusalReason.PRICE_CHANGED,
+        ErrorReason.PRICE_CHANGED,
         "The price has changed: the seats cost " + totalMinor + " minor units of " + currency + ".",
         "total",
         Long.toString(totalMinor),
@@ -154,7 +154,7 @@ final class SeatResults {
   static Refusal ticketRedeemed(String ticketName, TicketRedemption earlier) {
     var time = Instant.ofEpochMilli(earlier.getTimeMillis()).toString();
     return refusal(
-        SeatRefusalReason.TICKET_ALREADY_REDEEMED,
+        ErrorReason.TICKET_ALREADY_REDEEMED,
         ticketName + " was already redeemed at " + time + ".",
         "name",
         ticketName,
@@ -171,7 +171,7 @@ final class SeatResults {
             .map(TicketRedemption::getSeatId)
             .collect(Collectors.joining(","));
     return refusal(
-        SeatRefusalReason.TICKET_ALREADY_REDEEMED,
+        ErrorReason.TICKET_ALREADY_REDEEMED,
         name + " cannot be cancelled: some of its tickets were redeemed (" + tickets + ").",
         "name",
         name,
@@ -183,7 +183,7 @@ final class SeatResults {
 
   static Refusal groupFull(String things, int limit) {
     return refusal(
-        SeatRefusalReason.GROUP_FULL,
+        ErrorReason.GROUP_FULL,
         "This seat group is full: it has " + limit + " " + things + ".",
         "limit",
         Integer.toString(limit));

@@ -1,9 +1,9 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
@@ -38,7 +38,7 @@ final class VenueTable {
       return existing.venue().equals(venue)
           ? SeatResults.done()
           : SeatResults.refused(
-              SeatRefusalReason.VENUE_EXISTS,
+              ErrorReason.VENUE_EXISTS,
               name,
               name + " already exists with other content; import the plan under a new id.");
     }

@@ -2,10 +2,11 @@ package dev.usher.grpc.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.usher.grpc.service.EdgeServices;
-import org.junit.jupiter.api.Test;
-import java.util.List;
+
 import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.service.EdgeServices;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class MethodPolicyTest {
   @Test
@@ -16,18 +17,30 @@ class MethodPolicyTest {
             .flatMap(service -> service.getMethods().stream())
             .toList();
 
-    assertThat(MethodPolicy.all()).extracting(MethodPolicy::method).containsExactlyInAnyOrderElementsOf(served);
+    assertThat(MethodPolicy.all())
+        .extracting(MethodPolicy::method)
+        .containsExactlyInAnyOrderElementsOf(served);
     assertThat(MethodPolicy.find("usher.booking.v1.BookingService/Steal")).isEmpty();
   }
 
   @Test
   void anIncompletePolicyIsRefused() {
-    var method = MethodPolicy.find("usher.booking.v1.BookingService/GetHold").orElseThrow().method();
+    var method =
+        MethodPolicy.find("usher.booking.v1.BookingService/GetHold").orElseThrow().method();
     var read = Policy.newBuilder().setEffect(Policy.Effect.EFFECT_READ).build();
 
-    for (var policy : List.of(Policy.getDefaultInstance(), read, Policy.newBuilder().addRoles("CUSTOMER").build(),
-        read.toBuilder().addRoles("CUSTOMR").build(), read.toBuilder().addRoles("CUSTOMER").setSession(Policy.Session.SESSION_IGNORED).build())) {
-      assertThatThrownBy(() -> MethodPolicy.of(method, policy)).isInstanceOf(IllegalArgumentException.class);
+    for (var policy :
+        List.of(
+            Policy.getDefaultInstance(),
+            read,
+            Policy.newBuilder().addRoles("CUSTOMER").build(),
+            read.toBuilder().addRoles("CUSTOMR").build(),
+            read.toBuilder()
+                .addRoles("CUSTOMER")
+                .setSession(Policy.Session.SESSION_IGNORED)
+                .build())) {
+      assertThatThrownBy(() -> MethodPolicy.of(method, policy))
+          .isInstanceOf(IllegalArgumentException.class);
     }
   }
 
@@ -35,7 +48,10 @@ class MethodPolicyTest {
   void whatOnlyStaffCanChangeIsAudited() {
     assertThat(MethodPolicy.all())
         .filteredOn(policy -> policy.declared().getEffect() != Policy.Effect.EFFECT_READ)
-        .filteredOn(policy -> policy.declared().getRolesCount() > 0 && !policy.declared().getRolesList().contains("CUSTOMER"))
+        .filteredOn(
+            policy ->
+                policy.declared().getRolesCount() > 0
+                    && !policy.declared().getRolesList().contains("CUSTOMER"))
         .isNotEmpty()
         .allMatch(policy -> policy.declared().getAudit() != Policy.Audit.AUDIT_UNSPECIFIED);
   }

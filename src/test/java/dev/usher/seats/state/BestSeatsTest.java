@@ -4,7 +4,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.details;
 import static dev.usher.seats.state.SeatPlanFixture.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import org.junit.jupiter.api.Test;
 
 /** Holds for the best free seats (docs/booking.md §6). */
@@ -63,7 +63,7 @@ class BestSeatsTest {
   void seatsForWheelchairUsersAreLeftToThem() {
     assertThat(SeatPlanFixture.of("wcwc", "ssss").best(2)).containsExactly("B-1", "B-2");
     var last = SeatPlanFixture.of("wcwc", "SSSS");
-    last.group.refused(SeatRefusalReason.SOLD_OUT, last.holdBest(request(1)));
+    last.group.refused(ErrorReason.SOLD_OUT, last.holdBest(request(1)));
     assertThat(last.best(request(1).setCategory("Stalls"))).isNotEmpty();
   }
 
@@ -71,21 +71,20 @@ class BestSeatsTest {
   void withoutAFreeSeatForAWheelchairCompanionsGetNone() {
     var taken = SeatPlanFixture.of("Wcss", "cc w");
     taken.group.refused(
-        SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS,
+        ErrorReason.NOT_ENOUGH_ADJACENT_SEATS,
         taken.holdBest(request(2).setAccessible(true).setAllowSplit(true)));
     assertThat(taken.best(request(1).setAccessible(true))).containsExactly("B-3");
-    taken.group.refused(SeatRefusalReason.SOLD_OUT, taken.holdBest(request(1).setAccessible(true)));
+    taken.group.refused(ErrorReason.SOLD_OUT, taken.holdBest(request(1).setAccessible(true)));
     var none = SeatPlanFixture.of("ssss");
     none.group.refused(
-        SeatRefusalReason.RESOURCE_NOT_FOUND, none.holdBest(request(1).setAccessible(true)));
+        ErrorReason.RESOURCE_NOT_FOUND, none.holdBest(request(1).setAccessible(true)));
   }
 
   @Test
   void anAisleParts() {
     assertThat(SeatPlanFixture.of("ss ss").best(request(3).setAllowSplit(true))).hasSize(3);
     var refusal = SeatPlanFixture.of("ss ss");
-    refusal.group.refused(
-        SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS, refusal.holdBest(request(3)));
+    refusal.group.refused(ErrorReason.NOT_ENOUGH_ADJACENT_SEATS, refusal.holdBest(request(3)));
   }
 
   @Test
@@ -153,7 +152,7 @@ class BestSeatsTest {
 
     var refusal =
         plan.group.refused(
-            SeatRefusalReason.RESOURCE_NOT_FOUND,
+            ErrorReason.RESOURCE_NOT_FOUND,
             plan.holdBest(request(1).setSection("Lodge").setRow("A")));
 
     assertThat(refusal.getMessage()).contains("section 'Lodge', row 'A'");
@@ -165,8 +164,7 @@ class BestSeatsTest {
     var plan = SeatPlanFixture.of("SSSS", "bbbb");
 
     var refusal =
-        plan.group.refused(
-            SeatRefusalReason.SOLD_OUT, plan.holdBest(request(2).setSection("Stalls")));
+        plan.group.refused(ErrorReason.SOLD_OUT, plan.holdBest(request(2).setSection("Stalls")));
 
     assertThat(details(refusal))
         .containsEntry("free", "0")
@@ -179,11 +177,11 @@ class BestSeatsTest {
     var plan = SeatPlanFixture.of("ssSss", "bSSSS");
 
     var apart = plan.holdBest(request(3));
-    assertThat(details(plan.group.refused(SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS, apart)))
+    assertThat(details(plan.group.refused(ErrorReason.NOT_ENOUGH_ADJACENT_SEATS, apart)))
         .containsEntry("free", "5")
         .containsEntry("adjacent", "2");
     var few = plan.holdBest(request(5).setSection("Stalls").setAllowSplit(true));
-    assertThat(details(plan.group.refused(SeatRefusalReason.NOT_ENOUGH_ADJACENT_SEATS, few)))
+    assertThat(details(plan.group.refused(ErrorReason.NOT_ENOUGH_ADJACENT_SEATS, few)))
         .containsEntry("free", "4")
         .containsEntry("event_free", "5");
   }
@@ -197,9 +195,9 @@ class BestSeatsTest {
         .isEqualTo(first);
     assertThat(group.free()).isEqualTo(8);
     group.refused(
-        SeatRefusalReason.REQUEST_ID_REUSED, SeatGroupStateFixture.best("h1", "ann", request(3)));
+        ErrorReason.REQUEST_ID_REUSED, SeatGroupStateFixture.best("h1", "ann", request(3)));
     group.refused(
-        SeatRefusalReason.REQUEST_ID_REUSED, SeatGroupStateFixture.hold("h1", "ann", "a-1", "a-2"));
+        ErrorReason.REQUEST_ID_REUSED, SeatGroupStateFixture.hold("h1", "ann", "a-1", "a-2"));
   }
 
   @Test
@@ -207,11 +205,11 @@ class BestSeatsTest {
     var group = SeatGroupStateFixture.withEvent();
 
     group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND, SeatGroupStateFixture.best("h1", "ann", request(0)));
+        ErrorReason.MALFORMED_COMMAND, SeatGroupStateFixture.best("h1", "ann", request(0)));
     assertThat(
             details(
                 group.refused(
-                    SeatRefusalReason.SEAT_LIMIT_PER_BOOKING,
+                    ErrorReason.SEAT_LIMIT_PER_BOOKING,
                     SeatGroupStateFixture.best("h1", "ann", request(11)))))
         .containsEntry("limit", "10");
   }
@@ -221,7 +219,7 @@ class BestSeatsTest {
     var both = SeatGroupStateFixture.hold("h1", "ann", "a-1");
     both.getCreateHoldBuilder().setBest(request(1));
 
-    SeatGroupStateFixture.withEvent().refused(SeatRefusalReason.MALFORMED_COMMAND, both);
+    SeatGroupStateFixture.withEvent().refused(ErrorReason.MALFORMED_COMMAND, both);
   }
 
   @Test

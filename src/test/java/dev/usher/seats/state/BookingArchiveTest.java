@@ -11,12 +11,12 @@ import static dev.usher.seats.state.SeatGroupStateFixture.redeem;
 import static dev.usher.seats.state.SeatGroupStateFixture.refunded;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -206,7 +206,7 @@ class BookingArchiveTest {
     var cancel = cancel("b1", "");
     cancel.getCancelBookingBuilder().getStaffBuilder().setUserId("tom").setReason("late claim");
 
-    group.refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel);
+    group.refused(ErrorReason.REFUND_WINDOW_CLOSED, cancel);
 
     assertThat(group.booking("b1").getState()).isEqualTo(State.STATE_CONFIRMED);
   }
@@ -260,7 +260,7 @@ class BookingArchiveTest {
 
     assertThat(repeated).isEqualTo(booking);
     assertThat(group.view().findSoldBooking(BOOKING_ID)).contains(booking);
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commit(BOOKING_ID, "mallory", 2500, "a-1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, commit(BOOKING_ID, "mallory", 2500, "a-1"));
   }
 
   @Test
@@ -269,7 +269,7 @@ class BookingArchiveTest {
     group.done(redeem("b1", "a-2", "r1"));
     group.archive();
 
-    group.refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-2", "r2"));
+    group.refused(ErrorReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-2", "r2"));
   }
 
   @Test
@@ -277,7 +277,7 @@ class BookingArchiveTest {
     group.confirmed("b1", "ann", "a-1");
     group.archive();
 
-    group.refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
+    group.refused(ErrorReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
   }
 
   @Test

@@ -15,7 +15,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.release;
 import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
@@ -39,9 +39,9 @@ class BookingSettlementTest {
   @Test
   void onlyAPendingVoidOrRefundIsWrittenOff() {
     group.committed("b1", "ann", "a-1");
-    group.refused(SeatRefusalReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
+    group.refused(ErrorReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
     group.done(captured("b1", 2500));
-    group.refused(SeatRefusalReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
+    group.refused(ErrorReason.SETTLEMENT_NOT_PENDING, writeOff("b1", "disputed"));
     group.done(cancel("b1", "ann"));
 
     var booking = group.done(writeOff("b1", "disputed")).getBooking();
@@ -107,20 +107,20 @@ class BookingSettlementTest {
   void aCaptureOfAnotherAmountIsRefusedNamingBoth() {
     group.committed("b1", "ann", "a-1");
 
-    var refusal = group.refused(SeatRefusalReason.CAPTURE_MISMATCH, captured("b1", 2499));
+    var refusal = group.refused(ErrorReason.CAPTURE_MISMATCH, captured("b1", 2499));
 
     assertThat(details(refusal)).containsEntry("captured", "2499").containsEntry("total", "2500");
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, captured("b1", -1));
+    group.refused(ErrorReason.MALFORMED_COMMAND, captured("b1", -1));
     assertThat(group.booking("b1").getCapturePending()).isTrue();
   }
 
   @Test
   void settlementsOfAnUnknownBookingAreRefused() {
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, captured("b1", 1));
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, voided("b1"));
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, refunded("b1", 1));
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, release("b1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, captured("b1", 1));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, voided("b1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, refunded("b1", 1));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, release("b1"));
   }
 
   @Test
@@ -141,7 +141,7 @@ class BookingSettlementTest {
     group.committed("b0", "bob", "a-1");
     group.propose(commit("b1", "ann", 2500, "a-1"));
 
-    var refusal = group.refused(SeatRefusalReason.PAYMENT_MISMATCH, voided("b1", "pay-other"));
+    var refusal = group.refused(ErrorReason.PAYMENT_MISMATCH, voided("b1", "pay-other"));
 
     assertThat(details(refusal)).containsEntry("payment", "pay-other");
     assertThat(group.booking("b1").getVoidPending()).isTrue();
@@ -175,7 +175,7 @@ class BookingSettlementTest {
   void somebodyElsesBookingCannotBeCancelled() {
     group.confirmed("b1", "ann", "a-1");
 
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b1", "bob"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, cancel("b1", "bob"));
     assertThat(group.booking("b1").getState()).isEqualTo(STATE_CONFIRMED);
   }
 
@@ -185,8 +185,8 @@ class BookingSettlementTest {
     group.propose(commit("b1", "ann", 2500, "a-1"));
     group.done(fence("b2"));
 
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancel("b2", ""));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, cancel("b1", "ann"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, cancel("b2", ""));
   }
 
   @Test
@@ -244,19 +244,19 @@ class BookingSettlementTest {
     group.confirmed("b1", "ann", "a-1");
     group.done(cancel("b1", "ann"));
 
-    var refusal = group.refused(SeatRefusalReason.REFUND_EXCEEDS_CAPTURE, refunded("b1", 2501));
+    var refusal = group.refused(ErrorReason.REFUND_EXCEEDS_CAPTURE, refunded("b1", 2501));
 
     assertThat(details(refusal))
         .containsEntry("refunded", "2501")
         .containsEntry("captured", "2500");
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, refunded("b1", -1));
+    group.refused(ErrorReason.MALFORMED_COMMAND, refunded("b1", -1));
   }
 
   @Test
   void aBookingThatIsKeptIsNotRefunded() {
     group.confirmed("b1", "ann", "a-1");
 
-    group.refused(SeatRefusalReason.REFUND_NOT_OWED, refunded("b1", 2500));
+    group.refused(ErrorReason.REFUND_NOT_OWED, refunded("b1", 2500));
     assertThat(group.booking("b1").getRefundedMinor()).isZero();
   }
 
@@ -277,7 +277,7 @@ class BookingSettlementTest {
   void aPaidBookingIsNotReleased() {
     group.confirmed("b1", "ann", "a-1");
 
-    group.refused(SeatRefusalReason.BOOKING_PAID, release("b1"));
+    group.refused(ErrorReason.BOOKING_PAID, release("b1"));
     assertThat(group.state("a-1")).isEqualTo(BOOKED);
   }
 

@@ -9,11 +9,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.CreateVenue;
@@ -64,7 +64,7 @@ class CatalogTest {
     group.done(venue(v -> {}));
 
     group.done(venue(v -> {}));
-    var refusal = group.refused(SeatRefusalReason.VENUE_EXISTS, venue(v -> v.setCity("Gouda")));
+    var refusal = group.refused(ErrorReason.VENUE_EXISTS, venue(v -> v.setCity("Gouda")));
     assertThat(details(refusal)).containsEntry("name", "venues/plan");
   }
 
@@ -112,7 +112,7 @@ class CatalogTest {
 
   @Test
   void anUnknownEventCannotBePublished() {
-    var refusal = group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, publish("nowhere"));
+    var refusal = group.refused(ErrorReason.RESOURCE_NOT_FOUND, publish("nowhere"));
 
     assertThat(details(refusal)).containsEntry("name", "events/nowhere");
   }
@@ -124,7 +124,7 @@ class CatalogTest {
 
     group.done(event(EVENT));
     group.refused(
-        SeatRefusalReason.EVENT_EXISTS,
+        ErrorReason.EVENT_EXISTS,
         SeatCommand.newBuilder().setCreateEvent(eventOf(EVENT).setDisplayName("Another")));
     assertThat(group.view().event(EVENT).orElseThrow().published()).isTrue();
   }
@@ -240,7 +240,7 @@ class CatalogTest {
     fault.accept(event);
     var refusal =
         group.refused(
-            SeatRefusalReason.MALFORMED_COMMAND, SeatCommand.newBuilder().setCreateEvent(event));
+            ErrorReason.MALFORMED_COMMAND, SeatCommand.newBuilder().setCreateEvent(event));
     assertThat(details(refusal)).containsEntry("field", field);
     assertThat(group.view().event(EVENT)).isEmpty();
   }

@@ -16,7 +16,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
@@ -86,7 +86,7 @@ class CommitBookingHandlerTest {
     group.committed("b1", "ann", "a-1");
 
     var refusal =
-        group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b2", "bob", 5000, "a-1", "a-2"));
+        group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b2", "bob", 5000, "a-1", "a-2"));
 
     assertThat(details(refusal)).containsEntry("seats", "a-1");
     assertThat(group.booking("b2").getState()).isEqualTo(STATE_REJECTED);
@@ -99,7 +99,7 @@ class CommitBookingHandlerTest {
   void aHeldSeatIsNotBookedWithoutItsHoldNotEvenByItsHolder() {
     group.done(hold("h1", "ann", "a-1"));
 
-    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     assertThat(group.state("a-1")).isEqualTo(HELD);
   }
 
@@ -107,7 +107,7 @@ class CommitBookingHandlerTest {
   void somebodyElsesHoldIsNotFoundAndStays() {
     group.done(hold("h1", "ann", "a-1"));
 
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commitHold("b1", "bob", 2500, "h1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, commitHold("b1", "bob", 2500, "h1"));
 
     assertThat(group.booking("b1").getVoidPending()).isTrue();
     assertThat(group.booking("b1").getSeatIdsList()).isEmpty();
@@ -118,8 +118,7 @@ class CommitBookingHandlerTest {
   void anotherTotalIsRefusedWithTheRealOneAndTheHoldStaysForAnotherTry() {
     group.done(hold("h1", "ann", "a-1"));
 
-    var refusal =
-        group.refused(SeatRefusalReason.PRICE_CHANGED, commitHold("b1", "ann", 2400, "h1"));
+    var refusal = group.refused(ErrorReason.PRICE_CHANGED, commitHold("b1", "ann", 2400, "h1"));
 
     assertThat(details(refusal)).containsEntry("total", "2500").containsEntry("currency", "EUR");
     assertThat(group.state("a-1")).isEqualTo(HELD);
@@ -129,7 +128,7 @@ class CommitBookingHandlerTest {
   @Test
   void anotherCurrencyIsRefused() {
     group.refused(
-        SeatRefusalReason.PRICE_CHANGED,
+        ErrorReason.PRICE_CHANGED,
         commitOf("b1", "ann", 2500, b -> b.addSeatIds("a-1").setCurrency("USD")));
     assertThat(group.state("a-1")).isEqualTo(FREE);
   }
@@ -138,10 +137,10 @@ class CommitBookingHandlerTest {
   void anUnknownEventOrDraftIsRefusedAndItsAuthorizationIsToBeVoided() {
     group.done(SeatGroupStateFixture.event("draft"));
     group.refused(
-        SeatRefusalReason.SALE_NOT_STARTED,
+        ErrorReason.SALE_NOT_STARTED,
         commitOf("b1", "ann", 2500, b -> b.setEventId("draft").addSeatIds("a-1")));
     group.refused(
-        SeatRefusalReason.RESOURCE_NOT_FOUND,
+        ErrorReason.RESOURCE_NOT_FOUND,
         commitOf("b2", "ann", 2500, b -> b.setEventId("nowhere").addSeatIds("a-1")));
 
     assertThat(group.view().pendingSettlements(100))
@@ -151,9 +150,9 @@ class CommitBookingHandlerTest {
 
   @Test
   void aCommitNeedsEitherSeatsOrAHold() {
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, commitOf("b1", "ann", 2500, b -> {}));
+    group.refused(ErrorReason.MALFORMED_COMMAND, commitOf("b1", "ann", 2500, b -> {}));
     group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND,
+        ErrorReason.MALFORMED_COMMAND,
         commitOf("b2", "ann", 2500, b -> b.addSeatIds("a-1").setHoldId("h1")));
 
     assertThat(group.booking("b2").getVoidPending()).isTrue();
@@ -162,10 +161,10 @@ class CommitBookingHandlerTest {
   @Test
   void aPaymentIsNeededExactlyWhenThereIsSomethingToPay() {
     group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND,
+        ErrorReason.MALFORMED_COMMAND,
         commitOf("b1", "ann", 2500, b -> b.addSeatIds("a-1").setPaymentId("")));
     group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND,
+        ErrorReason.MALFORMED_COMMAND,
         commitOf("b2", "ann", 0, b -> b.addSeatIds("a-1").setPaymentId("pay-2")));
 
     assertThat(group.booking("b1").getVoidPending()).isFalse();
@@ -178,7 +177,7 @@ class CommitBookingHandlerTest {
     group.advanceTime(Duration.ofDays(30));
     var restored = group.restored(group.model.snapshot());
 
-    restored.refused(SeatRefusalReason.REQUEST_ID_REUSED, ordered("other", "a-1"));
+    restored.refused(ErrorReason.REQUEST_ID_REUSED, ordered("other", "a-1"));
 
     assertThat(restored.done(ordered("first", "a-1")).getBooking()).isEqualTo(first);
     assertThat(restored.done(ordered("", "a-1")).getBooking()).isEqualTo(first);
@@ -188,10 +187,10 @@ class CommitBookingHandlerTest {
   @Test
   void anotherOrderUnderARejectedIdIsRefusedAndItsPaymentIsLeftAlone() {
     group.committed("b0", "bob", "a-1");
-    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, ordered("first", "a-1"));
+    group.refused(ErrorReason.SEAT_UNAVAILABLE, ordered("first", "a-1"));
     group.done(SeatGroupStateFixture.voided("b1"));
 
-    group.refused(SeatRefusalReason.REQUEST_ID_REUSED, ordered("other", "a-2"));
+    group.refused(ErrorReason.REQUEST_ID_REUSED, ordered("other", "a-2"));
 
     assertThat(group.booking("b1").getVoidPending()).isFalse();
     assertThat(group.state("a-2")).isEqualTo(FREE);
@@ -199,7 +198,7 @@ class CommitBookingHandlerTest {
 
   @Test
   void aDigestHasAtMostSixteenBytes() {
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, ordered("seventeen letters", "a-1"));
+    group.refused(ErrorReason.MALFORMED_COMMAND, ordered("seventeen letters", "a-1"));
   }
 
   private static SeatCommand.Builder ordered(String digest, String seatId) {
@@ -212,7 +211,7 @@ class CommitBookingHandlerTest {
 
   @Test
   void aCommitWithoutABookingIdLeavesNothing() {
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, commit("", "ann", 2500, "a-1"));
+    group.refused(ErrorReason.MALFORMED_COMMAND, commit("", "ann", 2500, "a-1"));
 
     assertThat(group.view().bookingsAfter("", "", 1)).isEmpty();
   }

@@ -11,7 +11,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static dev.usher.seats.state.SeatGroupStateFixture.shortenHold;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -65,8 +65,7 @@ class ExtendHoldTest {
   void aHoldThatExpiredIsNotRevivedAndItsSeatsAreAnybodys() {
     group.done(hold("h1", "ann", FIVE, "a-1"));
 
-    var refusal =
-        group.after(FIVE).refused(SeatRefusalReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
+    var refusal = group.after(FIVE).refused(ErrorReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
 
     assertThat(details(refusal)).containsEntry("hold", "h1");
     assertThat(group.state("a-1")).isEqualTo(FREE);
@@ -80,8 +79,8 @@ class ExtendHoldTest {
     group.done(hold("h2", "ann", "a-2"));
     group.done(commitHold("b2", "ann", 2500, "h2"));
 
-    group.refused(SeatRefusalReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
-    group.refused(SeatRefusalReason.HOLD_EXPIRED, extendHold("h2", "ann", TEN));
+    group.refused(ErrorReason.HOLD_EXPIRED, extendHold("h1", "ann", TEN));
+    group.refused(ErrorReason.HOLD_EXPIRED, extendHold("h2", "ann", TEN));
 
     assertThat(group.state("a-1")).isEqualTo(FREE);
     assertThat(group.model.nextDeadlineMs()).isEmpty();
@@ -91,7 +90,7 @@ class ExtendHoldTest {
   void somebodyElsesHoldIsNotFoundAndStaysAsItIs() {
     var before = group.done(hold("h1", "ann", FIVE, "a-1")).getHold();
 
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, extendHold("h1", "bob", TEN));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, extendHold("h1", "bob", TEN));
 
     assertThat(group.view().hold(EVENT, "h1")).contains(before);
   }
@@ -100,8 +99,7 @@ class ExtendHoldTest {
   void aNegativeTimeIsMalformed() {
     group.done(hold("h1", "ann", FIVE, "a-1"));
 
-    group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND, extendHold("h1", "ann", Duration.ofMillis(-1)));
+    group.refused(ErrorReason.MALFORMED_COMMAND, extendHold("h1", "ann", Duration.ofMillis(-1)));
   }
 
   @Test
@@ -137,8 +135,8 @@ class ExtendHoldTest {
     var before = group.done(hold("h1", "ann", Duration.ofMinutes(1), "a-1")).getHold();
 
     assertThat(group.done(shortenHold("h1", "ann", Long.MAX_VALUE)).getHold()).isEqualTo(before);
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, shortenHold("h1", "bob", 0));
-    group.after(FIVE).refused(SeatRefusalReason.HOLD_EXPIRED, shortenHold("h1", "ann", 0));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, shortenHold("h1", "bob", 0));
+    group.after(FIVE).refused(ErrorReason.HOLD_EXPIRED, shortenHold("h1", "ann", 0));
   }
 
   @Test
@@ -146,7 +144,7 @@ class ExtendHoldTest {
     group.done(hold("h1", "ann", FIVE, "a-1"));
     group.done(extendHold("h1", "ann", TEN));
     group.advanceTime(Duration.ofMinutes(9));
-    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b0", "bob", 2500, "a-1"));
+    group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b0", "bob", 2500, "a-1"));
 
     assertThat(group.done(commitHold("b1", "ann", 2500, "h1")).getBooking().getSeatIdsList())
         .containsExactly("a-1");

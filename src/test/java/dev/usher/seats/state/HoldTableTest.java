@@ -9,8 +9,8 @@ import static dev.usher.seats.state.SeatGroupStateFixture.details;
 import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -46,8 +46,7 @@ class HoldTableTest {
 
     var refusal =
         group.refused(
-            SeatRefusalReason.HOLD_MAX_TTL,
-            hold("h2", "ann", Duration.ofHours(2).plusMillis(1), "a-2"));
+            ErrorReason.HOLD_MAX_TTL, hold("h2", "ann", Duration.ofHours(2).plusMillis(1), "a-2"));
     assertThat(details(refusal)).containsEntry("limit", "7200000");
   }
 
@@ -59,8 +58,7 @@ class HoldTableTest {
     limited.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1", "a-2"));
     limited.done(hold("h2", "ann", "a-3"));
 
-    var refusal =
-        limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-4", "a-5"));
+    var refusal = limited.refused(ErrorReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-4", "a-5"));
 
     assertThat(details(refusal)).containsEntry("limit", "4").containsEntry("held", "3");
     limited.done(hold("h3", "ann", "a-4"));
@@ -74,11 +72,10 @@ class HoldTableTest {
     var limited = SeatGroupStateFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
     limited.done(commit("b1", "ann", 5000, "a-1", "a-2"));
 
-    var refusal =
-        limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h1", "ann", "a-3", "a-4"));
+    var refusal = limited.refused(ErrorReason.SEAT_LIMIT_PER_USER, hold("h1", "ann", "a-3", "a-4"));
     assertThat(details(refusal)).containsEntry("limit", "3").containsEntry("held", "2");
     limited.done(hold("h1", "ann", "a-3"));
-    limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, commit("b2", "ann", 2500, "a-4"));
+    limited.refused(ErrorReason.SEAT_LIMIT_PER_USER, commit("b2", "ann", 2500, "a-4"));
     limited.done(hold("h2", "bob", "a-4"));
   }
 
@@ -91,21 +88,20 @@ class HoldTableTest {
     // Released shortly before its end, which makes no difference.
     limited.after(Duration.ofMinutes(61)).done(deleteHold("h2", "ann"));
 
-    var refusal = limited.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-1"));
+    var refusal = limited.refused(ErrorReason.SEAT_LIMIT_PER_USER, hold("h3", "ann", "a-1"));
     assertThat(details(refusal)).containsKey("retryAfterSeconds");
     limited.done(hold("h4", "bob", "a-1"));
     limited.done(commit("b1", "ann", 2500, "a-2"));
 
     var replica = limited.restored(limited.model.snapshot());
     assertThat(replica.model.digest()).isEqualTo(limited.model.digest());
-    replica.refused(SeatRefusalReason.SEAT_LIMIT_PER_USER, hold("h5", "ann", "a-3"));
+    replica.refused(ErrorReason.SEAT_LIMIT_PER_USER, hold("h5", "ann", "a-3"));
     replica.after(Duration.ofDays(1)).done(hold("h6", "ann", "a-3"));
   }
 
   @Test
   void aHoldOfNegativeLengthIsMalformed() {
-    group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND, hold("h1", "ann", Duration.ofMillis(-1), "a-1"));
+    group.refused(ErrorReason.MALFORMED_COMMAND, hold("h1", "ann", Duration.ofMillis(-1), "a-1"));
   }
 
   @Test
@@ -113,14 +109,14 @@ class HoldTableTest {
     var draft = new SeatGroupStateFixture();
     draft.done(SeatGroupStateFixture.event(EVENT));
 
-    draft.refused(SeatRefusalReason.SALE_NOT_STARTED, hold("h1", "ann", "a-1"));
+    draft.refused(ErrorReason.SALE_NOT_STARTED, hold("h1", "ann", "a-1"));
   }
 
   @Test
   void anUnknownEventIsNotFound() {
     var refusal =
         new SeatGroupStateFixture()
-            .refused(SeatRefusalReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1"));
+            .refused(ErrorReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show");
   }
@@ -128,7 +124,7 @@ class HoldTableTest {
   @Test
   void unknownSeatsAreNamed() {
     var refusal =
-        group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1", "z-9", "z-8"));
+        group.refused(ErrorReason.RESOURCE_NOT_FOUND, hold("h1", "ann", "a-1", "z-9", "z-8"));
 
     assertThat(details(refusal))
         .containsEntry("name", "events/show/seats/z-9,events/show/seats/z-8");
@@ -140,7 +136,7 @@ class HoldTableTest {
     group.done(hold("h1", "ann", "a-1", "a-3"));
 
     var refusal =
-        group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3"));
+        group.refused(ErrorReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3"));
 
     assertThat(details(refusal))
         .containsEntry("seats", "a-1,a-3")
@@ -151,12 +147,12 @@ class HoldTableTest {
 
   @Test
   void aSeatNamedTwiceIsMalformed() {
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, hold("h1", "ann", "a-1", "a-1"));
+    group.refused(ErrorReason.MALFORMED_COMMAND, hold("h1", "ann", "a-1", "a-1"));
   }
 
   @Test
   void aHoldOfNothingIsMalformed() {
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, hold("h1", "ann"));
+    group.refused(ErrorReason.MALFORMED_COMMAND, hold("h1", "ann"));
   }
 
   @Test
@@ -169,8 +165,7 @@ class HoldTableTest {
 
     strict.done(hold("h1", "ann", "a-1", "a-2"));
     var refusal =
-        strict.refused(
-            SeatRefusalReason.SEAT_LIMIT_PER_BOOKING, hold("h2", "ann", "a-3", "a-4", "a-5"));
+        strict.refused(ErrorReason.SEAT_LIMIT_PER_BOOKING, hold("h2", "ann", "a-3", "a-4", "a-5"));
     assertThat(details(refusal)).containsEntry("limit", "2");
   }
 
@@ -178,7 +173,7 @@ class HoldTableTest {
   void moreSeatsThanAnyEventMayAllowAreRefusedBeforeTheyAreLookedAt() {
     var many = IntStream.rangeClosed(0, 100).mapToObj(i -> "x-" + i).toArray(String[]::new);
 
-    var refusal = group.refused(SeatRefusalReason.SEAT_LIMIT_PER_BOOKING, hold("h1", "ann", many));
+    var refusal = group.refused(ErrorReason.SEAT_LIMIT_PER_BOOKING, hold("h1", "ann", many));
     assertThat(details(refusal)).containsEntry("limit", "100");
   }
 
@@ -194,8 +189,8 @@ class HoldTableTest {
   void theSameHoldIdForOtherSeatsIsRefused() {
     group.done(hold("h1", "ann", "a-1"));
 
-    group.refused(SeatRefusalReason.REQUEST_ID_REUSED, hold("h1", "ann", "a-2"));
-    group.refused(SeatRefusalReason.REQUEST_ID_REUSED, hold("h1", "bob", "a-1"));
+    group.refused(ErrorReason.REQUEST_ID_REUSED, hold("h1", "ann", "a-2"));
+    group.refused(ErrorReason.REQUEST_ID_REUSED, hold("h1", "bob", "a-1"));
   }
 
   @Test
@@ -257,7 +252,7 @@ class HoldTableTest {
   void somebodyElsesHoldIsNotFound() {
     group.done(hold("h1", "ann", "a-1"));
 
-    var refusal = group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, deleteHold("h1", "bob"));
+    var refusal = group.refused(ErrorReason.RESOURCE_NOT_FOUND, deleteHold("h1", "bob"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show/holds/h1");
     assertThat(group.state("a-1")).isEqualTo(HELD);

@@ -13,8 +13,8 @@ import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatRefusalReason;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +27,7 @@ class LateCommitTest {
     group.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1"));
     group.advanceTime(Duration.ofMinutes(5));
 
-    group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
+    group.refused(ErrorReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
 
     assertThat(group.booking("b1").getVoidPending()).isTrue();
     assertThat(group.state("a-1")).isEqualTo(FREE);
@@ -56,8 +56,7 @@ class LateCommitTest {
     group.advanceTime(Duration.ofMinutes(6));
     group.committed("b0", "bob", "a-2");
 
-    var refusal =
-        group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b1", "ann", 5000, "h1"));
+    var refusal = group.refused(ErrorReason.HOLD_EXPIRED, commitHold("b1", "ann", 5000, "h1"));
 
     assertThat(details(refusal)).containsEntry("hold", "h1").containsEntry("seats", "a-2");
     assertThat(group.booking("b1").getVoidPending()).isTrue();
@@ -75,7 +74,7 @@ class LateCommitTest {
     group.done(commitHold("b1", "ann", 2500, "h1"));
     group
         .after(Duration.ofMillis(1))
-        .refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h2"));
+        .refused(ErrorReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h2"));
   }
 
   @Test
@@ -83,7 +82,7 @@ class LateCommitTest {
     group.done(hold("h1", "ann", Duration.ofMinutes(5), "a-1"));
     group.advanceTime(Duration.ofMinutes(6));
 
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commitHold("b1", "bob", 2500, "h1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, commitHold("b1", "bob", 2500, "h1"));
   }
 
   @Test
@@ -91,7 +90,7 @@ class LateCommitTest {
     group.done(hold("h1", "ann", "a-1"));
     group.done(SeatGroupStateFixture.deleteHold("h1", "ann"));
 
-    group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
+    group.refused(ErrorReason.HOLD_EXPIRED, commitHold("b1", "ann", 2500, "h1"));
   }
 
   @Test
@@ -99,7 +98,7 @@ class LateCommitTest {
     group.done(hold("h1", "ann", "a-1"));
     group.done(commitHold("b1", "ann", 2500, "h1"));
 
-    group.refused(SeatRefusalReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h1"));
+    group.refused(ErrorReason.HOLD_EXPIRED, commitHold("b2", "ann", 2500, "h1"));
   }
 
   @Test
@@ -113,10 +112,10 @@ class LateCommitTest {
   @Test
   void aRefusedBookingAgainIsRefusedTheSameWayEvenWhenTheSeatIsFreeByNow() {
     group.done(hold("h1", "bob", Duration.ofMinutes(1), "a-1"));
-    var first = group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    var first = group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     group.advanceTime(Duration.ofMinutes(1));
 
-    assertThat(group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1")))
+    assertThat(group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1")))
         .isEqualTo(first);
     assertThat(group.state("a-1")).isEqualTo(FREE);
   }
@@ -124,11 +123,11 @@ class LateCommitTest {
   @Test
   void aRejectedBookingRepeatedWithAnotherPaymentHasThatVoidPendingToo() {
     group.committed("b0", "bob", "a-1");
-    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     group.done(voided("b1"));
 
     group.refused(
-        SeatRefusalReason.SEAT_UNAVAILABLE,
+        ErrorReason.SEAT_UNAVAILABLE,
         commitOf("b1", "ann", 2500, b -> b.addSeatIds("a-1").setPaymentId("pay-2")));
 
     assertThat(group.booking("b1").getPaymentId()).isEqualTo("pay-2");
@@ -139,7 +138,7 @@ class LateCommitTest {
   void somebodyElsesBookingIsNotFound() {
     group.committed("b1", "ann", "a-1");
 
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, commit("b1", "bob", 2500, "a-1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, commit("b1", "bob", 2500, "a-1"));
     assertThat(group.booking("b1").getUserId()).isEqualTo("ann");
   }
 
@@ -149,7 +148,7 @@ class LateCommitTest {
     assertThat(tombstone.getState()).isEqualTo(STATE_FENCED);
     assertThat(group.view().pendingSettlements(1000)).isEmpty();
 
-    group.refused(SeatRefusalReason.BOOKING_FENCED, commit("b1", "ann", 2500, "a-1"));
+    group.refused(ErrorReason.BOOKING_FENCED, commit("b1", "ann", 2500, "a-1"));
 
     assertThat(group.booking("b1").getState()).isEqualTo(STATE_FENCED);
     assertThat(group.booking("b1").getVoidPending()).isTrue();
@@ -168,7 +167,7 @@ class LateCommitTest {
   @Test
   void aRejectedBookingIsDeletedAWeekAfterItsLastSettlement() {
     group.committed("b0", "bob", "a-1");
-    group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
+    group.refused(ErrorReason.SEAT_UNAVAILABLE, commit("b1", "ann", 2500, "a-1"));
     group.advanceTime(Duration.ofDays(30));
     assertThat(group.booking("b1").getVoidPending()).isTrue();
 

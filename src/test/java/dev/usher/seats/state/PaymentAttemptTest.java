@@ -12,11 +12,11 @@ import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static dev.usher.seats.state.SeatGroupStateFixture.refuse;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.ScratchFile;
@@ -76,7 +76,7 @@ class PaymentAttemptTest {
                 assertThat(ended.hold().getLastRefusal().getReason())
                     .isEqualTo("PAYMENT_TIMED_OUT"));
     assertThat(group.booking("b1").getVoidPending()).isTrue();
-    group.refused(SeatRefusalReason.PAYMENT_TIMED_OUT, payHold("b1"));
+    group.refused(ErrorReason.PAYMENT_TIMED_OUT, payHold("b1"));
     assertThat(group.state("a-1")).isEqualTo(SeatState.FREE);
   }
 
@@ -85,13 +85,13 @@ class PaymentAttemptTest {
     group.done(attempt(commit("b1", "ann", 2500, "a-1"), TTL));
     assertThat(group.model.nextDeadlineMs()).hasValue(group.timeMs() + TTL.toMillis());
 
-    group.after(TTL).refused(SeatRefusalReason.PAYMENT_TIMED_OUT, commit("b1", "ann", 2500, "a-1"));
+    group.after(TTL).refused(ErrorReason.PAYMENT_TIMED_OUT, commit("b1", "ann", 2500, "a-1"));
   }
 
   @Test
   void aCancelledAttemptIsVoidedAndItsHoldHasItsOldEnd() {
     holdAndWait();
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, cancelUnfinished("b1", "bob"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, cancelUnfinished("b1", "bob"));
 
     var cancelled = group.done(cancel("b1", "ann")).getBooking();
 
@@ -99,7 +99,7 @@ class PaymentAttemptTest {
     assertThat(group.done(cancel("b1", "ann")).getBooking()).isEqualTo(cancelled);
     assertThat(live().attempt()).isEmpty();
     assertThat(live().hold().getExpireTimeMillis()).isEqualTo(group.timeMs() + 300_000);
-    group.refused(SeatRefusalReason.PAYMENT_CANCELLED, payHold("b1"));
+    group.refused(ErrorReason.PAYMENT_CANCELLED, payHold("b1"));
     group.done(payHold("b2"));
   }
 
@@ -117,7 +117,7 @@ class PaymentAttemptTest {
   void aPaymentCanBeCancelledBeforeTheLogKnowsIt() {
     group.done(cancelUnfinished("b1", "ann"));
 
-    group.refused(SeatRefusalReason.PAYMENT_CANCELLED, commit("b1", "ann", 2500, "a-1"));
+    group.refused(ErrorReason.PAYMENT_CANCELLED, commit("b1", "ann", 2500, "a-1"));
     assertThat(group.booking("b1").getVoidPending()).isTrue();
   }
 
@@ -142,7 +142,7 @@ class PaymentAttemptTest {
     assertThat(status()).isEqualTo(new HoldStatus.Booked(booking));
     assertThat(group.booking("b1").getVoidPending()).isTrue();
     for (var late : List.of("b1", "b3")) {
-      var refusal = group.refused(SeatRefusalReason.HOLD_EXPIRED, payHold(late));
+      var refusal = group.refused(ErrorReason.HOLD_EXPIRED, payHold(late));
       assertThat(details(refusal)).containsEntry("booking", "events/show/bookings/b2");
     }
   }

@@ -7,8 +7,8 @@ import static dev.usher.seats.state.SeatGroupStateFixture.event;
 import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -24,9 +24,7 @@ class RefusalReceiptTest {
     long won = group.committed("b1", "ann", "a-1").getRevision();
 
     var refusal =
-        group
-            .after(STEP)
-            .refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
+        group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
 
     assertReceipt(refusal, won, 40);
     assertThat(refusal.toString()).doesNotContain("ann").doesNotContain("b1");
@@ -37,9 +35,7 @@ class RefusalReceiptTest {
     long won = group.done(hold("h1", "ann", "a-1")).getHold().getRevision();
 
     assertReceipt(
-        group.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1")),
-        won,
-        40);
+        group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1")), won, 40);
   }
 
   @Test
@@ -51,7 +47,7 @@ class RefusalReceiptTest {
     assertReceipt(
         group
             .after(STEP)
-            .refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3")),
+            .refused(ErrorReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3")),
         won,
         80);
   }
@@ -60,15 +56,13 @@ class RefusalReceiptTest {
   void aRepeatedRequestAndARestoredReplicaHaveTheSameReceipt() {
     group.committed("b1", "ann", "a-1");
     var late = commit("b2", "bob", 2500, "a-1");
-    var first = group.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, late);
+    var first = group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, late);
     var restored = group.restored(group.model.snapshot());
 
-    assertThat(group.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, late))
-        .isEqualTo(first);
-    assertThat(restored.after(STEP).refused(SeatRefusalReason.SEAT_UNAVAILABLE, late))
-        .isEqualTo(first);
-    assertThat(restored.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")))
-        .isEqualTo(group.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")));
+    assertThat(group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, late)).isEqualTo(first);
+    assertThat(restored.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, late)).isEqualTo(first);
+    assertThat(restored.refused(ErrorReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")))
+        .isEqualTo(group.refused(ErrorReason.SEAT_UNAVAILABLE, hold("h1", "cid", "a-1")));
   }
 
   @Test
@@ -76,7 +70,7 @@ class RefusalReceiptTest {
     var old = new SeatGroupStateFixture(ClusterVersion.V2).with(event(SeatGroupStateFixture.EVENT));
     old.committed("b1", "ann", "a-1");
 
-    assertThat(details(old.refused(SeatRefusalReason.SEAT_UNAVAILABLE, hold("h1", "bob", "a-1"))))
+    assertThat(details(old.refused(ErrorReason.SEAT_UNAVAILABLE, hold("h1", "bob", "a-1"))))
         .containsOnlyKeys("seats", "revision");
   }
 

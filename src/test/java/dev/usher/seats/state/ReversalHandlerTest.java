@@ -16,9 +16,9 @@ import static dev.usher.seats.state.SeatGroupStateFixture.reversed;
 import static dev.usher.seats.state.SeatGroupStateFixture.writtenOff;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import java.util.stream.IntStream;
@@ -46,16 +46,16 @@ class ReversalHandlerTest {
 
     record("re_2", STATE_REFUND_PENDING, TOTAL - 1_000);
 
-    group.refused(SeatRefusalReason.TICKET_REFUNDED, redeem("b1", "a-2", "r2"));
+    group.refused(ErrorReason.TICKET_REFUNDED, redeem("b1", "a-2", "r2"));
     assertThat(group.booking("b1").getRefundedMinor()).isEqualTo(1_000);
   }
 
   @Test
   void aDisputeStopsTheTicketsUntilItIsWon() {
     record("du_1", STATE_DISPUTE_OPEN, TOTAL);
-    group.refused(SeatRefusalReason.TICKET_DISPUTED, redeem("b1", "a-1", "r1"));
+    group.refused(ErrorReason.TICKET_DISPUTED, redeem("b1", "a-1", "r1"));
     record("du_1", STATE_DISPUTE_LOST, TOTAL);
-    group.refused(SeatRefusalReason.TICKET_DISPUTED, redeem("b1", "a-1", "r2"));
+    group.refused(ErrorReason.TICKET_DISPUTED, redeem("b1", "a-1", "r2"));
 
     record("du_1", STATE_DISPUTE_WON, TOTAL);
 
@@ -107,7 +107,7 @@ class ReversalHandlerTest {
 
     group.done(writtenOff("b1"));
 
-    group.refused(SeatRefusalReason.TICKET_REFUNDED, redeem("b1", "a-1", "r1"));
+    group.refused(ErrorReason.TICKET_REFUNDED, redeem("b1", "a-1", "r1"));
     assertThat(group.done(cancel("b1", "ann")).getBooking().getRefundPending()).isFalse();
   }
 
@@ -115,7 +115,7 @@ class ReversalHandlerTest {
   void anUndecidedDisputeCannotBeWrittenOff() {
     record("du_1", STATE_DISPUTE_OPEN, TOTAL);
 
-    group.refused(SeatRefusalReason.SETTLEMENT_NOT_PENDING, writtenOff("b1"));
+    group.refused(ErrorReason.SETTLEMENT_NOT_PENDING, writtenOff("b1"));
   }
 
   @Test
@@ -146,13 +146,13 @@ class ReversalHandlerTest {
     group.committed("b2", "ann", "a-3");
 
     group.refused(
-        SeatRefusalReason.REFUND_EXCEEDS_CAPTURE,
+        ErrorReason.REFUND_EXCEEDS_CAPTURE,
         reversed("b1", good, reversal("re_2", STATE_REFUND_PENDING, TOTAL)));
     group.refused(
-        SeatRefusalReason.MALFORMED_COMMAND,
+        ErrorReason.MALFORMED_COMMAND,
         reversed("b1", good, reversal("re_2", STATE_UNSPECIFIED, 1)));
-    group.refused(SeatRefusalReason.MALFORMED_COMMAND, reversed("b1", many));
-    group.refused(SeatRefusalReason.PAYMENT_MISMATCH, reversed("b2", good));
+    group.refused(ErrorReason.MALFORMED_COMMAND, reversed("b1", many));
+    group.refused(ErrorReason.PAYMENT_MISMATCH, reversed("b2", good));
     assertThat(group.booking("b1")).isEqualTo(before);
   }
 }

@@ -7,7 +7,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.details;
 import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.SeatRefusalReason;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.SeatCommand;
@@ -28,11 +28,11 @@ class SaleWindowTest {
     var refusal =
         group
             .after(Duration.ofMillis(1))
-            .refused(SeatRefusalReason.SALE_ENDED, commit("b2", "ann", 2500, "a-2"));
+            .refused(ErrorReason.SALE_ENDED, commit("b2", "ann", 2500, "a-2"));
 
     assertThat(details(refusal)).containsEntry("name", "events/" + EVENT);
     assertThat(group.booking("b2").getVoidPending()).isTrue();
-    group.refused(SeatRefusalReason.SALE_ENDED, hold("h1", "ann", "a-3"));
+    group.refused(ErrorReason.SALE_ENDED, hold("h1", "ann", "a-3"));
     assertThat(group.done(commit("b1", "ann", 2500, "a-1")).getBooking())
         .as("a repetition")
         .isEqualTo(group.booking("b1"));
@@ -47,7 +47,7 @@ class SaleWindowTest {
 
     group
         .after(Duration.ofMillis(1))
-        .refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel("b2", "ann"));
+        .refused(ErrorReason.REFUND_WINDOW_CLOSED, cancel("b2", "ann"));
 
     assertThat(group.booking("b2").getState()).isEqualTo(State.STATE_CONFIRMED);
     assertThat(group.done(cancel("b1", "ann")).getBooking())
@@ -86,11 +86,9 @@ class SaleWindowTest {
 
     group
         .after(UNTIL_START.minusDays(1))
-        .refused(SeatRefusalReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
+        .refused(ErrorReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
     group.after(Duration.ofDays(1)).committed("b2", "ann", "a-2");
-    group
-        .after(Duration.ofHours(1))
-        .refused(SeatRefusalReason.SALE_ENDED, hold("h1", "ann", "a-3"));
+    group.after(Duration.ofHours(1)).refused(ErrorReason.SALE_ENDED, hold("h1", "ann", "a-3"));
   }
 
   private static SeatGroupStateFixture event(Consumer<CreateEvent.Builder> change) {

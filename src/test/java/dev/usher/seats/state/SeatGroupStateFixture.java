@@ -3,11 +3,11 @@ package dev.usher.seats.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
@@ -159,7 +159,7 @@ public final class SeatGroupStateFixture {
     return result.getDone();
   }
 
-  Refusal refused(SeatRefusalReason reason, SeatCommand.Builder command) {
+  Refusal refused(ErrorReason reason, SeatCommand.Builder command) {
     var result = propose(command);
     assertThat(result.getRefusal().getReason()).as("%s", result).isEqualTo(reason.name());
     assertThat(result.getRefusal().getMessage()).isNotBlank();

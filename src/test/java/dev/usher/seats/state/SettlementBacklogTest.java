@@ -7,9 +7,9 @@ import static dev.usher.seats.state.SeatGroupStateFixture.refunded;
 import static dev.usher.seats.state.SeatGroupStateFixture.voided;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
-import dev.usher.seats.SeatRefusalReason;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -24,9 +24,7 @@ class SettlementBacklogTest {
     long startMs = group.timeMs();
     group.committed("b1", "ann", "a-1");
     group.after(MINUTE).committed("b2", "ann", "a-2");
-    group
-        .after(MINUTE)
-        .refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b3", "bob", 2500, "a-2"));
+    group.after(MINUTE).refused(ErrorReason.SEAT_UNAVAILABLE, commit("b3", "bob", 2500, "a-2"));
 
     assertThat(group.view().settlementBacklog())
         .isEqualTo(
@@ -82,9 +80,7 @@ class SettlementBacklogTest {
   @Test
   void aSnapshotKeepsTheBacklog() {
     group.committed("b1", "ann", "a-1");
-    group
-        .after(MINUTE)
-        .refused(SeatRefusalReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
+    group.after(MINUTE).refused(ErrorReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
 
     var restored = group.restored(group.model.snapshot());
 

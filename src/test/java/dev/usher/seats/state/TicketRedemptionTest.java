@@ -10,10 +10,10 @@ import static dev.usher.seats.state.SeatGroupStateFixture.redeem;
 import static dev.usher.seats.state.SeatGroupStateFixture.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.SeatRefusalReason;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketRedemption;
@@ -65,7 +65,7 @@ class TicketRedemptionTest {
     var refusal =
         group
             .after(Duration.ofMinutes(1))
-            .refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-1", "r2"));
+            .refused(ErrorReason.TICKET_ALREADY_REDEEMED, redeem("b1", "a-1", "r2"));
 
     assertThat(details(refusal))
         .containsEntry("name", "events/show/bookings/b1/tickets/a-1")
@@ -78,17 +78,17 @@ class TicketRedemptionTest {
     group.confirmed("b1", "ann", "a-1");
     group.confirmed("b2", "bob", "a-2");
 
-    var refusal = group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, redeem("b1", "a-2", "r1"));
+    var refusal = group.refused(ErrorReason.RESOURCE_NOT_FOUND, redeem("b1", "a-2", "r1"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show/bookings/b1/tickets/a-2");
-    group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, redeem("b3", "a-1", "r1"));
+    group.refused(ErrorReason.RESOURCE_NOT_FOUND, redeem("b3", "a-1", "r1"));
   }
 
   @Test
   void aTicketIsNotRedeemedWhileTheCaptureIsPending() {
     group.committed("b1", "ann", "a-1");
 
-    group.refused(SeatRefusalReason.TICKET_UNPAID, redeem("b1", "a-1", "r1"));
+    group.refused(ErrorReason.TICKET_UNPAID, redeem("b1", "a-1", "r1"));
 
     group.done(captured("b1", 2500));
     group.done(redeem("b1", "a-1", "r1"));
@@ -99,7 +99,7 @@ class TicketRedemptionTest {
     group.confirmed("b1", "ann", "a-1");
     group.done(cancel("b1", "ann"));
 
-    var refusal = group.refused(SeatRefusalReason.TICKET_CANCELLED, redeem("b1", "a-1", "r1"));
+    var refusal = group.refused(ErrorReason.TICKET_CANCELLED, redeem("b1", "a-1", "r1"));
 
     assertThat(details(refusal)).containsEntry("name", "events/show/bookings/b1/tickets/a-1");
     assertThat(group.booking("b1").getState()).isEqualTo(STATE_CANCELLED);
@@ -114,7 +114,7 @@ class TicketRedemptionTest {
     group.done(SeatGroupStateFixture.fence("b4"));
 
     for (var bookingId : new String[] {"b1", "b3", "b4"}) {
-      group.refused(SeatRefusalReason.RESOURCE_NOT_FOUND, redeem(bookingId, "a-1", "r1"));
+      group.refused(ErrorReason.RESOURCE_NOT_FOUND, redeem(bookingId, "a-1", "r1"));
     }
   }
 
@@ -124,7 +124,7 @@ class TicketRedemptionTest {
     group.done(redeem("b1", "a-2", "r1"));
     var before = group.booking("b1");
 
-    var refusal = group.refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, cancel("b1", "ann"));
+    var refusal = group.refused(ErrorReason.TICKET_ALREADY_REDEEMED, cancel("b1", "ann"));
 
     assertThat(details(refusal))
         .containsEntry("name", "events/show/bookings/b1")
@@ -142,7 +142,7 @@ class TicketRedemptionTest {
 
     var command = cancel("b1", "ann");
     command.getCancelBookingBuilder().setEventId("wide");
-    var refusal = group.refused(SeatRefusalReason.TICKET_ALREADY_REDEEMED, command);
+    var refusal = group.refused(ErrorReason.TICKET_ALREADY_REDEEMED, command);
 
     assertThat(details(refusal)).containsEntry("redeemed", "100");
     assertThat(details(refusal).getOrDefault("tickets", "").split(",")).hasSize(10);

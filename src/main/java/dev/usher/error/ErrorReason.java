@@ -1,4 +1,4 @@
-package dev.usher.grpc;
+package dev.usher.error;
 
 import com.google.rpc.Code;
 import java.util.Arrays;
@@ -8,38 +8,68 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * All values of {@code ErrorInfo.reason} in the public API with their status codes (AIP-193). Other
- * packages refer to them by name; a test checks that every name they use is here.
+ * All values of {@code ErrorInfo.reason} in the public API with their status codes (AIP-193).
+ * Refusals in the logs store these names. The metadata of a reason is listed after a semicolon.
  */
 public enum ErrorReason {
   // Final: repeating the request gives the same error.
+  /**
+   * At least one seat is held or booked; seats, revision. From cluster version 3 on also
+   * winnerRevision, at which the first of them was taken, and laterMillis, the time since then.
+   */
   SEAT_UNAVAILABLE(Code.FAILED_PRECONDITION),
+  /**
+   * No free seat matches the request; name, count, free, adjacent (the most free seats side by
+   * side), event_free (free seats of the whole event).
+   */
   SOLD_OUT(Code.FAILED_PRECONDITION),
+  /** Too few matching seats are free, or not side by side; as SOLD_OUT. */
   NOT_ENOUGH_ADJACENT_SEATS(Code.FAILED_PRECONDITION),
   ORPHAN_SEAT(Code.FAILED_PRECONDITION),
+  /**
+   * The hold has ended; hold, seats (those that are taken), revision, and booking if it became one.
+   */
   HOLD_EXPIRED(Code.FAILED_PRECONDITION),
+  /** The hold would last too long; limit, in milliseconds. */
   HOLD_MAX_TTL(Code.FAILED_PRECONDITION),
+  /** The total in the command is not the price of the seats; total, currency. */
   PRICE_CHANGED(Code.FAILED_PRECONDITION),
   PAYMENT_DECLINED(Code.FAILED_PRECONDITION),
   PAYMENT_REJECTED(Code.FAILED_PRECONDITION),
+  /** The buyer or staff cancelled the unfinished payment, or deleted its hold; name. */
   PAYMENT_CANCELLED(Code.FAILED_PRECONDITION),
+  /** The payment was still unfinished at its deadline; name. */
   PAYMENT_TIMED_OUT(Code.FAILED_PRECONDITION),
   PAYMENT_OF_BOOKING(Code.FAILED_PRECONDITION),
   PAYMENT_STATE(Code.FAILED_PRECONDITION),
+  /** The booking has no pending void or refund; name. */
   SETTLEMENT_NOT_PENDING(Code.FAILED_PRECONDITION),
   PAYMENT_METHOD_REQUIRED(Code.FAILED_PRECONDITION),
   CARD_NUMBERS_REFUSED(Code.FAILED_PRECONDITION),
+  /** The event is not published; name. */
   SALE_NOT_STARTED(Code.FAILED_PRECONDITION),
+  /** Too late to hold or book seats of the event; name. */
   SALE_ENDED(Code.FAILED_PRECONDITION),
+  /** Too late to cancel bookings of the event; name. */
   REFUND_WINDOW_CLOSED(Code.FAILED_PRECONDITION),
+  /**
+   * The ticket was redeemed before; name, redeemTime. Or the booking to cancel has redeemed
+   * tickets; name, tickets, redeemed.
+   */
   TICKET_ALREADY_REDEEMED(Code.FAILED_PRECONDITION),
+  /** The capture for the ticket's booking is still pending; name. */
   TICKET_UNPAID(Code.FAILED_PRECONDITION),
+  /** The ticket's booking was cancelled; name. */
   TICKET_CANCELLED(Code.FAILED_PRECONDITION),
+  /** The payment of the ticket's booking was refunded in full at the provider; name. */
   TICKET_REFUNDED(Code.FAILED_PRECONDITION),
+  /** The payment of the ticket's booking has an open or lost dispute; name. */
   TICKET_DISPUTED(Code.FAILED_PRECONDITION),
   TICKET_FORGED(Code.FAILED_PRECONDITION),
   TICKET_OF_OTHER_EVENT(Code.FAILED_PRECONDITION),
+  /** The booking id was fenced, so it can never be committed; name. */
   BOOKING_FENCED(Code.FAILED_PRECONDITION),
+  /** The booking is paid, so it can be cancelled but not released; name. */
   BOOKING_PAID(Code.FAILED_PRECONDITION),
   TRANSFER_ABORTED(Code.FAILED_PRECONDITION),
   LAST_OPERATOR(Code.FAILED_PRECONDITION),
@@ -48,7 +78,9 @@ public enum ErrorReason {
   JOURNAL_CONFLICT(Code.ABORTED),
 
   // A limit was reached.
+  /** More seats than the event allows in one hold or booking; limit. */
   SEAT_LIMIT_PER_BOOKING(Code.RESOURCE_EXHAUSTED),
+  /** The user holds too many seats of the event; limit, held. */
   SEAT_LIMIT_PER_USER(Code.RESOURCE_EXHAUSTED),
   MESSAGE_TOO_LARGE(Code.RESOURCE_EXHAUSTED),
   LOGIN_THROTTLED(Code.RESOURCE_EXHAUSTED, true),
@@ -56,6 +88,7 @@ public enum ErrorReason {
   QUEUE_TURN_REQUIRED(Code.RESOURCE_EXHAUSTED, true),
   OVERLOADED(Code.RESOURCE_EXHAUSTED, true),
   RATE_LIMITED(Code.RESOURCE_EXHAUSTED, true),
+  /** The group has the maximum number of venues, events or payment attempts; limit. */
   GROUP_FULL(Code.RESOURCE_EXHAUSTED),
   JOURNAL_FULL(Code.RESOURCE_EXHAUSTED),
   DIRECTORY_FULL(Code.RESOURCE_EXHAUSTED),
@@ -64,6 +97,7 @@ public enum ErrorReason {
   // The request is invalid.
   FIELD_INVALID(Code.INVALID_ARGUMENT),
   MALFORMED_COMMAND(Code.INVALID_ARGUMENT),
+  /** The id of the hold or booking is in use for another order; name. */
   REQUEST_ID_REUSED(Code.INVALID_ARGUMENT),
   PASSWORD_WEAK(Code.INVALID_ARGUMENT),
   EMAIL_MALFORMED(Code.INVALID_ARGUMENT),
@@ -82,7 +116,9 @@ public enum ErrorReason {
   USER_DISABLED(Code.UNAUTHENTICATED),
   ROLE_REQUIRED(Code.PERMISSION_DENIED),
   RESOURCE_NOT_FOUND(Code.NOT_FOUND),
+  /** The venue id is in use for another plan; name. */
   VENUE_EXISTS(Code.ALREADY_EXISTS),
+  /** The event id is in use for another event; name. */
   EVENT_EXISTS(Code.ALREADY_EXISTS),
   USER_EXISTS(Code.ALREADY_EXISTS),
   SESSION_EXISTS(Code.ALREADY_EXISTS),
@@ -100,9 +136,13 @@ public enum ErrorReason {
   CALL_CANCELLED(Code.CANCELLED),
 
   // Inconsistent state; no request can cause it.
+  /** The captured amount differs from the total; captured, total. */
   CAPTURE_MISMATCH(Code.INTERNAL),
+  /** The voided payment is not the booking's; payment. */
   PAYMENT_MISMATCH(Code.INTERNAL),
+  /** More was refunded than captured; refunded, captured. */
   REFUND_EXCEEDS_CAPTURE(Code.INTERNAL),
+  /** No refund is pending for the booking; name. */
   REFUND_NOT_OWED(Code.INTERNAL),
   INTERNAL(Code.INTERNAL);
 
@@ -121,16 +161,16 @@ public enum ErrorReason {
     this.retriable = retriable;
   }
 
-  Code code() {
+  public Code code() {
     return code;
   }
 
   /** Whether repeating the request later may succeed; the error then has RetryInfo. */
-  boolean retriable() {
+  public boolean retriable() {
     return retriable;
   }
 
-  static Optional<ErrorReason> of(String name) {
+  public static Optional<ErrorReason> of(String name) {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 }
