@@ -48,7 +48,8 @@ final class PaymentCommands {
   static CommandGroup paymentGroup(CliContext cli) {
     return CommandGroup.of(
         "payment",
-        "Manage payments without a booking.",
+        "Check the payment set-up, and manage payments without a booking.",
+        new PaymentCheckCommand(cli),
         new CreatePayment(cli),
         new CapturePayment(cli),
         new CancelPayment(cli),

@@ -2,15 +2,19 @@ package dev.usher.cli;
 
 import dev.usher.api.payment.v1.Card;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
+import dev.usher.api.payment.v1.DeletePaymentMethodRequest;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.ShortNames;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.ArgGroup;
@@ -41,7 +45,8 @@ final class PaymentOptions {
         names = "--test-card",
         paramLabel = "CARD",
         converter = TestCardConverter.class,
-        description = "Pay with a test card of the payment sandbox: ${COMPLETION-CANDIDATES}.",
+        description =
+            "Pay with a test card, in the sandbox or Stripe's test mode: ${COMPLETION-CANDIDATES}.",
         order = 22)
     Optional<TestCard> testCard = Optional.empty();
   }
@@ -94,11 +99,40 @@ final class PaymentOptions {
    * recognized: only their last four digits are known.
    */
   private static String findOrCreate(UsherClient client, TestCard card, String requestId) {
-    return PaymentCommands.paymentMethods(client).stream()
-        .filter(card::matches)
-        .findFirst()
-        .map(PaymentMethod::getName)
-        .orElseGet(() -> create(client, card.card(), requestId));
+    var saved = PaymentCommands.paymentMethods(client);
+    try {
+      return saved.stream()
+          .filter(card::matches)
+          .findFirst()
+          .map(PaymentMethod::getName)
+          .orElseGet(() -> create(client, card.card(), requestId));
+    } catch (CallFailedException e) {
+      if (!Set.of("CARD_NUMBERS_REFUSED", "PAYMENT_REJECTED").contains(e.reason())) {
+        throw e;
+      }
+      return createById(client, card, saved);
+    }
+  }
+
+  /**
+   * Creates the card even if the account seems to have it: that fails in live mode, where a saved
+   * card with the same last digits would be a real one.
+   */
+  private static String createById(UsherClient client, TestCard card, List<PaymentMethod> saved) {
+    var created =
+        client.call(
+            PaymentServiceGrpc.getCreatePaymentMethodMethod(),
+            CreatePaymentMethodRequest.newBuilder()
+                .setProviderPaymentMethod(card.providerId())
+                .build());
+    var earlier =
+        saved.stream().filter(method -> method.getLast4().equals(created.getLast4())).findFirst();
+    if (earlier.isPresent()) {
+      client.call(
+          PaymentServiceGrpc.getDeletePaymentMethodMethod(),
+          DeletePaymentMethodRequest.newBuilder().setName(created.getName()).build());
+    }
+    return earlier.orElse(created).getName();
   }
 
   private static String create(UsherClient client, Card card, String requestId) {

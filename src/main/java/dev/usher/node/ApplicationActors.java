@@ -34,6 +34,7 @@ import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentClient;
+import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.payment.stripe.StripeWebhookHandler;
 import dev.usher.raft.NodeId;
@@ -88,6 +89,7 @@ final class ApplicationActors {
   private final ReversalRecovery reversals;
   private final ActorRef<RecoveryActor.Command> recovery;
   private final PaymentWebhookHandler webhook;
+  private final PaymentSetupCheck setupCheck;
   private final SagaBookingCoordinator bookings;
   private final PaymentReconciliation reconciliation;
   private final ChatClient chats;
@@ -160,12 +162,22 @@ final class ApplicationActors {
                     reversals),
                 ApplicationActors::monotonicMs),
             "recovery");
+    var relay =
+        clustered.register(
+            cluster ->
+                PaymentChangeRelay.init(
+                    cluster,
+                    id -> {
+                      bookings.paymentChanged(id);
+                      provider.check().eventArrived(id);
+                    }));
     this.webhook =
-        webhook(
-            paymentListener(
-                pendingSagas,
-                clustered.register(
-                    cluster -> PaymentChangeRelay.init(cluster, bookings::paymentChanged))));
+        provider
+            .check()
+            .watch(
+                webhook(paymentListener(pendingSagas, relay)),
+                id -> relay.get().ifPresent(others -> others.tellOthers(id)));
+    this.setupCheck = provider.setupCheck(() -> replication.peers().size() + 1);
     this.reconciliation =
         new PaymentReconciliation(backend, pendingSagas, orphans, settings.dataDir());
     this.chats = chats(clustered, replication::isMember);
@@ -190,6 +202,7 @@ final class ApplicationActors {
             declines,
             settings.payment().acceptsCardNumbers(),
             webhook,
+            setupCheck,
             reconciliation),
         new EdgeServices.ChatBackend(chats, seed -> settings.self() + "~" + seed),
         new EdgeServices.ClusterBackend(

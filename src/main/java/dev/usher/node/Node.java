@@ -138,8 +138,8 @@ public final class Node {
     tls.nodes().ifPresent(metrics::observeCertificate);
     metrics.observeDiskSpace(settings.dataDir());
     metrics.observe(replication, this::uptimeSeconds, System::currentTimeMillis);
-    var provider = ProviderConnection.open(settings, secretKey, metrics.registry());
-    stops.push(provider.stripe()::close);
+    var provider = new ProviderConnection(settings, secretKey, metrics.registry());
+    stops.push(provider::close);
     var clustered =
         new ClusteredSystem(
             replication.clusterSettings(tls.nodes()),

@@ -2,9 +2,12 @@ package dev.usher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse;
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse.Finding;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.cli.client.FakeNode;
+import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.payment.sandbox.PaymentSandbox;
 import dev.usher.payment.sandbox.SandboxSettings;
@@ -18,6 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code usher payment …}, and {@code usher sandbox fault} with a real sandbox. */
 class PaymentCommandsTest {
@@ -106,5 +111,22 @@ class PaymentCommandsTest {
     var ran = run("payment", "refund", "pi_1", "a lot");
 
     assertThat(ran.code()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STATUS_WARNING,warning,0", "STATUS_FAILED,failed,3"})
+  void theCheckListsItsFindingsAndFailsWithThem(Finding.Status status, String word, int code)
+      throws IOException {
+    var report = CheckPaymentSetupResponse.newBuilder();
+    report.addFindingsBuilder().setSubject("webhook").setStatus(status).setMessage("No event.");
+    try (var node =
+        FakeNode.start(
+            new Answering<>(
+                PaymentServiceGrpc.getCheckPaymentSetupMethod(), request -> report.build()))) {
+      var result = new TestCli(dir, node).run("", "payment", "check");
+
+      assertThat(result.out()).containsPattern("webhook +" + word + " +No event.");
+      assertThat(result.code()).isEqualTo(code);
+    }
   }
 }

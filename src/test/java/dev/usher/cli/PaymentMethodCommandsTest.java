@@ -31,6 +31,8 @@ class PaymentMethodCommandsTest {
 
   @TempDir Path home;
   private FakeNode node;
+  private boolean refusesNumbers;
+  private boolean isLive;
 
   /** The account's cards, at most {@link #MAX_METHODS}. */
   private final List<PaymentMethod> methods = new ArrayList<>();
@@ -65,6 +67,16 @@ class PaymentMethodCommandsTest {
   private PaymentMethod create(CreatePaymentMethodRequest request) {
     if (methods.size() == MAX_METHODS) {
       throw FakeNode.error(Code.RESOURCE_EXHAUSTED, "PAYMENT_METHOD_LIMIT", "No more.");
+    }
+    if (refusesNumbers && request.hasCard()) {
+      throw FakeNode.error(Code.FAILED_PRECONDITION, "CARD_NUMBERS_REFUSED", "No numbers.");
+    }
+    if (!request.hasCard() && isLive) {
+      throw FakeNode.error(Code.INVALID_ARGUMENT, "FIELD_INVALID", "No such PaymentMethod.");
+    }
+    if (request.getProviderPaymentMethod().equals("pm_card_visa")) {
+      methods.add(method("pm_" + methods.size(), "4242", 3, 2034));
+      return methods.getLast();
     }
     var card = request.getCard();
     var last4 = card.getNumber().substring(card.getNumber().length() - 4);
@@ -106,6 +118,26 @@ class PaymentMethodCommandsTest {
     return received(CreatePaymentRequest.class).stream()
         .map(CreatePaymentRequest::getPaymentMethod)
         .toList();
+  }
+
+  @Test
+  void whereNumbersAreRefusedATestCardIsSavedOnceByItsId() {
+    refusesNumbers = true;
+    pay("--test-card", "ok");
+    pay("--test-card", "ok");
+
+    assertThat(paidWith()).containsExactly("paymentMethods/pm_0", "paymentMethods/pm_0");
+    assertThat(methods).hasSize(1);
+  }
+
+  @Test
+  void inLiveModeARealCardWithTheLastDigitsOfATestCardIsNotCharged() {
+    refusesNumbers = true;
+    isLive = true;
+    methods.add(method("pm_real", "4242", 3, 2034));
+
+    assertThat(pay("--test-card", "ok").code()).isNotZero();
+    assertThat(paidWith()).isEmpty();
   }
 
   @Test

@@ -8,6 +8,9 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse.Finding;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.term.Amounts;
@@ -85,5 +88,25 @@ class PaymentIT {
     assertThat(after.captures() - before.captures()).isEqualTo(1);
     assertThat(after.capturedMinor() - before.capturedMinor())
         .isEqualTo(Amounts.minor(fixture.sale().price()));
+  }
+
+  /** The sandbox sends an event to one node, so some of these checks get it from another. */
+  @Test
+  void theSetUpCheckPassesOnEveryNode(EndToEndFixture fixture) {
+    var request = CheckPaymentSetupRequest.newBuilder().setAmount(fixture.sale().price()).build();
+    for (int node = 0; node < 3; node++) {
+      var report =
+          fixture
+              .sale()
+              .operator()
+              .startingAt(node)
+              .withAttemptTimeout(EndToEndFixture.TIMEOUT)
+              .call(PaymentServiceGrpc.getCheckPaymentSetupMethod(), request);
+
+      assertThat(report.getFindingsList())
+          .anyMatch(finding -> finding.getSubject().equals("webhook"))
+          .allMatch(finding -> finding.getStatus() == Finding.Status.STATUS_OK);
+    }
+    fixture.assertSeatsAndMoneyAgree();
   }
 }

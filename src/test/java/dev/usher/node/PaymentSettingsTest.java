@@ -8,8 +8,11 @@ import com.typesafe.config.ConfigFactory;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.NodeSettings.ConfigurationException;
 import dev.usher.node.PaymentSettings.Rates;
+import dev.usher.payment.PaymentSetupCheck.Status;
 import dev.usher.payment.stripe.StripeCurrency;
+import dev.usher.payment.stripe.StripeMode;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -113,6 +116,23 @@ class PaymentSettingsTest {
     assertThat(read(STRIPE, raised).rates("sk_live_1", 3)).isEqualTo(new Rates(30, 120));
     assertThat(read(raised, "total-requests-per-second = 50").rates("sk_test_1", 3))
         .isEqualTo(new Rates(30, 50));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"LIVE,6,24,3,OK", "LIVE,6,24,5,WARNING", "TEST,6,24,3,WARNING", "LIVE,9,9,3,WARNING"})
+  void theCheckWarnsOfRatesAboveStripesLimits(
+      StripeMode mode, int perEndpoint, int total, int nodes, Status status) {
+    var rates = new Rates(perEndpoint, total);
+
+    assertThat(ProviderConnection.checkRates(Optional.of(mode), rates, nodes).status())
+        .isEqualTo(status);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"https://shop.org/r,OK", "http://shop.org/r,WARNING", "https://10.0.0.1/r,WARNING"})
+  void theCheckWarnsOfAReturnAddressThatBuyersCannotOpen(URI url, Status status) {
+    assertThat(ProviderConnection.checkReturnUrl(Optional.of(StripeMode.TEST), url).status())
+        .isEqualTo(status);
   }
 
   /** The step of docs/install.md: the operator enters the publishable key. */

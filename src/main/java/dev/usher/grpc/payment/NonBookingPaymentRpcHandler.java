@@ -2,6 +2,9 @@ package dev.usher.grpc.payment;
 
 import dev.usher.api.payment.v1.CancelPaymentRequest;
 import dev.usher.api.payment.v1.CapturePaymentRequest;
+import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse;
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse.Finding;
 import dev.usher.api.payment.v1.CreatePaymentRequest;
 import dev.usher.api.payment.v1.CreateRefundRequest;
 import dev.usher.api.payment.v1.Payment;
@@ -18,6 +21,7 @@ import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
+import dev.usher.payment.PaymentSetupCheck;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -35,16 +39,48 @@ import java.util.concurrent.CompletionStage;
 public final class NonBookingPaymentRpcHandler {
   private final PaymentClient payments;
   private final AccountDirectoryClient directory;
+  private final PaymentSetupCheck setupCheck;
   private final InstantSource clock;
 
   /**
    * @param clock for the creation time of authorizations
    */
   public NonBookingPaymentRpcHandler(
-      PaymentClient payments, AccountDirectoryClient directory, InstantSource clock) {
+      PaymentClient payments,
+      AccountDirectoryClient directory,
+      PaymentSetupCheck setupCheck,
+      InstantSource clock) {
+    this.setupCheck = setupCheck;
     this.payments = payments;
     this.directory = directory;
     this.clock = clock;
+  }
+
+  CompletionStage<CheckPaymentSetupResponse> checkSetup(
+      CheckPaymentSetupRequest in, CallContext call) {
+    var violations = new Violations();
+    var amount = parseAmount(in.getAmount(), "amount", violations);
+    violations.check();
+    return setupCheck
+        .run(call.userId(), amount.minor(), amount.currency())
+        .thenApply(
+            findings -> {
+              var response = CheckPaymentSetupResponse.newBuilder();
+              for (var finding : findings) {
+                response
+                    .addFindingsBuilder()
+                    .setSubject(finding.subject())
+                    .setStatus(
+                        switch (finding.status()) {
+                          case OK -> Finding.Status.STATUS_OK;
+                          case WARNING -> Finding.Status.STATUS_WARNING;
+                          case FAILED -> Finding.Status.STATUS_FAILED;
+                          case SKIPPED -> Finding.Status.STATUS_SKIPPED;
+                        })
+                    .setMessage(finding.message());
+              }
+              return response.build();
+            });
   }
 
   CompletionStage<Payment> create(CreatePaymentRequest in, CallContext call) {

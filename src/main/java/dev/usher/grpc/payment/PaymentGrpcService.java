@@ -4,6 +4,8 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.payment.v1.CancelPaymentRequest;
 import dev.usher.api.payment.v1.CapturePaymentRequest;
+import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.CreatePaymentRequest;
 import dev.usher.api.payment.v1.CreateRefundRequest;
@@ -180,6 +182,12 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
   @Override
   public CompletionStage<Payment> createRefund(CreateRefundRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> calls.refund(in, call));
+  }
+
+  @Override
+  public CompletionStage<CheckPaymentSetupResponse> checkPaymentSetup(
+      CheckPaymentSetupRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> calls.checkSetup(in, call));
   }
 
   @Override

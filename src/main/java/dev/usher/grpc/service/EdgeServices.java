@@ -55,6 +55,7 @@ import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentClient;
+import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
@@ -106,6 +107,7 @@ public final class EdgeServices {
       DeclineLimiter declines,
       boolean acceptsCardNumbers,
       PaymentWebhookHandler webhook,
+      PaymentSetupCheck setupCheck,
       PaymentReconciliation reconciliation) {}
 
   /**
@@ -291,7 +293,7 @@ public final class EdgeServices {
         authorizer(),
         backend.client(),
         new NonBookingPaymentRpcHandler(
-            backend.client(), backend.directory(), InstantSource.system()),
+            backend.client(), backend.directory(), backend.setupCheck(), InstantSource.system()),
         cards,
         backend.reconciliation(),
         new SettlementRpcHandler(deps.seats()));

@@ -191,6 +191,16 @@ final class StripeHttpClient implements AutoCloseable {
     return start(() -> new HttpGet(settings.baseUrl() + url));
   }
 
+  /** As {@link #get}, with another key than the secret one. */
+  CompletableFuture<HttpResult> getWithKey(String path, Map<String, String> params, String key) {
+    return start(
+        () -> {
+          var request = new HttpGet(settings.baseUrl() + path + "?" + encode(params));
+          request.setHeader("Authorization", "Bearer " + key);
+          return request;
+        });
+  }
+
   /** Creates an object. Repeating the call with the same key returns the same object. */
   CompletableFuture<HttpResult> post(
       String path, Map<String, String> params, String idempotencyKey) {
@@ -244,7 +254,9 @@ final class StripeHttpClient implements AutoCloseable {
 
   private Attempt attempt(HttpUriRequestBase request) {
     awaitSlot();
-    request.setHeader("Authorization", "Bearer " + settings.secretKey());
+    if (!request.containsHeader("Authorization")) {
+      request.setHeader("Authorization", "Bearer " + settings.secretKey());
+    }
     request.setHeader("Stripe-Version", API_VERSION);
     var started = Timer.start(registry);
     try {

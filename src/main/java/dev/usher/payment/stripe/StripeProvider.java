@@ -128,6 +128,10 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
     this.authorizations = new StripeAuthorizations(http, queries, settings.returnUrl(), clock);
   }
 
+  StripeHttpClient http() {
+    return http;
+  }
+
   @Override
   public CompletionStage<MethodOutcome> createPaymentMethod(
       CardSource card, String userId, String idempotencyKey) {

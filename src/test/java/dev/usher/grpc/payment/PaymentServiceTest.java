@@ -21,6 +21,7 @@ import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAuthActor;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.sandbox.PaymentSandbox;
+import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.sandbox.SandboxSettings;
 import dev.usher.payment.stripe.StripeProvider;
 import io.grpc.Status.Code;
@@ -195,6 +196,28 @@ class PaymentServiceTest {
                       TestAuthActor.ALICE)
                   .getLast4())
           .isEqualTo("4242");
+    }
+  }
+
+  @Test
+  void aKeyThatTheProviderRefusesIsNotBlamedOnTheCard(@TempDir Path dir) throws Exception {
+    try (var sandbox = SandboxFixture.open(dir);
+        var wrongKey =
+            new StripeProvider(
+                StripeProvider.StripeSettings.of(
+                    URI.create(sandbox.sandbox.baseUrl()),
+                    "sk_test_wrong",
+                    SandboxFixture.CLUSTER,
+                    SandboxFixture.RETURN_URL));
+        var client = new GrpcTestClient(edge.bindWithoutCardNumbers(wrongKey).address())) {
+      var entered =
+          CreatePaymentMethodRequest.newBuilder().setProviderPaymentMethod("pm_card_visa");
+      var error =
+          client.callExpectingError(
+              SERVICE + "CreatePaymentMethod", entered.build(), TestAuthActor.ALICE);
+
+      assertThat(error.reason()).isEqualTo("PAYMENT_REJECTED");
+      assertThat(error.fields()).isEmpty();
     }
   }
 

@@ -205,6 +205,9 @@ public final class EdgeFixture implements AutoCloseable {
                 new DeclineLimiter(() -> 0),
                 acceptsCardNumbers,
                 webhook,
+                (user, amount, currency) ->
+                    CompletableFuture.failedFuture(
+                        new UnsupportedOperationException("no provider to check")),
                 reconciliation(new BookingDependencies(theSeats, directory, payments, TIMEOUT))),
             new EdgeServices.ChatBackend(new TestChatClient(), seed -> "node-1~" + seed),
             new EdgeServices.ClusterBackend(

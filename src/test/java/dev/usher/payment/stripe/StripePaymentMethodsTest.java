@@ -3,6 +3,7 @@ package dev.usher.payment.stripe;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.cli.client.TestCard;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.Declined;
 import dev.usher.payment.PaymentProvider.Deleted;
@@ -17,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A card can be used until it is deleted. */
 class StripePaymentMethodsTest {
@@ -101,5 +104,22 @@ class StripePaymentMethodsTest {
     var made = fixture.nobodysMethod();
     assertThat(fixture.authorize("b1", 1, made)).isInstanceOf(Authorized.class);
     assertThat(fixture.authorize("b2", 1, made)).isInstanceOf(RequestRejected.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void theIdOfATestCardActsLikeItsNumber(TestCard card) {
+    var number = SandboxFixture.card(card.card().getNumber());
+    var byNumber = await(fixture.provider.createPaymentMethod(number, "ann", "number"));
+    var byId =
+        await(
+            fixture.provider.createPaymentMethod(
+                new EnteredAtProvider(card.providerId()), "ann", "id"));
+
+    if (byNumber instanceof MethodCreated saved) {
+      assertThat(((MethodCreated) byId).last4()).isEqualTo(saved.last4());
+    } else {
+      assertThat(byId).isInstanceOf(Declined.class).isEqualTo(byNumber);
+    }
   }
 }

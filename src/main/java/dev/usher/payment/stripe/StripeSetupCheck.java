@@ -1,0 +1,318 @@
+package dev.usher.payment.stripe;
+
+import static dev.usher.payment.PaymentSetupCheck.Status.FAILED;
+import static dev.usher.payment.PaymentSetupCheck.Status.OK;
+import static dev.usher.payment.PaymentSetupCheck.Status.SKIPPED;
+import static dev.usher.payment.PaymentSetupCheck.Status.WARNING;
+
+import dev.usher.payment.PaymentProvider.AuthorizationRequest;
+import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
+import dev.usher.payment.PaymentProvider.Authorized;
+import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.payment.PaymentProvider.Declined;
+import dev.usher.payment.PaymentProvider.LookupFailed;
+import dev.usher.payment.PaymentProvider.NotSent;
+import dev.usher.payment.PaymentProvider.OutcomeUnknown;
+import dev.usher.payment.PaymentProvider.RequestRejected;
+import dev.usher.payment.PaymentProvider.RequiresAction;
+import dev.usher.payment.PaymentProvider.Settled;
+import dev.usher.payment.PaymentSetupCheck;
+import dev.usher.payment.PaymentWebhookHandler;
+import dev.usher.payment.stripe.StripeHttpClient.HttpResult;
+import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
+import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Checks the keys, the search and the webhook with one PaymentIntent. With a live key it has no
+ * card and is never confirmed. Safe for any thread.
+ */
+public final class StripeSetupCheck implements PaymentSetupCheck {
+  /**
+   * What the node is set to.
+   *
+   * @param mode empty for the sandbox
+   * @param eventWait how long a webhook event may take
+   */
+  public record Setup(
+      Optional<StripeMode> mode,
+      Optional<String> publishableKey,
+      boolean hasWebhookSecret,
+      Duration eventWait) {}
+
+  private static final String ID_PREFIX = "setup-check-";
+  private static final Pattern ID = Pattern.compile(ID_PREFIX + "[0-9a-f-]{36}");
+  private static final int MAX_RUNS = 4;
+
+  private static final String KEY = "secret key";
+  private static final String PAYMENT = "payment";
+  private static final String PUBLISHABLE_KEY = "publishable key";
+  private static final String SEARCH = "search";
+  private static final String WEBHOOK = "webhook";
+
+  private final StripeProvider provider;
+  private final StripeHttpClient http;
+  private final Setup setup;
+  private final Semaphore runs = new Semaphore(MAX_RUNS);
+
+  /** By the id of a running check: whether its event had a valid signature. */
+  private final Map<String, CompletableFuture<Boolean>> events = new ConcurrentHashMap<>();
+
+  public StripeSetupCheck(StripeProvider provider, Setup setup) {
+    this.provider = provider;
+    this.http = provider.http();
+    this.setup = setup;
+  }
+
+  /**
+   * A handler that also notices the events of checks.
+   *
+   * @param tellOthers calls {@link #eventArrived} on the other nodes, where the check may run
+   */
+  public PaymentWebhookHandler watch(PaymentWebhookHandler handler, Consumer<String> tellOthers) {
+    return (signature, body) -> {
+      boolean valid = handler.receive(signature, body);
+      if (valid || !events.isEmpty()) {
+        var id = ID.matcher(new String(body, StandardCharsets.ISO_8859_1));
+        if (id.find()) {
+          complete(id.group(), valid);
+          // Anyone can send invalid events, so they stay on this node.
+          if (valid) {
+            tellOthers.accept(id.group());
+          }
+        }
+      }
+      return valid;
+    };
+  }
+
+  /** Another node has accepted an event. Ignores the ids of bookings. */
+  public void eventArrived(String id) {
+    complete(id, true);
+  }
+
+  private void complete(String id, boolean valid) {
+    var event = events.get(id);
+    if (event != null) {
+      event.complete(valid);
+    }
+  }
+
+  @Override
+  public CompletionStage<List<Finding>> run(String userId, long amountMinor, String currency) {
+    if (!runs.tryAcquire()) {
+      return CompletableFuture.completedFuture(
+          List.of(new Finding(PAYMENT, FAILED, "Other checks are running; try again later.")));
+    }
+    var id = ID_PREFIX + UUID.randomUUID();
+    var request =
+        new AuthorizationRequest(
+            "",
+            id,
+            userId,
+            1,
+            amountMinor,
+            currency,
+            "pm_card_visa",
+            true,
+            System.currentTimeMillis(),
+            "",
+            CardUse.ONCE);
+    var event = new CompletableFuture<Boolean>();
+    events.put(id, event);
+    return CompletableFuture.supplyAsync(() -> check(request, event), Thread::startVirtualThread)
+        .whenComplete(
+            (findings, failure) -> {
+              events.remove(id);
+              runs.release();
+            });
+  }
+
+  /** Blocks its virtual thread. */
+  private List<Finding> check(AuthorizationRequest request, CompletableFuture<Boolean> event) {
+    var findings = new ArrayList<Finding>();
+    findings.add(checkKey());
+    if (findings.getLast().status() == FAILED) {
+      return skip(findings, PAYMENT, PUBLISHABLE_KEY, SEARCH, WEBHOOK);
+    }
+    var outcome = isLive() ? createWithoutCard(request) : await(provider.authorize(request));
+    if (!(outcome instanceof Authorized(var paymentId))) {
+      findings.add(new Finding(PAYMENT, FAILED, "The test payment failed: " + cause(outcome)));
+      return skip(findings, PUBLISHABLE_KEY, SEARCH, WEBHOOK);
+    }
+    findings.add(cancel(paymentId, request.bookingId()));
+    findings.add(checkPublishableKey(paymentId));
+    findings.add(checkSearch(request.bookingId()));
+    findings.add(checkWebhook(event));
+    return findings;
+  }
+
+  private static List<Finding> skip(List<Finding> findings, String... subjects) {
+    for (var subject : subjects) {
+      findings.add(new Finding(subject, SKIPPED, "Not tried."));
+    }
+    return findings;
+  }
+
+  private boolean isLive() {
+    return setup.mode().equals(Optional.of(StripeMode.LIVE));
+  }
+
+  private Finding checkKey() {
+    return switch (http.get(StripeQueries.INTENTS, Map.of("limit", "1")).join()) {
+      case JsonResponse response when response.isSuccess() ->
+          new Finding(KEY, OK, "The provider accepts it.");
+      case JsonResponse response when response.isKeyRefused() ->
+          new Finding(
+              KEY,
+              FAILED,
+              "The provider refuses it (HTTP %d). Correct the file in usher.payment.secret-key-file, and restart the node."
+                  .formatted(response.status()));
+      case HttpResult failure ->
+          new Finding(KEY, FAILED, "Check usher.payment.base-url: " + cause(failure) + ".");
+    };
+  }
+
+  private AuthorizeOutcome createWithoutCard(AuthorizationRequest request) {
+    var amount = StripeCurrency.toStripe(request.amountMinor(), request.currency());
+    if (amount.isEmpty()) {
+      return StripeAuthorizations.notChargeable(request.currency());
+    }
+    var params =
+        Map.of(
+            "amount", Long.toString(amount.getAsLong()),
+            "currency", request.currency().toLowerCase(Locale.ROOT),
+            "allowed_payment_method_types[]", "card",
+            "capture_method", "manual",
+            "description", "Check of the set-up, without a card",
+            "metadata[user]", request.userId(),
+            "metadata[booking_id]", request.bookingId());
+    return switch (http.post(StripeQueries.INTENTS, params, request.bookingId()).join()) {
+      case JsonResponse response when response.isSuccess() ->
+          new Authorized(response.body().path("id").asText());
+      case JsonResponse response -> response.toRejected();
+      case Inconclusive failure -> new OutcomeUnknown(failure.message());
+    };
+  }
+
+  private Finding cancel(String paymentId, String id) {
+    if (!(await(provider.voidAuthorization(paymentId, id)) instanceof Settled)) {
+      return new Finding(
+          PAYMENT,
+          FAILED,
+          "%1$s was made, but its void failed. Run: usher payment cancel %1$s"
+              .formatted(paymentId));
+    }
+    return new Finding(
+        PAYMENT,
+        OK,
+        isLive()
+            ? paymentId + " was created and cancelled. No card is tried in live mode."
+            : paymentId + " was authorized with a test card and voided.");
+  }
+
+  /** Only a publishable key of the payment's account may read it with its client secret. */
+  private Finding checkPublishableKey(String paymentId) {
+    if (setup.publishableKey().isEmpty()) {
+      return setup.mode().isEmpty()
+          ? new Finding(PUBLISHABLE_KEY, OK, "None is needed for the sandbox's card form.")
+          : new Finding(
+              PUBLISHABLE_KEY,
+              WARNING,
+              "The pages cannot take a card. Set usher.payment.publishable-key.");
+    }
+    var path = StripeQueries.INTENTS + "/" + paymentId;
+    var read = http.get(path, Map.of()).join();
+    if (read instanceof JsonResponse intent && intent.isSuccess()) {
+      var secret = Map.of("client_secret", intent.body().path("client_secret").asText());
+      read = http.getWithKey(path, secret, setup.publishableKey().orElseThrow()).join();
+    }
+    return switch (read) {
+      case JsonResponse response when response.isSuccess() ->
+          new Finding(PUBLISHABLE_KEY, OK, "It belongs to the account of the secret key.");
+      case JsonResponse response ->
+          new Finding(
+              PUBLISHABLE_KEY,
+              FAILED,
+              "It is invalid or belongs to another account (HTTP %d). Correct usher.payment.publishable-key."
+                  .formatted(response.status()));
+      case Inconclusive failure ->
+          new Finding(PUBLISHABLE_KEY, FAILED, "Try again: " + failure.message() + ".");
+    };
+  }
+
+  private Finding checkSearch(String id) {
+    return await(provider.findByBooking(id)) instanceof LookupFailed<?>(var message)
+        ? new Finding(
+            SEARCH,
+            WARNING,
+            "Bookings work without it, but one user's payments cannot be listed: " + message + ".")
+        : new Finding(SEARCH, OK, "The account can search its payments.");
+  }
+
+  private Finding checkWebhook(CompletableFuture<Boolean> event) {
+    if (!setup.hasWebhookSecret()) {
+      return new Finding(
+          WEBHOOK,
+          WARNING,
+          "Buyers wait longer after 3-D Secure. Set usher.payment.webhook-secret-file.");
+    }
+    var valid =
+        event
+            .thenApply(Optional::of)
+            .completeOnTimeout(
+                Optional.empty(), setup.eventWait().toMillis(), TimeUnit.MILLISECONDS)
+            .join();
+    if (valid.isEmpty()) {
+      return new Finding(
+          WEBHOOK,
+          FAILED,
+          "No valid event arrived in %d s. The endpoint must be https://YOUR-SHOP/webhooks/stripe and get payment_intent.canceled. A node that logs webhook=refused has the wrong secret."
+              .formatted(setup.eventWait().toSeconds()));
+    }
+    return valid.orElseThrow()
+        ? new Finding(WEBHOOK, OK, "The payment's event arrived with a valid signature.")
+        : new Finding(
+            WEBHOOK,
+            FAILED,
+            "The event arrived with an invalid signature. Correct the file in"
+                + " usher.payment.webhook-secret-file, or this node's clock.");
+  }
+
+  private static String cause(HttpResult result) {
+    return switch (result) {
+      case JsonResponse response -> response.toUnknown().message();
+      case Inconclusive failure -> failure.message();
+    };
+  }
+
+  private static String cause(AuthorizeOutcome outcome) {
+    return switch (outcome) {
+      case RequestRejected(var code, var message) -> message + " (" + code + ")";
+      case Declined(var code, var message) -> message + " (" + code + ")";
+      case OutcomeUnknown(var message) -> message + ".";
+      case NotSent busy -> "the account is at its rate limit.";
+      case RequiresAction(var id, var page) ->
+          "the account's rules ask for 3-D Secure. Run: usher payment cancel " + id;
+      case Authorized authorized -> throw new IllegalArgumentException("no failure");
+    };
+  }
+
+  private static <T> T await(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+}

@@ -1,0 +1,195 @@
+package dev.usher.payment.stripe;
+
+import static dev.usher.payment.sandbox.SandboxFixture.await;
+import static dev.usher.payment.sandbox.SandboxFixture.found;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.payment.PaymentSetupCheck.Finding;
+import dev.usher.payment.PaymentSetupCheck.Status;
+import dev.usher.payment.PaymentWebhookHandler;
+import dev.usher.payment.sandbox.PaymentSandbox;
+import dev.usher.payment.sandbox.SandboxFixture;
+import dev.usher.payment.sandbox.SandboxSettings;
+import dev.usher.payment.stripe.StripeSetupCheck.Setup;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StripeSetupCheckTest {
+  private static final String WEBHOOK_SECRET = "whsec_a-secret-of-the-tests";
+  private static final Duration LONG = Duration.ofSeconds(50);
+  private static final Duration SHORT = Duration.ofMillis(1);
+
+  @TempDir Path dir;
+
+  /** Receives the sandbox's events, and stands for a live account, which the sandbox never is. */
+  private HttpServer server;
+
+  private final List<String> liveRequests = new CopyOnWriteArrayList<>();
+  private volatile PaymentWebhookHandler webhook = PaymentWebhookHandler.disabled();
+  private PaymentSandbox sandbox;
+  private StripeProvider provider;
+
+  @BeforeEach
+  void open() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext("/webhook", this::receiveEvent);
+    server.createContext("/v1", this::answerAsLiveAccount);
+    server.start();
+    var endpoint =
+        new SandboxSettings.WebhookEndpoint(URI.create(serverUrl() + "/webhook"), WEBHOOK_SECRET);
+    sandbox =
+        PaymentSandbox.start(
+            new SandboxSettings(
+                "127.0.0.1", 0, dir, SandboxFixture.SECRET, List.of(endpoint), List.of()));
+    provider = provider(sandbox.baseUrl(), SandboxFixture.SECRET);
+  }
+
+  @AfterEach
+  void close() {
+    provider.close();
+    sandbox.close();
+    server.stop(0);
+  }
+
+  private String serverUrl() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  private void receiveEvent(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var signature = exchange.getRequestHeaders().getFirst("Stripe-Signature");
+      boolean valid = webhook.receive(signature, exchange.getRequestBody().readAllBytes());
+      exchange.sendResponseHeaders(valid ? 200 : 400, -1);
+    }
+  }
+
+  private void answerAsLiveAccount(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      liveRequests.add(
+          String.join(
+              " ",
+              exchange.getRequestHeaders().getFirst("Authorization"),
+              exchange.getRequestMethod(),
+              exchange.getRequestURI().toString(),
+              new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+      var body = "{\"id\":\"pi_1\",\"status\":\"canceled\",\"client_secret\":\"pi_1_secret_1\"}";
+      exchange.sendResponseHeaders(200, body.length());
+      exchange.getResponseBody().write(body.getBytes(StandardCharsets.UTF_8));
+    }
+  }
+
+  private static StripeProvider provider(String url, String key) {
+    return new StripeProvider(
+        StripeProvider.StripeSettings.of(
+            URI.create(url), key, SandboxFixture.CLUSTER, SandboxFixture.RETURN_URL));
+  }
+
+  private StripeSetupCheck check(String url, String key, Setup setup) {
+    provider.close();
+    provider = provider(url, key);
+    return new StripeSetupCheck(provider, setup);
+  }
+
+  private StripeSetupCheck sandboxCheck(Duration eventWait) {
+    return check(sandbox.baseUrl(), SandboxFixture.SECRET, sandboxSetup(eventWait));
+  }
+
+  private static Setup sandboxSetup(Duration eventWait) {
+    return new Setup(Optional.empty(), Optional.empty(), true, eventWait);
+  }
+
+  private static PaymentWebhookHandler handler(String secret) {
+    return new StripeWebhookHandler(secret, InstantSource.system(), bookingId -> {});
+  }
+
+  private record Report(List<Finding> values) {
+    Finding get(String subject) {
+      return values.stream().filter(each -> each.subject().equals(subject)).findAny().orElseThrow();
+    }
+  }
+
+  private static Report run(StripeSetupCheck check, long amountMinor) {
+    return new Report(await(check.run("olga", amountMinor, "EUR")));
+  }
+
+  private static void assertFailed(Finding finding, String cause) {
+    assertThat(finding.status()).isEqualTo(Status.FAILED);
+    assertThat(finding.message()).contains(cause);
+  }
+
+  @Test
+  void aRightSetUpLeavesOneVoidedPaymentAlsoIfAnotherNodeGetsTheEvent() {
+    var check = sandboxCheck(LONG);
+    var otherNode = new StripeSetupCheck(provider, sandboxSetup(LONG));
+    webhook = otherNode.watch(handler(WEBHOOK_SECRET), check::eventArrived);
+
+    assertThat(run(check, 1_000).values()).hasSize(5).allMatch(f -> f.status() == Status.OK);
+    assertThat(found(provider.list(Optional.empty(), 10, "")).payments())
+        .extracting(Payment::state)
+        .containsExactly(PaymentState.VOIDED);
+  }
+
+  @Test
+  void aWrongSecretKeyIsNamedAndNothingElseIsTried() {
+    var findings = run(check(sandbox.baseUrl(), "sk_test_wrong", sandboxSetup(LONG)), 1_000);
+
+    assertFailed(findings.get("secret key"), "usher.payment.secret-key-file");
+    assertThat(findings.get("payment").status()).isEqualTo(Status.SKIPPED);
+  }
+
+  @Test
+  void aWrongWebhookSecretIsNamed() {
+    var check = sandboxCheck(LONG);
+    webhook = check.watch(handler("whsec_another-secret"), id -> {});
+
+    assertFailed(run(check, 1_000).get("webhook"), "invalid signature");
+  }
+
+  @Test
+  void anEventThatDoesNotArriveIsNamed() {
+    assertFailed(run(sandboxCheck(SHORT), 1_000).get("webhook"), "No valid event arrived");
+  }
+
+  @Test
+  void aRejectedPaymentHasTheProvidersCause() {
+    assertFailed(run(sandboxCheck(SHORT), 10).get("payment"), "amount_too_small");
+  }
+
+  @Test
+  void aPublishableKeyOfAnotherAccountIsNamed() {
+    var setup = new Setup(Optional.of(StripeMode.TEST), Optional.of("pk_test_1"), false, SHORT);
+    var findings = run(check(sandbox.baseUrl(), SandboxFixture.SECRET, setup), 1_000);
+
+    assertFailed(findings.get("publishable key"), "another account");
+    assertThat(findings.get("webhook").status()).isEqualTo(Status.WARNING);
+  }
+
+  @Test
+  void inLiveModeThePaymentHasNoCardAndIsNeverConfirmed() {
+    var setup = new Setup(Optional.of(StripeMode.LIVE), Optional.of("pk_live_1"), false, SHORT);
+    var findings = run(check(serverUrl(), "sk_live_1", setup), 1_000);
+
+    assertThat(findings.values()).noneMatch(finding -> finding.status() == Status.FAILED);
+    assertThat(liveRequests)
+        .noneMatch(request -> request.contains("confirm") || request.contains("payment_method="))
+        .anyMatch(request -> request.contains("POST /v1/payment_intents/pi_1/cancel"))
+        .contains("Bearer pk_live_1 GET /v1/payment_intents/pi_1?client_secret=pi_1_secret_1 ");
+  }
+}
