@@ -67,8 +67,17 @@ class ArchitectureTest {
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
     allow("seats", "raft", "replica..", "seats.plan");
     allow("seats.price", "seats.proto");
+    allow("seats.table", "replica.statemachine", "seats.proto");
     allow("seats.storage", "raft");
-    allow("seats.state", "raft", "replica..", "seats", "seats.plan", "seats.storage");
+    allow(
+        "seats.state",
+        "seats.table",
+        "seats.price",
+        "raft",
+        "replica..",
+        "seats",
+        "seats.plan",
+        "seats.storage");
     allow("seats.pretix", "seats", "seats.state");
     allow("directory", "raft", "replica..");
     allow("journal", "raft", "replica..", "directory");

@@ -77,6 +77,8 @@ public final class SeatLimits {
   /** Unfinished payments. Further ones are rejected. */
   public static final int MAX_ATTEMPTS = 50_000;
 
+  public static final long MAX_ATTEMPTS_BYTES = 32L << 20;
+
   /** Characters in the address of a bank's page. */
   public static final int MAX_URI_LENGTH = 2048;
 

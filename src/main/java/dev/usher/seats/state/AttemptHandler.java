@@ -88,7 +88,7 @@ final class AttemptHandler {
     if (command.getTtlMillis() <= 0) {
       return SeatCommandChecks.malformed("ttl_millis", "must be positive");
     }
-    if (attempts.size() >= SeatLimits.MAX_ATTEMPTS) {
+    if (!attempts.hasRoomFor(PaymentAttempt.newBuilder().setOrder(command.getOrder()).build())) {
       return Optional.of(SeatResults.groupFull("unfinished payments", SeatLimits.MAX_ATTEMPTS));
     }
     return commits.quote(index, timeMs, command.getOrder()) instanceof SeatGroupView.Refused refused

@@ -25,8 +25,10 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.seats.table.Tables;
 import dev.usher.upgrade.FirstReleaseLog;
 import dev.usher.upgrade.FirstReleaseSnapshots;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +51,13 @@ import java.util.stream.Stream;
  */
 public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final SeatStateMachine.SeatWatches watches = new SeatStateMachine.SeatWatches();
+  private final Tables tables = new Tables();
   private final SeatPlan.Plans plans = new SeatPlan.Plans();
   private final VenueTable venues = new VenueTable(plans);
   private final EventTable events = new EventTable(plans, watches);
   private final BookingTable bookings;
   private final HoldTable holds;
-  private final AttemptTable attempts = new AttemptTable();
+  private final AttemptTable attempts = new AttemptTable(tables);
   private final BookingRejections rejections;
   private final CommitBookingHandler commit;
   private final AttemptHandler unfinished;
@@ -228,7 +231,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
             encoded(events.snapshot(clusterVersion)),
             bookings.archive().snapshot(),
             encoded(holds.snapshot()),
-            encoded(attempts.snapshot()),
+            encoded(tables.snapshot()),
             encoded(bookings.snapshot()))
         .reduce(Stream.empty(), Stream::concat)
         .iterator();
@@ -245,7 +248,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     venues.clear();
     events.clear();
     holds.clear();
-    attempts.clear();
+    tables.clear();
     bookings.clear();
     revision = 0;
     timeMs = 0;
@@ -269,7 +272,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       }
       case SEATS -> events.restore(piece.getSeats());
       case HOLD -> holds.restore(piece.getHold());
-      case ATTEMPT -> attempts.put(piece.getAttempt());
+      case TABLE_ROWS -> tables.restore(piece.getTableRows());
       case UNUSED_HOLDS -> holds.restore(piece.getUnusedHolds());
       case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
       case BOOKING -> restoreBooking(piece.getBooking());
@@ -340,7 +343,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       archive.snapshot().forEachOrdered(digest::add);
     }
     bookings.digest(digest, clusterVersion);
-    attempts.digest(digest);
+    tables.digest(digest);
     return digest.finish();
   }
 
@@ -467,36 +470,42 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public Map<String, Integer> tableSizes() {
-      return Map.of(
-          "events",
-          events.all().size(),
-          "seats",
-          events.all().stream().mapToInt(event -> event.seats().count()).sum(),
-          "holds",
-          holds.size(),
-          "attempts",
-          attempts.size(),
-          "bookings",
-          bookings.size(),
-          "archived_bookings",
-          bookings.archive().size());
+      return joined(
+          tables.sizes(),
+          Map.of(
+              "events",
+              events.all().size(),
+              "seats",
+              events.all().stream().mapToInt(event -> event.seats().count()).sum(),
+              "holds",
+              holds.size(),
+              "bookings",
+              bookings.size(),
+              "archived_bookings",
+              bookings.archive().size()));
     }
 
     @Override
     public Map<String, Long> tableBytes() {
-      return Map.of(
-          "plans",
-          plans.bytes(),
-          "seats",
-          events.bytes(),
-          "holds",
-          holds.bytes(),
-          "attempts",
-          attempts.bytes(),
-          "bookings",
-          bookings.bytes(),
-          "archived_bookings",
-          bookings.archive().heapBytes());
+      return joined(
+          tables.heapBytes(),
+          Map.of(
+              "plans",
+              plans.bytes(),
+              "seats",
+              events.bytes(),
+              "holds",
+              holds.bytes(),
+              "bookings",
+              bookings.bytes(),
+              "archived_bookings",
+              bookings.archive().heapBytes()));
+    }
+
+    private static <T> Map<String, T> joined(Map<String, T> declared, Map<String, T> others) {
+      var all = new HashMap<>(declared);
+      all.putAll(others);
+      return all;
     }
 
     @Override

@@ -1,0 +1,250 @@
+package dev.usher.seats.table;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.usher.replica.statemachine.TimedQueue;
+import dev.usher.replica.statemachine.UnknownFieldCheck;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Protobuf rows in the order of their keys, with indexes that follow every change. Made by {@link
+ * Tables#declare}. Every order is the same on all replicas. For the state machine's thread only.
+ */
+public final class Table<K extends Comparable<? super K>, R extends Message> {
+  /** Estimated heap of a parsed row: this much, and three times its encoded size. */
+  private static final int ROW_OVERHEAD_BYTES = 200;
+
+  /** Something that is derived from the rows. */
+  private interface Derived<K, R> {
+    void add(K key, R row);
+
+    void remove(K key, R row);
+
+    void clear();
+  }
+
+  private final String name;
+  private final Parser<R> parser;
+  private final Function<R, K> keyOf;
+  private final Tables.Limit limit;
+  private final TreeMap<K, R> rows = new TreeMap<>();
+  private final List<Derived<K, R>> derived = new ArrayList<>();
+  private Consumer<R> onRestore = row -> {};
+  private long encodedBytes;
+
+  Table(String name, Parser<R> parser, Function<R, K> keyOf, Tables.Limit limit) {
+    this.name = name;
+    this.parser = parser;
+    this.keyOf = keyOf;
+    this.limit = limit;
+  }
+
+  /** Declares an index. Call it before the table has rows. */
+  public <I> Index<I> index(Function<R, I> valueOf) {
+    var index = new Index<>(valueOf);
+    derived.add(index);
+    return index;
+  }
+
+  /**
+   * Declares that rows fall due, at a log time in milliseconds. Call it before the table has rows.
+   */
+  public Deadlines deadlines(ToLongFunction<R> timeOf) {
+    var deadlines = new Deadlines(timeOf);
+    derived.add(deadlines);
+    return deadlines;
+  }
+
+  /**
+   * Declares what else changes when a row comes from a snapshot, such as the state of its seats.
+   */
+  public void onRestore(Consumer<R> action) {
+    onRestore = action;
+  }
+
+  public Optional<R> find(K key) {
+    return Optional.ofNullable(rows.get(key));
+  }
+
+  /** For a row that must exist. */
+  public R get(K key) {
+    return find(key).orElseThrow(() -> new IllegalStateException(name + " has no " + key));
+  }
+
+  /** A live view. */
+  public Collection<R> all() {
+    return Collections.unmodifiableCollection(rows.values());
+  }
+
+  /** At most {@code size} rows after a key, which need not exist. */
+  public List<R> pageAfter(K key, int size) {
+    var page = new ArrayList<R>();
+    // A loop, because a stream of a tail map counts its elements first.
+    for (var row : rows.tailMap(key, false).values()) {
+      if (page.size() == size) {
+        break;
+      }
+      page.add(row);
+    }
+    return page;
+  }
+
+  /**
+   * Whether the table stays within its limit with this row. Ask before a command changes anything.
+   */
+  public boolean hasRoomFor(R row) {
+    @Nullable R replaced = rows.get(keyOf.apply(row));
+    return replaced == null
+        ? rows.size() < limit.rows() && encodedBytes + row.getSerializedSize() <= limit.bytes()
+        : encodedBytes + row.getSerializedSize() - replaced.getSerializedSize() <= limit.bytes();
+  }
+
+  /** Adds a row, or replaces the one with its key. */
+  public void put(R row) {
+    var key = keyOf.apply(row);
+    remove(key);
+    rows.put(key, row);
+    encodedBytes += row.getSerializedSize();
+    derived.forEach(each -> each.add(key, row));
+  }
+
+  public Optional<R> remove(K key) {
+    var row = rows.remove(key);
+    if (row != null) {
+      encodedBytes -= row.getSerializedSize();
+      derived.forEach(each -> each.remove(key, row));
+    }
+    return Optional.ofNullable(row);
+  }
+
+  public int size() {
+    return rows.size();
+  }
+
+  String name() {
+    return name;
+  }
+
+  long heapBytes() {
+    return (long) ROW_OVERHEAD_BYTES * rows.size() + 3 * encodedBytes;
+  }
+
+  void clear() {
+    rows.clear();
+    encodedBytes = 0;
+    derived.forEach(Derived::clear);
+  }
+
+  /** Adds a row of a snapshot. */
+  public void restore(R row) {
+    put(row);
+    onRestore.accept(row);
+  }
+
+  void restoreEncoded(ByteString encoded) {
+    try {
+      restore(UnknownFieldCheck.requireKnown("a row of " + name, parser.parseFrom(encoded)));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("not a row of " + name, e);
+    }
+  }
+
+  /** The rows by a value that several may share. */
+  public final class Index<I> implements Derived<K, R> {
+    private final Function<R, I> valueOf;
+    private final Map<I, TreeSet<K>> keys = new HashMap<>();
+
+    private Index(Function<R, I> valueOf) {
+      this.valueOf = valueOf;
+    }
+
+    /** In the order of their keys. Collect them before the table changes. */
+    public Stream<R> find(I value) {
+      var found = keys.get(value);
+      return found == null ? Stream.empty() : found.stream().map(Table.this::get);
+    }
+
+    public int count(I value) {
+      var found = keys.get(value);
+      return found == null ? 0 : found.size();
+    }
+
+    @Override
+    public void add(K key, R row) {
+      keys.computeIfAbsent(valueOf.apply(row), value -> new TreeSet<>()).add(key);
+    }
+
+    @Override
+    public void remove(K key, R row) {
+      var value = valueOf.apply(row);
+      var found = Objects.requireNonNull(keys.get(value));
+      found.remove(key);
+      if (found.isEmpty()) {
+        keys.remove(value);
+      }
+    }
+
+    @Override
+    public void clear() {
+      keys.clear();
+    }
+  }
+
+  /** The rows by the time at which they fall due, then by key. */
+  public final class Deadlines implements Derived<K, R> {
+    private final ToLongFunction<R> timeOf;
+    private final TimedQueue<K> queue = new TimedQueue<>();
+
+    private Deadlines(ToLongFunction<R> timeOf) {
+      this.timeOf = timeOf;
+    }
+
+    /** The first row that is due at or before {@code timeMs}. It stays until it is changed. */
+    public Optional<R> firstDue(long timeMs) {
+      return queue.firstDue(timeMs).map(Table.this::get);
+    }
+
+    public OptionalLong nextMs() {
+      return queue.firstTimeMs();
+    }
+
+    /** A copy. */
+    public List<R> inOrder() {
+      var all = new ArrayList<R>(queue.size());
+      queue.forEach(due -> all.add(get(due.key())));
+      return all;
+    }
+
+    @Override
+    public void add(K key, R row) {
+      queue.add(timeOf.applyAsLong(row), key);
+    }
+
+    @Override
+    public void remove(K key, R row) {
+      queue.remove(timeOf.applyAsLong(row), key);
+    }
+
+    @Override
+    public void clear() {
+      queue.clear();
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.usher.seats.table;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.TableRows;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The declared tables of a seat group: their snapshots, digest and sizes. An empty table leaves no
+ * trace in snapshots and digests, so a new one changes nothing for older nodes until it has a row.
+ */
+public final class Tables {
+  /** A piece ends with the row that takes it past this size. */
+  private static final int PIECE_BYTES = 64 << 10;
+
+  /**
+   * The most that a table holds.
+   *
+   * @param bytes of all rows, encoded
+   */
+  public record Limit(int rows, long bytes) {}
+
+  private final Map<String, Table<?, ?>> tables = new LinkedHashMap<>();
+
+  /**
+   * Declares a table. Tables are restored in the order of their declarations.
+   *
+   * @param name stored in snapshots, and the label of metrics; never change it
+   */
+  public <K extends Comparable<? super K>, R extends Message> Table<K, R> declare(
+      String name, Parser<R> parser, Function<R, K> keyOf, Limit limit) {
+    var table = new Table<>(name, parser, keyOf, limit);
+    if (tables.putIfAbsent(name, table) != null) {
+      throw new IllegalArgumentException("two tables are called " + name);
+    }
+    return table;
+  }
+
+  /** Copies references now; the pieces are serialized lazily, possibly on another thread. */
+  public Stream<SeatSnapshotPiece> snapshot() {
+    var pieces = new ArrayList<Piece>();
+    for (var table : tables.values()) {
+      long bytes = PIECE_BYTES;
+      for (Message row : table.all()) {
+        if (bytes >= PIECE_BYTES) {
+          pieces.add(new Piece(table.name(), new ArrayList<>()));
+          bytes = 0;
+        }
+        pieces.getLast().rows().add(row);
+        bytes += row.getSerializedSize();
+      }
+    }
+    return pieces.stream().map(Piece::encode);
+  }
+
+  private record Piece(String table, List<Message> rows) {
+    SeatSnapshotPiece encode() {
+      var piece = TableRows.newBuilder().setTable(table);
+      rows.forEach(row -> piece.addRows(row.toByteString()));
+      return SeatSnapshotPiece.newBuilder().setTableRows(piece).build();
+    }
+  }
+
+  public void restore(TableRows piece) {
+    var table = tables.get(piece.getTable());
+    if (table == null) {
+      throw new IllegalArgumentException(
+          "the snapshot has the table "
+              + piece.getTable()
+              + ", so a newer release of Usher wrote it");
+    }
+    piece.getRowsList().forEach(table::restoreEncoded);
+  }
+
+  public void clear() {
+    tables.values().forEach(Table::clear);
+  }
+
+  public void digest(StateDigest digest) {
+    for (var table : tables.values()) {
+      if (table.size() > 0) {
+        digest.add(table.name()).add(table.size());
+        table.all().forEach(digest::add);
+      }
+    }
+  }
+
+  /** Number of rows by table. */
+  public Map<String, Integer> sizes() {
+    return tables.values().stream().collect(Collectors.toMap(Table::name, Table::size));
+  }
+
+  /** Estimated heap by table. */
+  public Map<String, Long> heapBytes() {
+    return tables.values().stream().collect(Collectors.toMap(Table::name, Table::heapBytes));
+  }
+}
