@@ -1,5 +1,6 @@
 package dev.usher.payment.sandbox;
 
+import org.apache.hc.core5.io.Closer;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
@@ -51,33 +52,38 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
   private static final int MAX_LINE_BYTES = 64 << 20;
 
   private final Path file;
-  private final FileChannel channel;
-  private final FileLock lock;
+  private final long compactFromBytes;
 
-  private LedgerFile(Path file, FileChannel channel, FileLock lock) {
+  /** Locked until it is closed. */
+  private FileChannel channel;
+
+  /** The size after the last compaction. */
+  private long compactedBytes;
+
+  private LedgerFile(Path file, FileChannel channel, long compactFromBytes) {
     this.file = file;
     this.channel = channel;
-    this.lock = lock;
+    this.compactFromBytes = compactFromBytes;
   }
 
   /**
    * Opens or creates the ledger in a directory and reads all entries in order.
    *
+   * @param compactFromBytes size from which the file is compacted
    * @throws SandboxException if it is in use, damaged or cannot be read
    */
-  static LedgerFile open(Path dir, Consumer<LedgerEntry> entries) {
+  static LedgerFile open(Path dir, long compactFromBytes, Consumer<LedgerEntry> entries) {
     var file = dir.resolve(FILE_NAME);
     try {
       Files.createDirectories(dir);
       var channel =
           FileChannel.open(
               file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-      var lock = lock(channel);
-      if (lock == null) {
+      if (lock(channel) == null) {
         channel.close();
         throw new SandboxException("another payment sandbox is using " + file);
       }
-      var ledger = new LedgerFile(file, channel, lock);
+      var ledger = new LedgerFile(file, channel, compactFromBytes);
       try {
         ledger.recover(entries);
         syncDirectory(dir);
@@ -181,39 +187,39 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
     return String.format("%08x", crc.getValue());
   }
 
-  long size() throws IOException {
-    return channel.size();
+  /** Waits until the file has doubled, so that a large state is not written again and again. */
+  @Override
+  public boolean isDueForCompaction() throws IOException {
+    return channel.size() >= Math.max(compactFromBytes, 2 * compactedBytes);
   }
 
-  /**
-   * Replaces the file with one that has these entries. After a crash either the old or the new file
-   * is there, complete.
-   */
-  static void replace(Path dir, Stream<LedgerEntry> entries) {
-    var file = dir.resolve(FILE_NAME);
-    var fresh = dir.resolve(FILE_NAME + ".new");
+  /** After a crash either the old or the new file is there, complete. */
+  @Override
+  public void replace(Stream<LedgerEntry> entries) throws IOException {
+    long before = channel.size();
+    var fresh = file.resolveSibling(FILE_NAME + ".new");
+    var out = FileChannel.open(fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
     try {
-      try (var out =
-          FileChannel.open(
-              fresh,
-              StandardOpenOption.CREATE,
-              StandardOpenOption.WRITE,
-              StandardOpenOption.TRUNCATE_EXISTING)) {
-        var batch = new ArrayList<LedgerEntry>(COPY_BATCH_SIZE);
-        for (var each = entries.iterator(); each.hasNext(); ) {
-          batch.add(each.next());
-          if (batch.size() == COPY_BATCH_SIZE || !each.hasNext()) {
-            write(out, batch);
-            batch.clear();
-          }
+      out.lock();
+      var batch = new ArrayList<LedgerEntry>(COPY_BATCH_SIZE);
+      for (var each = entries.iterator(); each.hasNext(); ) {
+        batch.add(each.next());
+        if (batch.size() == COPY_BATCH_SIZE || !each.hasNext()) {
+          write(out, batch);
+          batch.clear();
         }
-        out.force(true);
       }
+      out.force(true);
       Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-      syncDirectory(dir);
-    } catch (IOException e) {
-      throw new SandboxException("cannot compact the payment ledger " + file + ": " + e, e);
+      syncDirectory(file.resolveSibling("."));
+    } catch (IOException | RuntimeException e) {
+      out.close();
+      throw e;
     }
+    channel.close();
+    channel = out;
+    compactedBytes = out.size();
+    LOG.info("ledger=compacted old-bytes={} bytes={}", before, compactedBytes);
   }
 
   @Override
@@ -234,7 +240,6 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
 
   @Override
   public void close() throws IOException {
-    lock.release();
     channel.close();
   }
 
@@ -251,25 +256,17 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
      */
     static RecoveredLedger open(
         Path dir, List<WebhookEndpoint> endpoints, long compactFromBytes, long nowMs) {
-      var recovered = open(dir, endpoints);
+      var state = new LedgerState(endpoints);
+      var file = LedgerFile.open(dir, compactFromBytes, state::apply);
       try {
-        long before = recovered.file().size();
-        if (before < compactFromBytes) {
-          return recovered;
+        if (file.isDueForCompaction()) {
+          file.replace(state.compacted(nowMs));
         }
-        LedgerFile.replace(dir, recovered.state().compacted(nowMs));
-        var compacted = open(dir, endpoints);
-        recovered.file().close();
-        LOG.info("ledger=compacted old-bytes={} bytes={}", before, compacted.file().size());
-        return compacted;
+        return new RecoveredLedger(state, file);
       } catch (IOException e) {
+        Closer.closeQuietly(file.channel);
         throw new SandboxException("cannot compact the payment ledger in " + dir + ": " + e, e);
       }
-    }
-
-    private static RecoveredLedger open(Path dir, List<WebhookEndpoint> endpoints) {
-      var state = new LedgerState(endpoints);
-      return new RecoveredLedger(state, LedgerFile.open(dir, state::apply));
     }
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.payment.sandbox;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
@@ -30,6 +31,12 @@ final class SandboxLedger implements AutoCloseable {
   interface LedgerStorage extends AutoCloseable {
     /** Makes the entries durable. If it throws, some of them may be durable. */
     void append(List<LedgerEntry> batch) throws IOException;
+
+    /** Whether it is time for {@link #replace}. */
+    boolean isDueForCompaction() throws IOException;
+
+    /** Replaces all entries. If it throws, either the old or the new ones are durable. */
+    void replace(Stream<LedgerEntry> entries) throws IOException;
 
     @Override
     void close() throws IOException;
@@ -171,12 +178,18 @@ final class SandboxLedger implements AutoCloseable {
   }
 
   private void flush() {
-    List<LedgerEntry> entries;
-    synchronized (this) {
-      entries = List.copyOf(unwritten);
-      unwritten.clear();
-    }
     try {
+      boolean compacts = storage.isDueForCompaction();
+      List<LedgerEntry> entries;
+      synchronized (this) {
+        // The state includes the unwritten entries.
+        entries = compacts ? state.compacted(nowMs.getAsLong()).toList() : List.copyOf(unwritten);
+        unwritten.clear();
+      }
+      if (compacts) {
+        storage.replace(entries.stream());
+        return;
+      }
       for (int from = 0; from < entries.size(); from += MAX_BATCH) {
         storage.append(entries.subList(from, Math.min(entries.size(), from + MAX_BATCH)));
       }

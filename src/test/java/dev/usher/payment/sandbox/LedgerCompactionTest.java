@@ -1,5 +1,7 @@
 package dev.usher.payment.sandbox;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.util.Map;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compacting a ledger at the start keeps its state. */
+/** Compacting a ledger keeps its state. */
 class LedgerCompactionTest {
   @TempDir Path dir;
 
@@ -61,6 +63,26 @@ class LedgerCompactionTest {
       assertThat(fixture.authorize("b1", 1, method)).isEqualTo(new Authorized(id));
       assertThat(fixture.payment(id).state())
           .isEqualTo(dev.usher.payment.PaymentProvider.PaymentState.VOIDED);
+    }
+  }
+
+  @Test
+  void aRunningLedgerStaysShortAndLockedAndLosesNothing() throws Exception {
+    var opened = LedgerFile.RecoveredLedger.open(dir, List.of(), 4_000, 0);
+    try (var ledger = new SandboxLedger(opened.state(), opened.file(), () -> 0)) {
+      for (int i = 0; i < 200; i++) {
+        var customer = new LedgerObject.Customer("cus_" + i % 5, i, Map.of(), null);
+        ledger.write((state, now) -> PostRequestHandler.Decision.accept(customer));
+        assertThat(ledger.<Long>read(state -> state.customer(customer.id()).orElseThrow().createdMs())).isEqualTo(i);
+      }
+      assertThat(Files.size(dir.resolve("ledger.jsonl"))).isLessThan(4_500);
+      assertThatThrownBy(() -> shorten(dir, 0)).hasMessageContaining("another payment sandbox");
+    }
+
+    var reopened = LedgerFile.RecoveredLedger.open(dir, List.of(), 4_000, 0);
+    reopened.file().close();
+    for (int i = 195; i < 200; i++) {
+      assertThat(reopened.state().customer("cus_" + i % 5).orElseThrow().createdMs()).isEqualTo(i);
     }
   }
 

@@ -81,7 +81,7 @@ class LedgerRecoveryTest {
     for (int length = lastLine; length < whole.length; length += 9) {
       Files.write(ledger(), Arrays.copyOf(whole, length));
       var state = new LedgerState();
-      LedgerFile.open(dir, state::apply).close();
+      LedgerFile.open(dir, Long.MAX_VALUE, state::apply).close();
 
       assertThat(state.size()).as("the card and its customer").isEqualTo(2);
       assertThat(Files.size(ledger())).isEqualTo(lastLine);

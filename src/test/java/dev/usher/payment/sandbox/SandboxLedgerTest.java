@@ -1,5 +1,6 @@
 package dev.usher.payment.sandbox;
 
+import java.util.stream.Stream;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,6 +38,16 @@ class SandboxLedgerTest {
         throw new IOException("no space left on device");
       }
       batches.add(List.copyOf(batch));
+    }
+
+    @Override
+    public boolean isDueForCompaction() {
+      return false;
+    }
+
+    @Override
+    public void replace(Stream<SandboxLedger.LedgerEntry> entries) {
+      throw new AssertionError("not due");
     }
 
     @Override
