@@ -187,6 +187,7 @@ class ProviderReversalsTest {
     recover();
     assertThat(booking().getRefundFailed()).isTrue();
     assertThat(BookingMoney.owed(booking())).isEqualTo(PRICE);
+    assertThat(reconcile(false)).anyMatch(found -> found.contains("the refund has failed"));
 
     announced(dashboard.refund(payment, Optional.empty()));
     assertThat(booking().getRefundPending()).isFalse();

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 /**
  * Checks the provider's payments, the bookings and the seats against the guarantees of a booking
  * (docs/booking.md §1). A pure function of its input. Pending settlements and pending sagas are not
- * reported as differences.
+ * reported as differences, except for a refund that has failed.
  */
 public final class BookingInvariantChecker {
   /** The guarantees; each text describes a violation. */
@@ -243,6 +243,9 @@ public final class BookingInvariantChecker {
           var payment = Optional.ofNullable(payments.get(booking.getPaymentId()));
           differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
           BookingMoney.open(booking).forEach(reversal -> reportOpen(name, booking, reversal));
+          if (booking.getRefundPending() && booking.getRefundFailed()) {
+            add(Promise.MONEY_ADDS_UP, name, "the refund has failed: " + BookingMoney.owed(booking) + "; see usher settlement list");
+          }
           if (booking.getCreateTimeMillis() < input.sinceMs()) {
             return;
           }

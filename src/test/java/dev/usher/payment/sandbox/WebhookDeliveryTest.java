@@ -1,5 +1,10 @@
 package dev.usher.payment.sandbox;
 
+import dev.usher.cli.local.SandboxClient;
+import com.stripe.param.RefundCreateParams;
+import com.stripe.param.DisputeUpdateParams;
+import com.stripe.model.Refund;
+import com.stripe.model.Dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -128,6 +133,41 @@ class WebhookDeliveryTest {
 
   private PaymentIntent authorized() throws StripeException {
     return stripeJava.authorized("b1");
+  }
+
+  private String captured(String card, String... eventTypes) throws StripeException {
+    sandbox.close();
+    start(List.of(url()), Set.of(eventTypes));
+    var id = stripeJava.pay(card).getId();
+    return stripeJava.stripe.v1().paymentIntents().capture(id).getId();
+  }
+
+  @Test
+  void theTestCardForDisputesIsDisputedAndEvidenceWins() throws Exception {
+    var payment = captured("pm_card_createDispute", "charge.dispute.created", "charge.dispute.closed");
+    var opened = (Dispute) event().getDataObjectDeserializer().getObject().orElseThrow();
+    assertThat(opened.getPaymentIntent()).isEqualTo(payment);
+    assertThat(opened.getStatus()).isEqualTo("needs_response");
+
+    var evidence = DisputeUpdateParams.Evidence.builder().setUncategorizedText("winning_evidence");
+    stripeJava.stripe.v1().disputes().update(opened.getId(), DisputeUpdateParams.builder().setEvidence(evidence.build()).build());
+
+    var closed = (Dispute) event().getDataObjectDeserializer().getObject().orElseThrow();
+    assertThat(closed.getStatus()).isEqualTo("won");
+  }
+
+  @Test
+  void theRefundOfTheTestCardIsPendingUntilItEnds() throws Exception {
+    var payment = captured("pm_card_pendingRefund", "refund.updated");
+    var refund = stripeJava.stripe.v1().refunds().create(RefundCreateParams.builder().setPaymentIntent(payment).build());
+    assertThat(refund.getStatus()).isEqualTo("pending");
+
+    try (var bank = new SandboxClient(sandbox.baseUrl(), SandboxFixture.SECRET)) {
+      bank.finishRefund(payment, "succeeded");
+    }
+
+    var updated = (Refund) event().getDataObjectDeserializer().getObject().orElseThrow();
+    assertThat(updated.getStatus()).isEqualTo("succeeded");
   }
 
   @Test
