@@ -81,9 +81,12 @@ class PaymentCommandsTest {
   void namesWhatIsWrongWithARefundOrDispute() {
     var at = " --url=" + sandbox.baseUrl() + " --key-file=" + keyFile;
 
-    assertThat(run(("sandbox refund payments/pi_1" + at).split(" ")).err()).contains("No such payment_intent: 'pi_1'");
-    assertThat(run(("sandbox dispute pi_1 drawn" + at).split(" ")).err()).contains("open, won, lost");
-    assertThat(run(("sandbox refund pi_1 --cents 5 --status failed" + at).split(" ")).code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run(("sandbox refund payments/pi_1" + at).split(" ")).err())
+        .contains("No such payment_intent: 'pi_1'");
+    assertThat(run(("sandbox dispute pi_1 drawn" + at).split(" ")).err())
+        .contains("open, won, lost");
+    assertThat(run(("sandbox refund pi_1 --cents 5 --status failed" + at).split(" ")).code())
+        .isEqualTo(ExitCode.USAGE);
   }
 
   @Test

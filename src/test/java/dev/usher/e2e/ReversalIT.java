@@ -1,14 +1,12 @@
 package dev.usher.e2e;
 
-import org.junit.jupiter.api.BeforeAll;
-import dev.usher.cli.client.UsherClient;
-import dev.usher.api.auth.v1.Role;
-import dev.usher.api.auth.v1.User;
-import dev.usher.api.auth.v1.CreateUserRequest;
-import dev.usher.api.auth.v1.AuthServiceGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.usher.api.auth.v1.AuthServiceGrpc;
+import dev.usher.api.auth.v1.CreateUserRequest;
+import dev.usher.api.auth.v1.Role;
+import dev.usher.api.auth.v1.User;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CancelBookingRequest;
@@ -21,6 +19,7 @@ import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
+import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -48,9 +48,15 @@ class ReversalIT {
   @BeforeAll
   static void hireGate(EndToEndFixture fixture) {
     var password = UUID.randomUUID().toString();
-    var user = User.newBuilder().setEmail("reversal-gate@example.org").setDisplayName("Gate").addRoles(Role.ROLE_GATE);
+    var user =
+        User.newBuilder()
+            .setEmail("reversal-gate@example.org")
+            .setDisplayName("Gate")
+            .addRoles(Role.ROLE_GATE);
     var operator = fixture.sale().operator();
-    operator.call(AuthServiceGrpc.getCreateUserMethod(), CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
+    operator.call(
+        AuthServiceGrpc.getCreateUserMethod(),
+        CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
     gate = Buyer.logIn(operator, user.getEmail(), password);
   }
 
@@ -74,11 +80,19 @@ class ReversalIT {
 
   private Booking await(Predicate<Booking> condition) {
     var request = GetBookingRequest.newBuilder().setName(booking.getName()).build();
-    return Poll.until(EndToEndFixture.TIMEOUT, () -> Optional.of(buyer.client().call(BookingServiceGrpc.getGetBookingMethod(), request)).filter(condition)).orElseThrow();
+    return Poll.until(
+            EndToEndFixture.TIMEOUT,
+            () ->
+                Optional.of(buyer.client().call(BookingServiceGrpc.getGetBookingMethod(), request))
+                    .filter(condition))
+        .orElseThrow();
   }
 
   private Ticket redeem() {
-    var request = RedeemTicketRequest.newBuilder().setName(booking.getTickets(0).getName()).setRequestId(UUID.randomUUID().toString());
+    var request =
+        RedeemTicketRequest.newBuilder()
+            .setName(booking.getTickets(0).getName())
+            .setRequestId(UUID.randomUUID().toString());
     return gate.call(BookingServiceGrpc.getRedeemTicketMethod(), request.build());
   }
 
@@ -87,13 +101,22 @@ class ReversalIT {
   }
 
   private Booking cancel() {
-    return buyer.client().call(BookingServiceGrpc.getCancelBookingMethod(), CancelBookingRequest.newBuilder().setName(booking.getName()).build());
+    return buyer
+        .client()
+        .call(
+            BookingServiceGrpc.getCancelBookingMethod(),
+            CancelBookingRequest.newBuilder().setName(booking.getName()).build());
   }
 
   private List<Kind> listed() {
-    return fixture.sale().operator()
-        .call(PaymentServiceGrpc.getListPendingSettlementsMethod(), ListPendingSettlementsRequest.getDefaultInstance())
-        .getSettlementsList().stream()
+    return fixture
+        .sale()
+        .operator()
+        .call(
+            PaymentServiceGrpc.getListPendingSettlementsMethod(),
+            ListPendingSettlementsRequest.getDefaultInstance())
+        .getSettlementsList()
+        .stream()
         .filter(each -> each.getBooking().equals(booking.getName()))
         .map(PendingSettlement::getKind)
         .toList();
@@ -122,7 +145,11 @@ class ReversalIT {
     assertThat(listed()).containsExactly(Kind.KIND_DISPUTE_OPEN);
 
     provider.dispute(payment, "won");
-    assertThat(await(found -> found.getDispute() == Booking.Dispute.DISPUTE_WON).getTickets(0).getCode()).isNotEmpty();
+    assertThat(
+            await(found -> found.getDispute() == Booking.Dispute.DISPUTE_WON)
+                .getTickets(0)
+                .getCode())
+        .isNotEmpty();
     assertThat(redeem().hasRedeemTime()).isTrue();
   }
 
@@ -137,6 +164,7 @@ class ReversalIT {
     assertThat(listed()).containsExactly(Kind.KIND_REFUND_PENDING_AT_PROVIDER);
 
     provider.finishRefund(payment, "succeeded");
-    assertThat(await(found -> !found.hasRefundPending()).getRefunded()).isEqualTo(cancelled.getTotal());
+    assertThat(await(found -> !found.hasRefundPending()).getRefunded())
+        .isEqualTo(cancelled.getTotal());
   }
 }

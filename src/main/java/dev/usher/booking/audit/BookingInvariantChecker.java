@@ -244,7 +244,12 @@ public final class BookingInvariantChecker {
           differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
           BookingMoney.open(booking).forEach(reversal -> reportOpen(name, booking, reversal));
           if (booking.getRefundPending() && booking.getRefundFailed()) {
-            add(Promise.MONEY_ADDS_UP, name, "the refund has failed: " + BookingMoney.owed(booking) + "; see usher settlement list");
+            add(
+                Promise.MONEY_ADDS_UP,
+                name,
+                "the refund has failed: "
+                    + BookingMoney.owed(booking)
+                    + "; see usher settlement list");
           }
           if (booking.getCreateTimeMillis() < input.sinceMs()) {
             return;

@@ -1,6 +1,5 @@
 package dev.usher.payment.sandbox;
 
-import org.apache.hc.core5.io.Closer;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.exc.InvalidFormatException;
@@ -30,6 +29,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import org.apache.hc.core5.io.Closer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -198,7 +198,12 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
   public void replace(Stream<LedgerEntry> entries) throws IOException {
     long before = channel.size();
     var fresh = file.resolveSibling(FILE_NAME + ".new");
-    var out = FileChannel.open(fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+    var out =
+        FileChannel.open(
+            fresh,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.TRUNCATE_EXISTING);
     try {
       out.lock();
       var batch = new ArrayList<LedgerEntry>(COPY_BATCH_SIZE);

@@ -1,6 +1,5 @@
 package dev.usher.payment.sandbox;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
@@ -18,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

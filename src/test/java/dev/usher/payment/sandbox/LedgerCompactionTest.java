@@ -1,15 +1,15 @@
 package dev.usher.payment.sandbox;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.util.Map;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.payment.PaymentProvider.Authorized;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,7 +73,9 @@ class LedgerCompactionTest {
       for (int i = 0; i < 200; i++) {
         var customer = new LedgerObject.Customer("cus_" + i % 5, i, Map.of(), null);
         ledger.write((state, now) -> PostRequestHandler.Decision.accept(customer));
-        assertThat(ledger.<Long>read(state -> state.customer(customer.id()).orElseThrow().createdMs())).isEqualTo(i);
+        assertThat(
+                ledger.<Long>read(state -> state.customer(customer.id()).orElseThrow().createdMs()))
+            .isEqualTo(i);
       }
       assertThat(Files.size(dir.resolve("ledger.jsonl"))).isLessThan(4_500);
       assertThatThrownBy(() -> shorten(dir, 0)).hasMessageContaining("another payment sandbox");

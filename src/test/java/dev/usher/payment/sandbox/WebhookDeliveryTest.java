@@ -1,20 +1,20 @@
 package dev.usher.payment.sandbox;
 
-import dev.usher.cli.local.SandboxClient;
-import com.stripe.param.RefundCreateParams;
-import com.stripe.param.DisputeUpdateParams;
-import com.stripe.model.Refund;
-import com.stripe.model.Dispute;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.stripe.exception.SignatureVerificationException;
 import com.stripe.exception.StripeException;
+import com.stripe.model.Dispute;
 import com.stripe.model.Event;
 import com.stripe.model.PaymentIntent;
+import com.stripe.model.Refund;
 import com.stripe.net.Webhook;
+import com.stripe.param.DisputeUpdateParams;
+import com.stripe.param.RefundCreateParams;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.cli.local.SandboxClient;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -144,13 +144,19 @@ class WebhookDeliveryTest {
 
   @Test
   void theTestCardForDisputesIsDisputedAndEvidenceWins() throws Exception {
-    var payment = captured("pm_card_createDispute", "charge.dispute.created", "charge.dispute.closed");
+    var payment =
+        captured("pm_card_createDispute", "charge.dispute.created", "charge.dispute.closed");
     var opened = (Dispute) event().getDataObjectDeserializer().getObject().orElseThrow();
     assertThat(opened.getPaymentIntent()).isEqualTo(payment);
     assertThat(opened.getStatus()).isEqualTo("needs_response");
 
     var evidence = DisputeUpdateParams.Evidence.builder().setUncategorizedText("winning_evidence");
-    stripeJava.stripe.v1().disputes().update(opened.getId(), DisputeUpdateParams.builder().setEvidence(evidence.build()).build());
+    stripeJava
+        .stripe
+        .v1()
+        .disputes()
+        .update(
+            opened.getId(), DisputeUpdateParams.builder().setEvidence(evidence.build()).build());
 
     var closed = (Dispute) event().getDataObjectDeserializer().getObject().orElseThrow();
     assertThat(closed.getStatus()).isEqualTo("won");
@@ -159,7 +165,12 @@ class WebhookDeliveryTest {
   @Test
   void theRefundOfTheTestCardIsPendingUntilItEnds() throws Exception {
     var payment = captured("pm_card_pendingRefund", "refund.updated");
-    var refund = stripeJava.stripe.v1().refunds().create(RefundCreateParams.builder().setPaymentIntent(payment).build());
+    var refund =
+        stripeJava
+            .stripe
+            .v1()
+            .refunds()
+            .create(RefundCreateParams.builder().setPaymentIntent(payment).build());
     assertThat(refund.getStatus()).isEqualTo("pending");
 
     try (var bank = new SandboxClient(sandbox.baseUrl(), SandboxFixture.SECRET)) {
