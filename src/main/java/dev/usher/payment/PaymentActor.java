@@ -160,12 +160,14 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   /**
-   * Calls that wait in one queue. Each has an endpoint of its own, but polls share that of reads.
+   * Calls that wait in one queue. Each has an endpoint's rate to itself, but polls and refunds share
+   * that of reads: a refund reads its payment twice.
    */
   private enum Endpoint {
     AUTHORIZATIONS(Priority.URGENT),
     READS(Priority.URGENT),
     SETTLEMENTS(Priority.NORMAL),
+    REFUNDS(Priority.NORMAL),
     PAYMENT_METHODS(Priority.NORMAL),
     QUERIES(Priority.NORMAL),
     POLLS(Priority.SPARE);
@@ -265,8 +267,12 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     this.budget = budget;
     var reads = new RequestBudget(limits.requestsPerSecond());
     for (var endpoint : Endpoint.values()) {
-      boolean isRead = endpoint == Endpoint.READS || endpoint == Endpoint.POLLS;
-      var rate = isRead ? reads : new RequestBudget(limits.requestsPerSecond());
+      var rate =
+          switch (endpoint) {
+            case READS, POLLS, REFUNDS -> reads;
+            case AUTHORIZATIONS, SETTLEMENTS, PAYMENT_METHODS, QUERIES ->
+                new RequestBudget(limits.requestsPerSecond());
+          };
       lanes.put(endpoint, new Lane(endpoint.priority, rate));
     }
   }
@@ -324,7 +330,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
       waiting += each.priority == Priority.SPARE ? 0 : each.waiting.size();
     }
     return switch (endpoint) {
-      case AUTHORIZATIONS, SETTLEMENTS -> waiting >= limits.maxQueued();
+      case AUTHORIZATIONS, SETTLEMENTS, REFUNDS -> waiting >= limits.maxQueued();
       case READS, QUERIES, PAYMENT_METHODS -> waiting >= limits.maxQueued() / 2;
       case POLLS -> lane.waiting.size() >= MAX_QUEUED_POLLS;
     };
@@ -352,6 +358,9 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     for (var lane = nextLane(); lane != null; lane = nextLane()) {
       lane.lastTurn = ++turns;
       lane.rate.startCall();
+      if (lane.equals(lanes.get(Endpoint.REFUNDS))) {
+        lane.rate.startCall();
+      }
       budget.startCall();
       send(lane.waiting.remove());
     }
@@ -504,7 +513,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
               OutcomeUnknown::new);
       case Refund r ->
           new Call<>(
-              Endpoint.SETTLEMENTS,
+              Endpoint.REFUNDS,
               r.timeout(),
               r.replyTo(),
               () -> provider.refund(r.paymentId(), r.bookingId(), r.amountMinor(), r.sequence()),

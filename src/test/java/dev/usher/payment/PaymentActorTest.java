@@ -300,6 +300,25 @@ class PaymentActorTest {
   }
 
   @Test
+  void refundsCountAsTwoReadsAndDoNotHoldUpACapture() throws Exception {
+    var held = new HeldProvider();
+    var actor = KIT.spawn(PaymentActor.create(held.provider, PaymentActor.Limits.ofRate(10)));
+    var payments = new PaymentClient(actor, KIT.scheduler(), TIMEOUT);
+    long start = System.nanoTime();
+    for (int i = 0; i < 6; i++) {
+      payments.refund("pi_" + i, "b" + i, 100, 1);
+    }
+    payments.capture("pi_6", "b6");
+    var sent = new ArrayList<String>();
+    while (sent.size() < 7) {
+      sent.add(held.nextCall());
+    }
+
+    assertThat(sent.getLast()).isEqualTo("refund");
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(900));
+  }
+
+  @Test
   void aPollIsSentWhenNothingElseWaits() throws Exception {
     var held = new HeldProvider();
     var actor =

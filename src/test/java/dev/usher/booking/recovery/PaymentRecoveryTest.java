@@ -1,5 +1,8 @@
 package dev.usher.booking.recovery;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.List;
+import java.time.Duration;
 import static dev.usher.booking.BookingFixture.PRICE;
 import static dev.usher.booking.BookingFixture.order;
 import static dev.usher.booking.BookingFixture.reasonOf;
@@ -42,6 +45,27 @@ public class PaymentRecoveryTest {
     awaitNothingPending();
     assertThat(fixture.fakeProvider.count(PaymentState.CAPTURED)).isZero();
     fixtures.kit.stop(recovery);
+  }
+
+  @Test
+  void anIdleClusterDoesNotAskTheProviderUntilANodeIsLost() {
+    var nowMs = new AtomicLong();
+    var lostLinks = new AtomicLong();
+    var orphans =
+        new OrphanAuthorizationCleanup(
+            fixture.backend,
+            fixture.pendingSagas,
+            fixture.orphans.timing(),
+            Duration.ZERO,
+            System::currentTimeMillis,
+            new OrphanSearchSchedule(Duration.ZERO, () -> List.of(lostLinks.get()), nowMs::get));
+    assertThat(orphans.find(Set.of()).toCompletableFuture().join()).isEmpty();
+    nowMs.set(Duration.ofMinutes(30).toMillis());
+    authorizeAndCrash("ann", "r1", "a-1");
+
+    assertThat(orphans.find(Set.of()).toCompletableFuture().join()).isEmpty();
+    lostLinks.incrementAndGet();
+    assertThat(orphans.find(Set.of()).toCompletableFuture().join()).hasSize(1);
   }
 
   @Test

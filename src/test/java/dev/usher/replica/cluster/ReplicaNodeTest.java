@@ -100,6 +100,18 @@ class ReplicaNodeTest {
     ALL.forEach(node -> await(() -> lines(node).equals(List.of("before", "during", "after"))));
   }
 
+  @Test
+  void aLostFollowerIsCountedAlsoIfItIsBackAtOnce() {
+    NodeId leader = awaitLeader();
+    NodeId follower = without(leader)[0];
+    await(() -> node(leader).isConnected(follower));
+    long before = node(leader).lostLinks();
+    kill(follower);
+    start(follower);
+
+    await(() -> node(leader).isConnected(follower) && node(leader).lostLinks() > before);
+  }
+
   /** For example because two data directories are not mounted after a power failure. */
   @Test
   void emptyFoundersDoNotOverruleANodeWithData() throws IOException {
