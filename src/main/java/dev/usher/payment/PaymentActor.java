@@ -160,8 +160,8 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   /**
-   * Calls that wait in one queue. Each has an endpoint's rate to itself, but polls and refunds share
-   * that of reads: a refund reads its payment twice.
+   * Calls that wait in one queue. Each has an endpoint's rate to itself, but polls and refunds
+   * share that of reads: a refund reads its payment twice.
    */
   private enum Endpoint {
     AUTHORIZATIONS(Priority.URGENT),

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.StreamSupport;
 
 /**
  * Creates PaymentIntents, and finds those whose response was lost. Stripe's search lags behind and
@@ -337,9 +338,12 @@ final class StripeAuthorizations {
     return ifFound(
         queries.listIntents("", startingAfter),
         page -> {
-          queries.reader().toPayments(page).stream()
+          // As in the search, a payment that names no cluster is left alone: it may be another's.
+          StreamSupport.stream(page.path("data").spliterator(), false)
+              .filter(intent -> metadata(intent, "cluster").equals(queries.reader().clusterName()))
+              .map(queries.reader()::toPayment)
               .filter(payment -> payment.state() == PaymentState.AUTHORIZED)
-              .filter(payment -> payment.ownCluster() && !payment.bookingName().isEmpty())
+              .filter(payment -> !payment.bookingName().isEmpty())
               // Stripe counts whole seconds.
               .filter(payment -> payment.createTimeMs() + 1000 <= createdBeforeMs)
               .limit((long) MAX_ORPHANS - found.size())

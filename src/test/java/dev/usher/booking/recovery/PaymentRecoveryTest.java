@@ -1,8 +1,5 @@
 package dev.usher.booking.recovery;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.List;
-import java.time.Duration;
 import static dev.usher.booking.BookingFixture.PRICE;
 import static dev.usher.booking.BookingFixture.order;
 import static dev.usher.booking.BookingFixture.reasonOf;
@@ -24,7 +21,10 @@ import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
+import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
