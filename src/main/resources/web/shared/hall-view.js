@@ -4,9 +4,9 @@ import { HallMap } from './hall.js';
 import { announce } from './parts.js';
 import { COMPANION, WHEELCHAIR } from './plan.js';
 import { SIGNS, letterOf } from './seat-layer.js';
-import { describeSeats, money, w } from './words.js';
+import { describeSeats, price, w } from './words.js';
 
-export function HallView({ sale, chosen, focus, onlyAccessible, onToggle }) {
+export function HallView({ sale, chosen, own, focus, onlyAccessible, onToggle }) {
   const canvas = useRef(null);
   const hall = useRef(null);
   const choose = useRef(onToggle);
@@ -32,6 +32,7 @@ export function HallView({ sale, chosen, focus, onlyAccessible, onToggle }) {
     };
   }, [sale]);
   useLayoutEffect(() => hall.current.select(chosen), [chosen]);
+  useLayoutEffect(() => hall.current.markOwn([...own.keys()]), [own]);
   useLayoutEffect(() => hall.current.showOnlyAccessible(onlyAccessible), [onlyAccessible]);
   useLayoutEffect(() => hall.current.setTexts({ label: w.mapLabel, stage: w.stage }), [w.mapLabel]);
   useEffect(() => {
@@ -58,7 +59,11 @@ export function HallView({ sale, chosen, focus, onlyAccessible, onToggle }) {
     }
     <div class="map" ref=${(map) => map?.style.setProperty('--shape', shapeOf(plan))}>
       <canvas ref=${canvas}></canvas>
-      ${pointed && html`<${SeatFacts} sale=${sale} pointed=${pointed} isMine=${chosen.includes(pointed.seat)} />`}
+      ${
+        pointed &&
+        html`<${SeatFacts} sale=${sale} pointed=${pointed} isChosen=${chosen.includes(pointed.seat)}
+          ownKind=${own.get(pointed.seat)} />`
+      }
       <div class="tools">
         <button aria-label=${w.zoomIn} onClick=${() => hall.current.zoom(1.8)}>+</button>
         <button aria-label=${w.zoomOut} onClick=${() => hall.current.zoom(1 / 1.8)}>−</button>
@@ -67,7 +72,7 @@ export function HallView({ sale, chosen, focus, onlyAccessible, onToggle }) {
         </button>
       </div>
     </div>
-    <${Legend} sale=${sale} />`;
+    <${Legend} sale=${sale} hasOwn=${own.size > 0} />`;
 }
 
 /** Width of the hall with its stage, divided by the height. */
@@ -75,11 +80,11 @@ function shapeOf({ bounds: { left, right, top, bottom }, stage, pitch }) {
   return (right - left) / (bottom - Math.min(top, stage.y - pitch));
 }
 
-function SeatFacts({ sale, pointed: { seat, place }, isMine }) {
+function SeatFacts({ sale, pointed: { seat, place }, isChosen, ownKind }) {
   const text = describeSeats([sale.plan.seats[seat]])[0];
   const access = sale.plan.access[seat];
-  const free = [money(sale.price(seat)), w.access[access]].filter(Boolean).join(', ');
-  const state = isMine ? w.yours : sale.isFree(seat) ? free : w.notFree;
+  const free = [price(sale.price(seat)), w.access[access]].filter(Boolean).join(', ');
+  const state = isChosen ? w.yours : sale.isFree(seat) ? free : (w.own[ownKind] ?? w.notFree);
   const view = viewFrom(sale.plan, seat);
   useEffect(() => announce(`${text}, ${state}, ${view}`), [seat, state]);
   const facts = useRef(null);
@@ -107,7 +112,7 @@ function viewFrom({ x, y, stage, bounds }, seat) {
   ].join(', ');
 }
 
-function Legend({ sale }) {
+function Legend({ sale, hasOwn }) {
   const { plan } = sale;
   const used = new Set(plan.category);
   const letterOrSign = (i) => (plan.categoryAccess[i] ? sign(plan.categoryAccess[i]) : letterOf(i % 8));
@@ -115,10 +120,10 @@ function Legend({ sale }) {
   return html`
     <ul class="legend">
       ${sale.event.prices.map(
-        ({ category, price }, i) =>
+        ({ category, price: amount }, i) =>
           used.has(i) &&
           html`
-        <li><i class="seat-${(i % 8) + 1}" aria-hidden="true">${letterOrSign(i)}</i>${category} <b>${money(price)}</b></li>`,
+        <li><i class="seat-${(i % 8) + 1}" aria-hidden="true">${letterOrSign(i)}</i>${category} <b>${price(amount)}</b></li>`,
       )}
       ${[WHEELCHAIR, COMPANION].map(
         (access) =>
@@ -128,5 +133,6 @@ function Legend({ sale }) {
         <li>${sign(access)}${w.access[access]}</li>`,
       )}
       <li><i class="booked" aria-hidden="true"></i>${w.notFree}</li>
+      ${hasOwn && html`<li><i class="own" aria-hidden="true">✓</i>${w.yourSeats}</li>`}
     </ul>`;
 }

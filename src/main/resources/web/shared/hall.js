@@ -14,6 +14,7 @@
  *   hall.setStates(response.map);                  // SeatMap, from ListSeats or WatchSeats with map_only
  *   hall.applyChange(response.mapChange);          // SeatMapChange
  *   hall.select([17, 18]);                         // "yours"; indexes into plan.seats, as everywhere here
+ *   hall.markOwn([3, 4]);                          // reserved or booked by this buyer
  *   hall.showFloor(1);                             // of hall.plan.floors, if sections lie above each other
  *   hall.destroy();
  *
@@ -58,6 +59,7 @@ export class HallMap {
   #onlyAccessible = false;
   #pointed = -1;
   #selected = new Set();
+  #own = [];
   #end = new AbortController();
 
   constructor(canvas, plan, options = {}) {
@@ -88,6 +90,11 @@ export class HallMap {
 
   select(seats) {
     this.#selected = new Set(seats);
+    this.redraw();
+  }
+
+  markOwn(seats) {
+    this.#own = seats;
     this.redraw();
   }
 
@@ -354,14 +361,16 @@ export class HallMap {
   #drawSelection(context) {
     const { mine, onMine, ink, surface } = this.#colours;
     context.lineCap = 'round';
-    for (const seat of this.#selected) {
+    // Own seats are rings with a tick, chosen ones are filled.
+    for (const seat of new Set([...this.#own, ...this.#selected])) {
       if (this.plan.floor[seat] !== this.#floor) continue;
+      const isChosen = this.#selected.has(seat);
       const { x, y, size } = this.place(seat);
-      const radius = Math.max(6, size * 0.5);
+      const radius = Math.max(6, size * 0.5) * (isChosen ? 1 : 0.85);
       context.beginPath();
       context.arc(x, y, radius, 0, 2 * Math.PI);
-      context.fillStyle = mine;
-      context.strokeStyle = surface;
+      context.fillStyle = isChosen ? mine : surface;
+      context.strokeStyle = isChosen ? surface : mine;
       context.lineWidth = Math.max(3, radius * 0.3);
       context.stroke();
       context.fill();
@@ -369,7 +378,7 @@ export class HallMap {
       context.moveTo(x - radius * 0.42, y + radius * 0.04);
       context.lineTo(x - radius * 0.1, y + radius * 0.36);
       context.lineTo(x + radius * 0.46, y - radius * 0.32);
-      context.strokeStyle = onMine;
+      context.strokeStyle = isChosen ? onMine : mine;
       context.lineWidth = radius * 0.24;
       context.stroke();
     }

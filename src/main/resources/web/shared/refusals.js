@@ -1,5 +1,6 @@
 /**
- * Says why something was refused: what happened, that nothing was charged, and what can be done next.
+ * Says why something was refused: what happened, and what can be done next. An error alone says nothing about
+ * money, so these texts do not either; the state of the hold or booking does.
  *
  *   const { title, text } = explain(error);
  */

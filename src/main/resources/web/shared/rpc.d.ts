@@ -48,7 +48,13 @@ export function call<S extends Service, M extends keyof Calls<S>>(
   service: S,
   method: M,
   message?: Input<Calls<S>[M]>,
-  options?: { timeoutMs?: number; attemptMs?: number; signal?: AbortSignal; onRetry?: (error: unknown) => void },
+  options?: {
+    timeoutMs?: number;
+    attemptMs?: number;
+    signal?: AbortSignal;
+    onRetry?: (error: unknown) => void;
+    isOnce?: boolean;
+  },
 ): Promise<Output<Calls<S>[M]>>;
 
 export function callNode<S extends Service, M extends keyof Calls<S>>(

@@ -109,11 +109,12 @@ const isTemporary = (error) => !(error instanceof CallError) || error.code === '
  *
  * @param service for example 'booking.BookingService'
  * @param options timeoutMs: limit for all attempts together (default 30 s);
- *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition
+ *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition;
+ *   isOnce: the caller repeats the call itself, and its next call goes to the next node
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
  */
 export async function call(service, method, message = {}, options = {}) {
-  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS, signal, onRetry } = options;
+  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS, signal, onRetry, isOnce } = options;
   const endMs = Date.now() + timeoutMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const node = nodes[current];
@@ -140,7 +141,7 @@ export async function call(service, method, message = {}, options = {}) {
         throw error;
       }
       failed(node);
-      if (Date.now() + pauseMs >= endMs) {
+      if (isOnce || Date.now() + pauseMs >= endMs) {
         throw error instanceof CallError ? error : new CallError({ code: 'unavailable', message: 'No node answers.' });
       }
       onRetry?.(error);

@@ -100,6 +100,10 @@ export class Sale {
     return `${this.name}/seats/${this.plan.seats[seat].seatId}`;
   }
 
+  seatsOf(names) {
+    return this.indexesOf(names).map((seat) => this.plan.seats[seat]);
+  }
+
   /** Indexes of seats by their resource names; those that are not on the plan are left out. */
   indexesOf(names) {
     const ids = new Set(names.map(lastPart));

@@ -3,9 +3,9 @@
  */
 import { html, useEffect, useState } from './preact.js';
 import { WHEELCHAIR } from './plan.js';
-import { money, w } from './words.js';
+import { price, w } from './words.js';
 
-export function SeatList({ sale, chosen, onlyAccessible, onToggle }) {
+export function SeatList({ sale, chosen, own, onlyAccessible, onToggle }) {
   const [section, setSection] = useState(sale.plan.sections.length === 1 ? sale.plan.sections[0].name : null);
   const [row, setRow] = useState(null);
   const [, render] = useState(0);
@@ -17,8 +17,8 @@ export function SeatList({ sale, chosen, onlyAccessible, onToggle }) {
       ${sections.map(
         ({ name, rows }) => html`
         <li key=${name}>
-          <${Opener} name=${name} sale=${sale} seats=${rows.flatMap(({ seats }) => seats)} isOpen=${name === section}
-            onOpen=${() => {
+          <${Opener} name=${name} sale=${sale} own=${own} seats=${rows.flatMap(({ seats }) => seats)}
+            isOpen=${name === section} onOpen=${() => {
               setSection(name === section ? null : name);
               setRow(null);
             }} />
@@ -29,11 +29,11 @@ export function SeatList({ sale, chosen, onlyAccessible, onToggle }) {
               ${rows.map(
                 (one) => html`
                 <li key=${one.name}>
-                  <${Opener} name=${w.row(one.name)} sale=${sale} seats=${one.seats} isOpen=${one.name === row}
+                  <${Opener} name=${w.row(one.name)} sale=${sale} own=${own} seats=${one.seats} isOpen=${one.name === row}
                     onOpen=${() => setRow(one.name === row ? null : one.name)} />
                   ${
                     one.name === row &&
-                    html`<${Seats} sale=${sale} seats=${one.seats} chosen=${chosen} onToggle=${onToggle} />`
+                    html`<${Seats} sale=${sale} seats=${one.seats} chosen=${chosen} own=${own} onToggle=${onToggle} />`
                   }
                 </li>`,
               )}
@@ -52,25 +52,29 @@ function accessibleSections({ sections, access }) {
     .filter(({ rows }) => rows.length > 0);
 }
 
-function Opener({ name, sale, seats, isOpen, onOpen }) {
+function Opener({ name, sale, own, seats, isOpen, onOpen }) {
+  const ownCount = seats.filter((seat) => own.has(seat)).length;
   const hasWheelchairSpace = seats.some((seat) => sale.plan.access[seat] === WHEELCHAIR && sale.isFree(seat));
   return html`
     <button class="opener" aria-expanded=${isOpen} onClick=${onOpen}>
       <span>${name}</span>
-      <span>${hasWheelchairSpace && `${w.access[WHEELCHAIR]} · `}${w.freeCount(sale.freeCount(seats))}</span>
+      <span>
+        ${ownCount > 0 && `${w.ownCount(ownCount)} · `}
+        ${hasWheelchairSpace && `${w.access[WHEELCHAIR]} · `}${w.freeCount(sale.freeCount(seats))}
+      </span>
     </button>`;
 }
 
-function Seats({ sale, seats, chosen, onToggle }) {
-  const free = seats.filter((seat) => sale.isFree(seat));
-  if (free.length === 0) return html`<p class="hint">${w.rowFull}</p>`;
+function Seats({ sale, seats, chosen, own, onToggle }) {
+  const shown = seats.filter((seat) => sale.isFree(seat) || own.has(seat));
+  if (shown.length === 0) return html`<p class="hint">${w.rowFull}</p>`;
   return html`
     <ul class="seats">
-      ${free.map(
+      ${shown.map(
         (seat) => html`
         <li key=${seat}>
-          <button aria-pressed=${chosen.includes(seat)} onClick=${() => onToggle(seat)}>
-            <b>${w.seat} ${sale.plan.seats[seat].number}</b> ${money(sale.price(seat))}
+          <button class=${own.has(seat) ? 'own' : ''} aria-pressed=${chosen.includes(seat)} onClick=${() => onToggle(seat)}>
+            <b>${w.seat} ${sale.plan.seats[seat].number}</b> ${w.own[own.get(seat)] ?? price(sale.price(seat))}
             ${sale.plan.access[seat] > 0 && ` · ${w.access[sale.plan.access[seat]]}`}
           </button>
         </li>`,

@@ -43,17 +43,26 @@ function formatter(kind, options) {
 /** A google.type.Money as a number of billionths, for sums and comparisons. */
 export const nanos = ({ units = '0', nanos: rest = 0 } = {}) => Number(units) * 1e9 + rest;
 
-export function sum(amounts) {
-  const total = amounts.reduce((all, amount) => all + nanos(amount), 0);
-  return { currencyCode: amounts[0]?.currencyCode, units: String(Math.trunc(total / 1e9)), nanos: total % 1e9 };
-}
+export const isFree = (amount) => nanos(amount) === 0;
+
+const amountOf = (total, currencyCode) => ({ currencyCode, units: String(Math.trunc(total / 1e9)), nanos: total % 1e9 });
+
+export const sum = (amounts) =>
+  amountOf(amounts.reduce((all, amount) => all + nanos(amount), 0), amounts[0]?.currencyCode);
+
+export const difference = (whole, part) => amountOf(nanos(whole) - nanos(part), whole?.currencyCode);
 
 export const money = (amount) =>
   formatter('NumberFormat', {
     style: 'currency',
     currency: amount.currencyCode || 'EUR',
     trailingZeroDisplay: 'stripIfInteger',
+    // Browsers round some currencies to fewer decimals than are charged.
+    maximumFractionDigits: 4,
   }).format(nanos(amount) / 1e9);
+
+/** The price of seats: the amount, or "Free". */
+export const price = (amount) => (isFree(amount) ? w.free : money(amount));
 
 let timeZone;
 

@@ -1,22 +1,28 @@
 /** A booking: its tickets with QR codes to show or print, the date for the calendar, and cancelling it. */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { useAction } from '../shared/action.js';
 import { calendarFile } from './calendar.js';
 import { EventFacts } from './event-page.js';
+import { cancelPayment, isUnfinished } from './holds.js';
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { Note, Refusal, Title, Waiting, announce } from '../shared/parts.js';
-import { call } from '../shared/rpc.js';
+import { UnfinishedPayment, describeMoney } from './payment-status.js';
+import { navigate } from '../shared/router.js';
+import { call, serverNow } from '../shared/rpc.js';
 import { loadSeats } from '../shared/sale.js';
 import { withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, money, shortDate, w } from '../shared/words.js';
+import { clock, difference, isFree, money, price, shortDate, w } from '../shared/words.js';
 
-const ASK_AGAIN_MS = 1_000;
+const BUSY_POLL_MS = 1_500;
+const REFUND_POLL_MS = 5_000;
 
 export function BookingPage({ id, booking: bookingId }) {
   const name = `events/${id}/bookings/${bookingId}`;
+  const read = () => call('booking.BookingService', 'GetBooking', { name, includeQrCodes: true });
   const { value, error, reload } = useLoaded(async () => {
     const [booking, event, seats] = await Promise.all([
-      withSession(() => call('booking.BookingService', 'GetBooking', { name, includeQrCodes: true })),
+      withSession(read),
       call('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
       loadSeats(`events/${id}`),
     ]);
@@ -26,50 +32,89 @@ export function BookingPage({ id, booking: bookingId }) {
     <div class="narrow">
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !value && html`<${Waiting} lines=${5} />`}
-      ${value && html`<${Booking} ...${value} />`}
+      ${value && html`<${Booking} ...${value} read=${read} onGone=${reload} />`}
     </div>`;
 }
 
-function Booking({ booking: loaded, event, seats }) {
+/** The booking, read again while money is on its way, and when the buyer comes back to the tab. */
+function useWatched(loaded, read, onGone) {
   const [booking, setBooking] = useState(loaded);
-  const { state, tickets = [] } = booking;
-  // The money is taken a moment after the seats are sold; then the tickets are valid.
+  const [failures, setFailures] = useState(0);
+  const reads = useRef(0);
+  const refresh = async () => {
+    const mine = ++reads.current;
+    try {
+      const next = await read();
+      if (mine === reads.current) setBooking(next);
+    } catch (error) {
+      if (error.code === 'not_found' || (error.code === 'unauthenticated' && !booking.tickets)) onGone();
+      else setFailures((count) => count + 1);
+    }
+  };
   useEffect(() => {
-    if (state !== 'STATE_COMMITTED') return undefined;
-    const timer = setInterval(async () => {
-      const request = { name: booking.name, includeQrCodes: true };
-      setBooking(await withSession(() => call('booking.BookingService', 'GetBooking', request)));
-    }, ASK_AGAIN_MS);
-    return () => clearInterval(timer);
-  }, [state]);
+    const isBusy = booking.state === 'STATE_COMMITTED' || isUnfinished(booking);
+    const isRefunding = booking.refundPending && !booking.refundFailed;
+    const timer = (isBusy || isRefunding) && setTimeout(refresh, isBusy ? BUSY_POLL_MS : REFUND_POLL_MS);
+    const onVisible = () => document.hidden || refresh();
+    document.addEventListener('visibilitychange', onVisible);
+    return () => {
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', onVisible);
+    };
+  }, [booking, failures]);
+  return [booking, refresh];
+}
 
-  if (state === 'STATE_CANCELLED')
-    return html`<${Over} event=${event} title=${w.cancelled} text=${w.refunded(money(booking.total))} />`;
+function Booking({ booking: loaded, event, seats, read, onGone }) {
+  const [booking, refresh] = useWatched(loaded, read, onGone);
+  const { state, tickets = [] } = booking;
+  // The hold also says how the payment ended if it never becomes a booking.
+  const checkout = isUnfinished(booking) && booking.hold;
+  useEffect(() => {
+    if (checkout) navigate(`/${checkout}`, { replace: true });
+  }, [checkout]);
+
+  if (checkout) return html`<${Waiting} lines=${5} />`;
+  if (isUnfinished(booking)) {
+    return html`
+      <${Title}>${event.displayName}<//>
+      <${EventFacts} event=${event}><b>${w.seatCount(booking.seats.length)} · ${price(booking.total)}</b><//>
+      <${UnfinishedPayment} payment=${booking} cancelLabel=${w.cancelPayment}
+        onCancel=${() => cancelPayment(booking).finally(refresh)} />`;
+  }
+  if (state === 'STATE_CANCELLED') return html`<${Over} event=${event} booking=${booking} title=${w.cancelled} />`;
   if (state === 'STATE_PAYMENT_FAILED')
-    return html`<${Over} event=${event} title=${w.paymentFailed} text=${w.paymentFailedText} />`;
+    return html`<${Over} event=${event} booking=${booking} title=${w.paymentFailed} />`;
+  if (booking.ticketBlock) {
+    return html`<${Over} event=${event} booking=${booking} title=${w.ticketsBlocked} />`;
+  }
   return html`
-    <${Title}>${w.enjoy(event.displayName)}<//>
-    <${EventFacts} event=${event}><b>${w.tickets(booking.seats.length)} · ${money(booking.total)}</b><//>
-    <p class="actions no-print">
+    <${Title}>${state === 'STATE_CONFIRMED' ? w.enjoy(event.displayName) : event.displayName}<//>
+    <${EventFacts} event=${event}><b>${w.tickets(booking.seats.length)} · ${price(booking.total)}</b><//>
+    <${MoneyFacts} booking=${booking} />
+    <p class="actions no-print" hidden=${tickets.length === 0}>
       <button class="quiet" onClick=${() => print()}>${w.print}</button>
       <a class="button quiet" download="${lastPart(event.name)}.ics" href=${calendarFile(event, booking)}>
         ${w.addToCalendar}
       </a>
     </p>
-    ${tickets.length === 0 && html`<${Waiting} lines=${3} />`}
+    ${state === 'STATE_COMMITTED' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
       ${tickets.map(
         (ticket) => html`
         <li key=${ticket.name}><${Ticket} ticket=${ticket} event=${event} seat=${seats.get(lastPart(ticket.name))} /></li>`,
       )}
     </ul>
-    <${Cancel} booking=${booking} event=${event} onCancelled=${setBooking} />`;
+    ${state === 'STATE_CONFIRMED' && html`<${Cancel} booking=${booking} event=${event} refresh=${refresh} />`}`;
 }
 
-const Over = ({ event, title, text }) => html`
+const MoneyFacts = ({ booking }) => html`<p class="money" role="status">${describeMoney(booking).join(' ')}</p>`;
+
+const Over = ({ event, booking, title }) => html`
   <${Title}>${title}<//>
   <p>${event.displayName}, ${shortDate(event.startTime)}</p>
-  <p>${text}</p>
+  ${booking.cancelReason && html`<p>${w.cancelReason(booking.cancelReason)}</p>`}
+  <${MoneyFacts} booking=${booking} />
   <p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`;
 
 function Ticket({ ticket, event, seat = {} }) {
@@ -90,35 +135,30 @@ function Ticket({ ticket, event, seat = {} }) {
     </article>`;
 }
 
-function Cancel({ booking, event, onCancelled }) {
+function Cancel({ booking, event, refresh }) {
   const [isAsking, setAsking] = useState(false);
-  const [isBusy, setBusy] = useState(false);
-  const [error, setError] = useState(null);
   const requestId = useRef(newRequestId());
-  if (Date.parse(event.refundEndTime ?? event.startTime) < Date.now()) return null;
-  const cancel = async () => {
-    setBusy(true);
-    try {
-      const cancelled = await withSession(() =>
-        call('booking.BookingService', 'CancelBooking', { name: booking.name, requestId: requestId.current }),
-      );
-      announce(w.cancelled);
-      onCancelled(cancelled);
-    } catch (refusal) {
-      setError(refusal);
-      setBusy(false);
-    }
-  };
+  // Also after an error: the cancellation may have been made although its answer was lost.
+  const cancel = useAction(async () => {
+    await withSession(() =>
+      call('booking.BookingService', 'CancelBooking', { name: booking.name, requestId: requestId.current }),
+    ).finally(refresh);
+    announce(w.cancelled);
+  });
+  const isUsed = booking.tickets?.some(({ redeemTime }) => redeemTime);
+  const isClosed = Date.parse(event.refundEndTime ?? event.startTime) < serverNow();
+  if ((isUsed || isClosed) && !cancel.error) return null;
+  const refund = difference(difference(booking.captured, booking.refunded), booking.refundPending);
   return html`
     <div class="cancel no-print">
-      ${error && html`<${Refusal} error=${error} />`}
+      ${cancel.error && html`<${Refusal} error=${cancel.error} />`}
       ${
         isAsking
           ? html`
         <${Note} title=${w.cancelSure(booking.seats.length)}>
-          <p>${w.cancelText(money(booking.total))}</p>
+          <p>${!isFree(refund) && w.cancelRefund(money(refund))} ${w.cancelText}</p>
           <p class="actions">
-            <button class="quiet" disabled=${isBusy} onClick=${cancel}>${w.cancelYes}</button>
+            <button class="quiet" disabled=${cancel.isBusy} onClick=${cancel.run}>${w.cancelYes}</button>
             <button class="link" onClick=${() => setAsking(false)}>${w.cancelNo}</button>
           </p>
         <//>`

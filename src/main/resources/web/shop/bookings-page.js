@@ -1,31 +1,17 @@
-/** The buyer's own bookings, the next event first. */
+/** The buyer's own bookings and unfinished payments, the next event first. */
 import { html } from '../shared/preact.js';
 import { loadEvents } from './events-page.js';
+import { eventOf, hasSeats, isUnfinished, listPurchases } from './holds.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, dayOfMonth, money, monthName, w, weekday } from '../shared/words.js';
+import { clock, dayOfMonth, monthName, price, w, weekday } from '../shared/words.js';
 
 async function loadBookings() {
-  const list = async () => {
-    const bookings = [];
-    let pageToken = '';
-    do {
-      const page = await call('booking.BookingService', 'ListBookings', {
-        parent: 'events/-',
-        pageSize: 500,
-        pageToken,
-      });
-      bookings.push(...(page.bookings ?? []));
-      pageToken = page.nextPageToken;
-    } while (pageToken);
-    return bookings;
-  };
-  const [bookings, events] = await Promise.all([withSession(list), loadEvents()]);
+  const [bookings, events] = await Promise.all([withSession(listPurchases), loadEvents()]);
   const byName = new Map(events.map((event) => [event.name, event]));
   return bookings
-    .map((booking) => ({ booking, event: byName.get(booking.name.split('/bookings/')[0]) }))
+    .map((booking) => ({ booking, event: byName.get(eventOf(booking)) }))
     .filter(({ event }) => event)
     .sort((a, b) => Date.parse(a.event.startTime) - Date.parse(b.event.startTime));
 }
@@ -52,8 +38,15 @@ export function BookingsPage() {
     </div>`;
 }
 
+function statusOf(booking) {
+  if (isUnfinished(booking)) return w.paymentUnfinished;
+  if (booking.ticketBlock) return w.notValid;
+  if (hasSeats(booking)) return w.tickets(booking.seats.length);
+  return booking.state === 'STATE_CANCELLED' ? w.cancelled : w.paymentFailed;
+}
+
 const BookingLink = ({ booking, event }) => html`
-  <a href="/${booking.name}" class=${booking.state === 'STATE_CANCELLED' ? 'over' : ''}>
+  <a href="/${booking.name}" class=${(hasSeats(booking) && !booking.ticketBlock) || isUnfinished(booking) ? '' : 'over'}>
     <time datetime=${event.startTime}>
       <b>${dayOfMonth(event.startTime)}</b><span>${monthName(event.startTime)}</span>
     </time>
@@ -62,7 +55,7 @@ const BookingLink = ({ booking, event }) => html`
       <span>${weekday(event.startTime)} ${clock(event.startTime)} · ${event.venueDisplayName}</span>
     </span>
     <span class="price">
-      ${booking.state === 'STATE_CANCELLED' ? w.cancelled : w.tickets(booking.seats.length)}
-      <small>${money(booking.total)}</small>
+      ${statusOf(booking)}
+      <small>${price(booking.total)}</small>
     </span>
   </a>`;

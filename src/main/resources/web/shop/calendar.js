@@ -2,7 +2,20 @@
 import { w } from '../shared/words.js';
 
 const time = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');
-const escape = (text) => text.replace(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');
+const escape = (text) => text.replace(/[\\;,]/g, '\\$&').replace(/\r\n?|\n/g, '\\n');
+
+const MAX_LINE_OCTETS = 75;
+
+/** A long line continues after a line break and a space, never within a character (§3.1). */
+function fold(line) {
+  const encoder = new TextEncoder();
+  const parts = [''];
+  for (const character of line) {
+    if (encoder.encode(parts.at(-1) + character).length > MAX_LINE_OCTETS) parts.push(' ');
+    parts[parts.length - 1] += character;
+  }
+  return parts.join('\r\n');
+}
 
 export function calendarFile(event, booking) {
   const startMs = Date.parse(event.startTime);
@@ -22,5 +35,5 @@ export function calendarFile(event, booking) {
     'END:VCALENDAR',
     '',
   ];
-  return `data:text/calendar;charset=utf-8,${encodeURIComponent(lines.join('\r\n'))}`;
+  return `data:text/calendar;charset=utf-8,${encodeURIComponent(lines.map(fold).join('\r\n'))}`;
 }

@@ -1,100 +1,55 @@
 /**
- * The payment provider's card form: a frame of the sandbox, or Stripe's Elements. Card numbers go from the
- * buyer to the provider; neither this page nor a node sees them.
- *
- *   const card = useRef(null);
- *   html`<${CardForm} handle=${card} onEnter=${pay} />`
- *   const id = await card.current.submit();   // pm_…; throws CardProblem if the form has a fault
+ * The card form of the payment sandbox, in a frame. Card numbers go from the buyer to the provider; neither this page
+ * nor a node sees them. docs/payments.md lists the messages.
  */
-import { html, useEffect, useRef, useState } from '../shared/preact.js';
-import { loadConfig } from '../shared/config.js';
-import { Note, Refusal, Waiting } from '../shared/parts.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { Refusal } from '../shared/parts.js';
 import { language, w } from '../shared/words.js';
-import { useLoaded } from '../shared/store.js';
 
-/** A fault that the form shows itself, at the field. */
-export class CardProblem extends Error {}
+const LOAD_LIMIT_MS = 15_000;
 
-const STRIPE_SCRIPT = 'https://js.stripe.com/v3/';
-
-export function CardForm({ handle, onEnter }) {
-  const { value: config, error, reload } = useLoaded(loadConfig, []);
-  if (error) return html`<${Refusal} error=${error} retry=${reload} />`;
-  if (!config) return html`<${Waiting} lines=${2} />`;
-  const Form = config.cardForm.kind === 'stripe' ? StripeForm : SandboxForm;
-  return html`<${Form} ...${config.cardForm} handle=${handle} onEnter=${onEnter} />`;
-}
-
-function SandboxForm({ url, handle, onEnter }) {
+/** `onEntry` gets a CardEntry (payment-form.js) when the form has loaded, and null when it is gone. */
+export function SandboxForm({ url, onEntry, onEnter }) {
   const frame = useRef(null);
-  const [isReady, setReady] = useState(false);
+  const [state, setState] = useState('loading');
+  const [attempt, setAttempt] = useState(0);
   const enter = useRef(onEnter);
   enter.current = onEnter;
+  const address = `${url}?origin=${encodeURIComponent(location.origin)}&lang=${language.value}`;
 
-  useEffect(() => {
-    const origin = new URL(url).origin;
+  useLayoutEffect(() => {
     let answer = null;
+    const submit = () =>
+      new Promise((resolve, reject) => {
+        answer = { resolve, reject };
+        frame.current.contentWindow.postMessage({ type: 'submit' }, new URL(url).origin);
+      });
     const receive = ({ source, data }) => {
       if (source !== frame.current?.contentWindow) return;
-      if (data.type === 'ready') setReady(true);
+      if (data.type === 'ready') {
+        setState('ready');
+        onEntry({ submit });
+      }
       if (data.type === 'resize') frame.current.style.height = `${Math.min(600, data.height)}px`;
       if (data.type === 'enter') enter.current();
       if (data.type === 'payment-method') answer?.resolve(data.id);
-      if (data.type === 'error') answer?.reject(new CardProblem(data.message));
+      if (data.type === 'error') answer?.reject(new Error(data.message));
     };
+    setState('loading');
     addEventListener('message', receive);
-    handle.current = {
-      submit: () =>
-        new Promise((resolve, reject) => {
-          answer = { resolve, reject };
-          frame.current.contentWindow.postMessage({ type: 'submit' }, origin);
-        }),
-    };
     return () => {
       removeEventListener('message', receive);
-      handle.current = null;
+      answer?.reject(new Error(w.noCardForm));
+      onEntry(null);
     };
-  }, [url]);
-  const address = `${url}?origin=${encodeURIComponent(location.origin)}&lang=${language.value}`;
-  return html`<iframe class="card-form" ref=${frame} src=${address} title=${w.cardDetails} aria-busy=${!isReady}></iframe>`;
-}
-
-function StripeForm({ publishableKey, handle }) {
-  const place = useRef(null);
-  // Stripe's element only turns red; the page has to say what is wrong.
-  const [problem, setProblem] = useState('');
-  const { error, reload } = useLoaded(async () => {
-    await loadStripe();
-    const stripe = globalThis.Stripe(publishableKey, { locale: language.value });
-    const style = getComputedStyle(place.current);
-    const card = stripe.elements().create('card', {
-      style: { base: { color: style.color, fontFamily: style.fontFamily, fontSize: '17px' } },
-    });
-    card.on('change', (change) => setProblem(change.error?.message));
-    card.mount(place.current);
-    handle.current = {
-      submit: async () => {
-        const { paymentMethod, error: fault } = await stripe.createPaymentMethod({ type: 'card', card });
-        setProblem(fault?.message);
-        if (fault) throw new CardProblem(fault.message);
-        return paymentMethod.id;
-      },
-    };
-  }, [publishableKey]);
+  }, [address, attempt]);
+  // A frame does not report that it failed to load.
+  useEffect(() => {
+    const timer = state === 'loading' && setTimeout(() => setState('late'), LOAD_LIMIT_MS);
+    return () => clearTimeout(timer);
+  }, [state]);
   return html`
-    <div class="card-form stripe" ref=${place}></div>
-    ${problem && html`<${Note}>${problem}<//>`}
-    ${error && html`<${Refusal} error=${error} retry=${reload} />`}`;
-}
-
-function loadStripe() {
-  return globalThis.Stripe
-    ? Promise.resolve()
-    : new Promise((resolve, reject) => {
-        const script = document.createElement('script');
-        script.src = STRIPE_SCRIPT;
-        script.onload = resolve;
-        script.onerror = () => reject(new Error(w.noCardForm));
-        document.head.append(script);
-      });
+    <iframe key=${attempt} class="card-form" ref=${frame} src=${address} title=${w.cardDetails}
+      aria-busy=${state !== 'ready'}></iframe>
+    ${state === 'late' && html`<${Refusal} error=${new Error(w.noCardForm)} retry=${() => setAttempt(attempt + 1)} />`}`;
 }

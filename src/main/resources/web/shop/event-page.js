@@ -4,17 +4,19 @@
  */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { findSeats } from './best-seats.js';
+import { setChoice, useChoice } from './choice.js';
+import { refreshReservations, releaseHold } from './holds.js';
 import { HallView } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
 import { WHEELCHAIR } from '../shared/plan.js';
-import { Note, Receipt, Refusal, Title, Waiting, announce } from '../shared/parts.js';
+import { Note, Receipt, Refusal, Title, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { Sale } from '../shared/sale.js';
 import { SeatList } from '../shared/seat-list.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, describeSeats, longDate, money, nanos, sum, w } from '../shared/words.js';
+import { clock, describeSeats, isFree, longDate, money, nanos, price, sum, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 
@@ -53,11 +55,11 @@ export function EventFacts({ event, children }) {
 /** Leaves out seats that cost nothing, which are usually those of companions. */
 function priceRange({ prices }) {
   const paid = prices.map(({ price }) => price).filter((price) => nanos(price) > 0);
-  return paid.length > 0 && w.priceRange([...new Set([paid.at(-1), paid[0]].map(money))]);
+  return paid.length > 0 ? w.priceRange([...new Set([paid.at(-1), paid[0]].map(money))]) : w.free;
 }
 
 function Choosing({ sale }) {
-  const [chosen, setChosen] = useState([]);
+  const { chosen, setChosen, own, replaces, isAvailable } = useChoice(sale);
   const [problem, setProblem] = useState(null);
   const [isList, setIsList] = useState(false);
   const [onlyAccessible, setOnlyAccessible] = useState(false);
@@ -66,15 +68,15 @@ function Choosing({ sale }) {
   const isReserving = useRef(false);
   const limit = sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
 
-  // A seat that somebody else takes leaves the choice, with an offer in its place.
-  useEffect(
-    () =>
-      sale.subscribe(() => {
-        const lost = chosen.filter((seat) => !sale.isFree(seat));
-        if (lost.length > 0 && !isReserving.current) lose(lost);
-      }),
-    [sale, chosen],
-  );
+  // A seat that is taken leaves the choice, with an offer in its place. That may have been before a reload.
+  useEffect(() => {
+    const check = () => {
+      const lost = chosen.filter((seat) => !isAvailable(seat));
+      if (lost.length > 0 && !isReserving.current) lose(lost);
+    };
+    check();
+    return sale.subscribe(check);
+  }, [sale, chosen, own]);
 
   const choose = (seats, shown = []) => {
     setProblem(null);
@@ -83,7 +85,9 @@ function Choosing({ sale }) {
   };
   const toggle = (seat) => {
     if (chosen.includes(seat)) choose(chosen.filter((other) => other !== seat));
-    else if (!sale.isFree(seat))
+    else if (!isAvailable(seat) && own.has(seat))
+      setProblem({ title: `${describeSeats([sale.plan.seats[seat]])[0]}: ${w.own[own.get(seat)]}` });
+    else if (!isAvailable(seat))
       setProblem({ title: w.taken(describeSeats([sale.plan.seats[seat]])[0]), text: w.chooseAnother });
     else if (chosen.length >= limit) setProblem({ title: w.limit(limit), text: w.limitNext });
     else choose([...chosen, seat]);
@@ -98,11 +102,14 @@ function Choosing({ sale }) {
     setChosen(rest);
     setProblem({
       title: w.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))),
-      text: w.nothingCharged,
+      lost,
       offer,
       receipt,
     });
+    refreshReservations();
   };
+  // The buyer may have taken the seats in another tab.
+  const isProblem = problem && !problem.lost?.every((seat) => own.has(seat));
 
   return html`
     <div class="choosing">
@@ -110,16 +117,17 @@ function Choosing({ sale }) {
         <${Title}>${sale.event.displayName}<//>
         <${EventFacts} event=${sale.event}><b>${priceRange(sale.event)}</b><//>
         <${Wish} sale=${sale} limit=${limit} isQuiet=${chosen.length > 0} onFound=${(seats) => choose(seats, seats)} />
-        ${problem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
-        <${Choice} sale=${sale} chosen=${chosen} isReserving=${isReserving} onRemove=${toggle} onLost=${lose} />
+        ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
+        <${Choice} sale=${sale} chosen=${chosen} replaces=${replaces} isReserving=${isReserving} onRemove=${toggle}
+          onLost=${lose} />
       </section>
       <section class="hall" aria-label=${w.hall}>
         <div class="switch" role="group" aria-label=${w.showAs}>
           <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${w.map}</button>
           <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${w.list}</button>
         </div>
-        <${isList ? SeatList : HallView} sale=${sale} chosen=${chosen} focus=${focus} onlyAccessible=${onlyAccessible}
-          onToggle=${toggle} />
+        <${isList ? SeatList : HallView} sale=${sale} chosen=${chosen} own=${own} focus=${focus}
+          onlyAccessible=${onlyAccessible} onToggle=${toggle} />
         ${
           sale.plan.access.includes(WHEELCHAIR) &&
           html`
@@ -180,7 +188,7 @@ function Wish({ sale, limit, isQuiet, onFound }) {
           <select value=${highest} onChange=${(event) => setHighest(event.target.value)}>
             <option value="">${w.anyPrice}</option>
             ${prices.slice(1).map(
-              (price) => html`<option value=${String(nanos(price))}>${w.upTo(money(price))}</option>`,
+              (each) => html`<option value=${String(nanos(each))}>${isFree(each) ? w.free : w.upTo(money(each))}</option>`,
             )}
           </select>
         </label>`
@@ -207,7 +215,7 @@ function Wish({ sale, limit, isQuiet, onFound }) {
     </form>`;
 }
 
-function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
+function Choice({ sale, chosen, replaces, isReserving, onRemove, onLost }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const requestId = useRef('');
@@ -217,8 +225,11 @@ function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
   }, [chosen]);
   if (chosen.length === 0) return null;
 
-  const createHold = () => {
+  /** Returns the new hold, or the booking if the reservation that it should replace was paid meanwhile. */
+  const createHold = async () => {
     isReserving.current = true;
+    const replaced = replaces && (await releaseHold(replaces));
+    if (replaced?.state === 'STATE_BOOKED') return replaced.booking;
     return call('booking.BookingService', 'CreateHold', {
       parent: sale.name,
       hold: { seats: chosen.map((seat) => sale.seatName(seat)) },
@@ -229,10 +240,12 @@ function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
     setBusy(true);
     setError(null);
     try {
-      const hold = await withSession(createHold);
-      announce(w.reserved);
-      navigate(`/${hold.name}`);
+      const { name } = await withSession(createHold);
+      setChoice(null);
+      navigate(`/${name}`);
     } catch (refusal) {
+      // The hold may exist although its answer was lost.
+      refreshReservations();
       const taken = sale.indexesOf((refusal.metadata?.seats ?? '').split(/,\s*/));
       if (refusal.reason === 'SEAT_UNAVAILABLE' && taken.length > 0) onLost(taken, refusal.metadata);
       else if (!(refusal instanceof SessionDeclined)) setError(refusal);
@@ -240,6 +253,7 @@ function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
       setBusy(false);
     }
   };
+  const total = sum(chosen.map((seat) => sale.price(seat)));
   return html`
     <div class="choice">
       <h2>${w.yourSeats}</h2>
@@ -251,7 +265,7 @@ function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
               ${describeSeats([sale.plan.seats[seat]])[0]}
               ${sale.plan.access[seat] > 0 && html` <small>${w.access[sale.plan.access[seat]]}</small>`}
             </span>
-            <span>${money(sale.price(seat))}</span>
+            <span>${price(sale.price(seat))}</span>
             <button class="remove" aria-label=${w.remove(describeSeats([sale.plan.seats[seat]])[0])}
               onClick=${() => onRemove(seat)}>×</button>
           </li>`,
@@ -259,8 +273,8 @@ function Choice({ sale, chosen, isReserving, onRemove, onLost }) {
       </ul>
       ${error && html`<${Refusal} error=${error} />`}
       <button class="primary" disabled=${isBusy} onClick=${reserve}>
-        ${w.reserve(chosen.length, money(sum(chosen.map((seat) => sale.price(seat)))))}
+        ${w.reserve(chosen.length, price(total))}
       </button>
-      <p class="hint">${w.payLater}</p>
+      <p class="hint">${replaces ? w.replacesReservation : !isFree(total) && w.payLater}</p>
     </div>`;
 }

@@ -1,9 +1,9 @@
 /** What is on: all events that can be booked, the next one first. */
 import { html } from '../shared/preact.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { call } from '../shared/rpc.js';
+import { call, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, dayOfMonth, money, monthName, nanos, w, weekday } from '../shared/words.js';
+import { clock, dayOfMonth, isFree, money, monthName, nanos, w, weekday } from '../shared/words.js';
 
 export async function loadEvents() {
   const events = [];
@@ -19,7 +19,7 @@ export async function loadEvents() {
 export function EventsPage() {
   const { value, error, reload } = useLoaded(loadEvents, []);
   const events = value
-    ?.filter((event) => Date.parse(event.startTime) > Date.now())
+    ?.filter((event) => Date.parse(event.startTime) > serverNow())
     .sort((a, b) => Date.parse(a.startTime) - Date.parse(b.startTime));
   return html`
     <div class="narrow">
@@ -47,7 +47,7 @@ function EventLink({ event }) {
         <span>${weekday(startTime)} ${clock(startTime)} · ${[venueDisplayName, city].filter(Boolean).join(', ')}</span>
       </span>
       <span class="price">
-        ${freeSeatCount === 0 ? w.soldOut : cheapest && w.from(money(cheapest))}
+        ${freeSeatCount === 0 ? w.soldOut : cheapest && (isFree(cheapest) ? w.free : w.from(money(cheapest)))}
         ${isFewLeft && html`<small>${w.fewLeft(freeSeatCount)}</small>`}
       </span>
     </a>`;

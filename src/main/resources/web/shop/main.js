@@ -12,6 +12,7 @@ import { EventPage } from './event-page.js';
 import { EventsPage } from './events-page.js';
 import { LoginDialog } from '../shared/login-dialog.js';
 import { Announcer, Title } from '../shared/parts.js';
+import { ReservationsBar } from './reservations-bar.js';
 import { navigate, path } from '../shared/router.js';
 import { onConnection, setNodes } from '../shared/rpc.js';
 import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
@@ -41,6 +42,7 @@ function App() {
     <a class="skip" href="#main">${w.skip}</a>
     <${Header} onAssistant=${() => setAssistantOpen(!isAssistantOpen)} isAssistantOpen=${isAssistantOpen} />
     <${Connection} />
+    <${ReservationsBar} />
     <main id="main" tabindex="-1"><${Page} key=${address} ...${match?.groups} /></main>
     ${isAssistantOpen && html`<${Assistant} onClose=${() => setAssistantOpen(false)} />`}
     <${LoginDialog} />

@@ -75,16 +75,17 @@ final class Chromium implements AutoCloseable {
 
   /** A browser window of its own, with its own session. */
   Page open(String address) {
-    var page =
-        browser
-            .newContext(
-                new Browser.NewContextOptions()
-                    .setLocale(Locale.UK.toLanguageTag())
-                    .setViewportSize(1280, 800))
-            .newPage();
-    page.setDefaultTimeout(TIMEOUT_MS);
+    var page = newWindow(new Browser.NewContextOptions()).newPage();
     page.navigate(address);
     return page;
+  }
+
+  /** A window without tabs. Its tabs share cookies and local storage. */
+  BrowserContext newWindow(Browser.NewContextOptions options) {
+    var window =
+        browser.newContext(options.setLocale(Locale.UK.toLanguageTag()).setViewportSize(1280, 800));
+    window.setDefaultTimeout(TIMEOUT_MS);
+    return window;
   }
 
   /** Closes all windows. An open one goes on drawing whatever other tests buy. */

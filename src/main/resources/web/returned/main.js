@@ -1,0 +1,20 @@
+/**
+ * The page to which a bank sends the buyer after 3-D Secure. Its address says nothing reliable about the payment, so
+ * it leads to the purchase, which does. In the checkout's frame it only waits to be replaced.
+ */
+import { w } from '../shared/words.js';
+import { listPurchases } from '../shop/holds.js';
+
+const isFramed = window.top !== window;
+
+for (const element of document.querySelectorAll('[data-word]')) {
+  element.textContent = Reflect.get(w, element.getAttribute('data-word') ?? '');
+}
+document.title = `${w.returned} · ${w.siteName}`;
+document.body.classList.toggle('framed', isFramed);
+
+const payment = `payments/${new URLSearchParams(location.search).get('payment_intent')}`;
+// Buyers who began on the command line or on another device have no session here. They keep this page.
+const purchases = isFramed ? [] : await listPurchases().catch(() => []);
+const purchase = purchases.find((booking) => booking.payment === payment);
+if (purchase) location.replace(`/${purchase.hold || purchase.name}`);

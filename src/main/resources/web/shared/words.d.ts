@@ -1,0 +1,32 @@
+/** The types of words.js. */
+import type { HoldJson } from '@api/booking/v1/booking_service_pb.js';
+import type { Store } from './store.js';
+import type { en } from './words-en.js';
+
+export type Money = NonNullable<HoldJson['total']>;
+type Time = string | number;
+
+export const LANGUAGES: Record<string, typeof en>;
+export const language: Store<string>;
+export const w: typeof en;
+export function setLanguage(code: string): void;
+export function setTimeZone(name: string): void;
+
+export function nanos(amount?: Money): number;
+export function isFree(amount?: Money): boolean;
+export function sum(amounts: Money[]): Money;
+export function difference(whole?: Money, part?: Money): Money;
+export function money(amount?: Money): string;
+export function price(amount?: Money): string;
+
+export function longDate(time: Time): string;
+export function shortDate(time: Time): string;
+export function clock(time: Time): string;
+export function dayOfMonth(time: Time): string;
+export function monthName(time: Time): string;
+export function weekday(time: Time): string;
+export function number(value: number | string): string;
+export function list(items: string[]): string;
+export function timeSpan(ms: number): string;
+export function duration(ms: number): string;
+export function describeSeats(seats: { section?: string; row?: string; number?: string }[]): string[];

@@ -1,0 +1,137 @@
+/** Calls about the buyer's holds and bookings, and the running reservations that every page shows. */
+import { useEffect, useState } from '../shared/preact.js';
+import { call, serverNow } from '../shared/rpc.js';
+import { user, withSession } from '../shared/session.js';
+import { Store } from '../shared/store.js';
+
+/** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+
+const SERVICE = 'booking.BookingService';
+const POLL_MS = 15_000;
+const BUSY_POLL_MS = 3_000;
+
+/** @param {{ name?: string }} resource a hold or booking */
+export const eventOf = ({ name = '' }) => name.split('/', 2).join('/');
+
+/** @param {BookingJson} booking */
+export const isUnfinished = ({ state }) => state === 'STATE_AUTHORIZING' || state === 'STATE_PAYMENT_UNKNOWN';
+
+/** @param {BookingJson} booking */
+export const hasSeats = ({ state }) => state === 'STATE_COMMITTED' || state === 'STATE_CONFIRMED';
+
+/**
+ * By the server's clock. Only the server can say that a hold has ended.
+ *
+ * @param {HoldJson} hold
+ */
+export const timeLeftMs = ({ expireTime = '' }) => Date.parse(expireTime) - serverNow();
+
+/**
+ * As `timeLeftMs`, and renders the component again as time passes.
+ *
+ * @param {HoldJson} hold
+ */
+export function useTimeLeft(hold) {
+  const [, render] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => render(Math.ceil(timeLeftMs(hold) / 1_000)), 500);
+    return () => clearInterval(timer);
+  }, [hold]);
+  return timeLeftMs(hold);
+}
+
+/**
+ * @param {string} name
+ * @returns {Promise<HoldJson>} also one that is booked or has ended
+ */
+export const readHold = (name) => withSession(() => call(SERVICE, 'GetHold', { name, showEnded: true }));
+
+/**
+ * Frees the seats of a hold, unless it was booked meanwhile.
+ *
+ * @param {string} name
+ * @returns {Promise<HoldJson>} what became of it
+ */
+export async function releaseHold(name) {
+  await withSession(() => call(SERVICE, 'DeleteHold', { name }));
+  refreshReservations();
+  return readHold(name).catch((error) => {
+    // Before cluster version 5 the server forgets a hold when it ends.
+    if (error.code === 'not_found') return { name };
+    throw error;
+  });
+}
+
+/**
+ * Ends an unfinished payment.
+ *
+ * @param {BookingJson} payment
+ * @returns {Promise<BookingJson>} cancelled, or the booking that was made meanwhile
+ */
+export const cancelPayment = ({ name }) =>
+  withSession(() => call(SERVICE, 'CancelBooking', { name, unfinishedOnly: true }));
+
+/**
+ * @template Item
+ * @param {(page: { pageSize: number, pageToken: string }) => Promise<[Item[] | undefined, string | undefined]>} read
+ *   returns the items of a page and the token of the next
+ */
+async function listAll(read) {
+  /** @type {Item[]} */
+  const all = [];
+  let pageToken = '';
+  do {
+    const [items = [], next = ''] = await read({ pageSize: 500, pageToken });
+    all.push(...items);
+    pageToken = next;
+  } while (pageToken);
+  return all;
+}
+
+/** @param {{ parent: string, unfinished?: boolean }} request */
+export const listBookings = (request) =>
+  listAll(async (page) => {
+    const { bookings, nextPageToken } = await call(SERVICE, 'ListBookings', { ...request, ...page });
+    return [bookings, nextPageToken];
+  });
+
+const listHolds = () =>
+  listAll(async (page) => {
+    const { holds, nextPageToken } = await call(SERVICE, 'ListHolds', { parent: 'events/-', ...page });
+    return [holds, nextPageToken];
+  });
+
+/**
+ * All of the buyer's bookings and unfinished payments. A payment that finishes between the two calls is in both lists,
+ * and counts as the booking.
+ */
+export async function listPurchases() {
+  const unfinished = await listBookings({ parent: 'events/-', unfinished: true });
+  const bookings = await listBookings({ parent: 'events/-' });
+  return [...new Map([...unfinished, ...bookings].map((booking) => [booking.name, booking])).values()];
+}
+
+/** @type {HoldJson[]} */
+export const UNREAD = [];
+
+/** The buyer's holds that have not ended; `UNREAD` until they are known, and while nobody is logged in. */
+export const reservations = new Store(UNREAD);
+
+let reads = 0;
+let timer = 0;
+
+/** Reads the reservations now, and again for as long as there are any. */
+export async function refreshReservations() {
+  clearTimeout(timer);
+  const read = ++reads;
+  /** @type {HoldJson[] | null} */
+  const holds = user.value ? await listHolds().catch(keepOrDrop) : UNREAD;
+  if (read !== reads) return;
+  if (holds) reservations.set(holds);
+  if (holds?.length === 0) return;
+  const isBusy = holds?.some((hold) => hold.state === 'STATE_PAYING' || timeLeftMs(hold) < POLL_MS);
+  timer = setTimeout(() => document.hidden || refreshReservations(), isBusy ? BUSY_POLL_MS : POLL_MS);
+}
+
+/** @param {{ code?: string }} error */
+const keepOrDrop = ({ code }) => (code === 'unauthenticated' ? UNREAD : null);

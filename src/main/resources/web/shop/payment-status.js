@@ -1,0 +1,76 @@
+/** What the pages say about a payment. Each sentence repeats a state that the server reported. */
+import { useAction } from '../shared/action.js';
+import { announce, Note, Refusal } from '../shared/parts.js';
+import { html, useEffect } from '../shared/preact.js';
+import { explain } from '../shared/refusals.js';
+import { isFree, money, w } from '../shared/words.js';
+
+/** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
+
+/**
+ * A payment that waits for the buyer's bank (3-D Secure) or for the provider. The page around it watches the outcome,
+ * wherever the bank's page leads.
+ *
+ * @param {{ payment: BookingJson, cancelLabel: string, onCancel: () => Promise<unknown> }} props
+ */
+export function UnfinishedPayment({ payment, cancelLabel, onCancel }) {
+  const uri = payment.nextActionUri;
+  const title = uri ? w.bankAsks : w.outcomeUnknown;
+  useEffect(() => announce(title), [title]);
+  const bank = html`
+    <iframe class="bank" src=${uri} title=${w.bankPage}></iframe>
+    <p class="hint">${w.bankHint} <a href=${uri} target="_blank" rel="noreferrer">${w.openBank}</a></p>`;
+  return html`
+    <section class="payment">
+      <h2>${title}</h2>
+      ${uri ? bank : html`<p>${w.providerIsSilent}</p>`}
+      <${CancelPayment} label=${cancelLabel} onCancel=${onCancel} />
+    </section>`;
+}
+
+/**
+ * An order that the server has neither accepted nor refused.
+ *
+ * @param {{ obstacle: Error, onCancel: () => Promise<unknown> }} props
+ */
+export const UnansweredOrder = ({ obstacle, onCancel }) => html`
+  <${Note} title=${w.outcomeUnknown}>
+    <p>${explain(obstacle).title}. ${w.keepAsking}</p>
+    <${CancelPayment} label=${w.payAnotherWay} onCancel=${onCancel} />
+  <//>`;
+
+/** @param {{ label: string, onCancel: () => Promise<unknown> }} props */
+function CancelPayment({ label, onCancel }) {
+  const { run, isBusy, error } = useAction(onCancel);
+  return html`
+    ${error && html`<${Refusal} error=${error} />`}
+    <button type="button" class="quiet" disabled=${isBusy} onClick=${run}>${label}</button>`;
+}
+
+/**
+ * Only for a hold that was read after the refusal, and is active.
+ *
+ * @param {{ refusal: Hold_RefusalJson }} props
+ */
+export function RefusedPayment({ refusal }) {
+  const { title, text } = explain(refusal);
+  return html`<${Note} title=${title}><p>${w.attemptNotCharged} ${text}</p><//>`;
+}
+
+/**
+ * What was paid for a booking and what has gone back, as sentences.
+ *
+ * @param {BookingJson} booking
+ * @returns {string[]}
+ */
+export function describeMoney(booking) {
+  const { state, total, captured, refunded, refundPending, refundFailed, dispute } = booking;
+  if (isFree(total)) return [];
+  if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
+  if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
+  const sentences = [w.paid(money(captured))];
+  if (!isFree(refunded)) sentences.push(w.refunded(money(refunded)));
+  if (!isFree(refundPending)) sentences.push((refundFailed ? w.refundFailed : w.refundPending)(money(refundPending)));
+  if (dispute && dispute !== 'DISPUTE_UNSPECIFIED') sentences.push(w.disputes[dispute]);
+  return sentences;
+}

@@ -1,0 +1,64 @@
+/** The buyer's running reservations, above every page: the time left, and pay, change, give back. */
+import { useAction } from '../shared/action.js';
+import { announce, Refusal } from '../shared/parts.js';
+import { html, useEffect } from '../shared/preact.js';
+import { navigate, path } from '../shared/router.js';
+import { call } from '../shared/rpc.js';
+import { user } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { duration, isFree, w } from '../shared/words.js';
+import { setChoice } from './choice.js';
+import { eventOf, refreshReservations, releaseHold, reservations, useTimeLeft } from './holds.js';
+
+/** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+
+export function ReservationsBar() {
+  const address = useStore(path);
+  const buyer = useStore(user);
+  const holds = useStore(reservations).filter((hold) => `/${hold.name}` !== address);
+  useEffect(() => {
+    refreshReservations();
+  }, [address, buyer]);
+  // Another tab or device may have reserved or paid meanwhile.
+  useEffect(() => {
+    const refresh = () => document.hidden || refreshReservations();
+    document.addEventListener('visibilitychange', refresh);
+    return () => document.removeEventListener('visibilitychange', refresh);
+  }, []);
+  if (holds.length === 0) return null;
+  return html`
+    <section class="reservations no-print" aria-label=${w.yourReservations}>
+      ${holds.map((hold) => html`<${Reservation} key=${hold.name} hold=${hold} />`)}
+    </section>`;
+}
+
+/** @param {{ hold: HoldJson }} props */
+function Reservation({ hold }) {
+  const { name = '', seats = [] } = hold;
+  const event = useLoaded(() => call('catalog.CatalogService', 'GetEvent', { name: eventOf(hold) }), [name]);
+  const leftMs = useTimeLeft(hold);
+  const giveBack = useAction(async () => {
+    const { booking, state } = await releaseHold(name);
+    if (state === 'STATE_BOOKED') navigate(`/${booking?.name}`);
+    else announce(w.givenBack);
+  });
+  const change = () => {
+    setChoice({ event: eventOf(hold), seats, replaces: { name, seats } });
+    if (path.value !== `/${eventOf(hold)}`) navigate(`/${eventOf(hold)}`);
+  };
+  const isPaying = hold.state === 'STATE_PAYING';
+  return html`
+    <div class="reservation">
+      <p>
+        <strong>${event.value?.displayName}</strong>
+        <span>${isPaying ? w.paymentUnfinished : w.seatsReserved(seats.length)}</span>
+        <span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>
+      </p>
+      <p>
+        <a class="button quiet" href="/${name}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
+        ${!isPaying && html`<button class="link" onClick=${change}>${w.change}</button>`}
+        <button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>
+      </p>
+      ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
+    </div>`;
+}

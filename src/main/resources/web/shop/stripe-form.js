@@ -1,0 +1,140 @@
+/** Stripe's elements: the card form, and the buttons for Apple Pay and Google Pay. Both yield a `pm_…`. */
+import { Refusal } from '../shared/parts.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { language, nanos, w } from '../shared/words.js';
+
+/** @import { Money } from '../shared/words.js' */
+/** @import { CardEntry } from './payment-form.js' */
+/** @import { Method } from './purchase.js' */
+
+/**
+ * The part of Stripe.js that is used here (docs.stripe.com/js).
+ *
+ * @typedef {{ error?: { message?: string } }} Result
+ * @typedef {Result & { availablePaymentMethods?: object, paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
+ * @typedef {object} StripeElement
+ * @property {(place: HTMLElement) => void} mount
+ * @property {() => void} destroy
+ * @property {(name: string, listener: (event: ElementEvent) => void) => void} on
+ * @typedef {{ create(type: string, options: object): StripeElement, submit(): Promise<Result> }} Elements
+ * @typedef {object} Stripe
+ * @property {(options?: object) => Elements} elements
+ * @property {(source: object) => Promise<Result & { paymentMethod?: { id: string } }>} createPaymentMethod
+ */
+
+/** Of the same release as the API version of the nodes. */
+const SCRIPT = 'https://js.stripe.com/dahlia/stripe.js';
+
+/** @type {Promise<unknown> | undefined} */
+let script;
+
+/**
+ * @param {string} publishableKey
+ * @returns {Promise<Stripe>}
+ */
+async function loadStripe(publishableKey) {
+  script ??= new Promise((resolve, reject) => {
+    const element = Object.assign(document.createElement('script'), { src: SCRIPT, onload: resolve });
+    element.onerror = () => {
+      script = undefined;
+      element.remove();
+      reject(new Error(w.noCardForm));
+    };
+    document.head.append(element);
+  });
+  await script;
+  return Reflect.get(globalThis, 'Stripe')(publishableKey, { locale: language.value });
+}
+
+/**
+ * @param {Stripe} stripe
+ * @param {object} source
+ */
+async function createPaymentMethod(stripe, source) {
+  const { paymentMethod, error } = await stripe.createPaymentMethod(source);
+  if (!paymentMethod) throw new Error(error?.message);
+  return paymentMethod.id;
+}
+
+/** @param {{ publishableKey: string, onEntry: (entry: CardEntry | null) => void }} props */
+export function StripeCard({ publishableKey, onEntry }) {
+  const place = useRef(/** @type {HTMLElement | null} */ (null));
+  // Stripe's element only turns red; the page has to say what is wrong.
+  const [problem, setProblem] = useState('');
+  const { value: stripe, error, reload } = useLoaded(() => loadStripe(publishableKey), [publishableKey]);
+  useEffect(() => {
+    if (!stripe || !place.current) return undefined;
+    const { color, fontFamily } = getComputedStyle(place.current);
+    /** @type {StripeElement} */
+    const card = stripe.elements().create('card', { style: { base: { color, fontFamily, fontSize: '17px' } } });
+    const submit = () => createPaymentMethod(stripe, { type: 'card', card }).finally(() => setProblem(''));
+    card.on('change', (change) => setProblem(change.error?.message ?? ''));
+    card.on('loaderror', () => setProblem(w.noCardForm));
+    card.on('ready', () => onEntry({ submit }));
+    card.mount(place.current);
+    return () => {
+      onEntry(null);
+      card.destroy();
+    };
+  }, [stripe]);
+  return html`
+    <div class="card-form stripe" ref=${place}></div>
+    ${problem && html`<p class="note" role="alert">${problem}</p>`}
+    ${error && html`<${Refusal} error=${error} retry=${reload} />`}`;
+}
+
+/**
+ * Takes no space on devices without a wallet. The nodes create the payment, so the element only yields the card.
+ *
+ * @param {object} props
+ * @param {string} props.publishableKey
+ * @param {Record<string, number>} props.decimals of Stripe's amounts, for the currencies that do not have two
+ * @param {Money} props.total
+ * @param {boolean} props.isBusy
+ * @param {(method: Method) => void} props.onPay
+ */
+export function StripeWallets(props) {
+  const { publishableKey, decimals, total, isBusy } = props;
+  const { currencyCode = '' } = total;
+  const amount = Math.round(nanos(total) / 10 ** (9 - (decimals[currencyCode] ?? 2)));
+  const place = useRef(/** @type {HTMLElement | null} */ (null));
+  const latest = useRef(props);
+  latest.current = props;
+  const [isOffered, setOffered] = useState(false);
+  const [problem, setProblem] = useState('');
+  const { value: stripe } = useLoaded(() => loadStripe(publishableKey), [publishableKey]);
+  useEffect(() => {
+    if (!stripe || !place.current) return undefined;
+    /** @type {Elements} */
+    const elements = stripe.elements({
+      mode: 'payment',
+      amount,
+      currency: currencyCode.toLowerCase(),
+      captureMethod: 'manual',
+      paymentMethodCreation: 'manual',
+      paymentMethodTypes: ['card'],
+    });
+    const wallets = elements.create('expressCheckout', { paymentMethods: { link: 'never' } });
+    wallets.on('ready', ({ availablePaymentMethods }) => setOffered(Boolean(availablePaymentMethods)));
+    wallets.on('confirm', async (event) => {
+      try {
+        const { error } = await elements.submit();
+        if (error) throw new Error(error.message);
+        latest.current.onPay({ providerPaymentMethod: await createPaymentMethod(stripe, { elements }) });
+        setProblem('');
+      } catch (error) {
+        event.paymentFailed({ reason: 'fail' });
+        setProblem(/** @type {Error} */ (error).message);
+      }
+    });
+    wallets.mount(place.current);
+    return () => wallets.destroy();
+  }, [stripe, amount, currencyCode]);
+  return html`
+    <div class=${isOffered ? 'wallets' : 'wallets none'} inert=${isBusy}>
+      <div ref=${place}></div>
+      ${problem && html`<p class="note" role="alert">${problem}</p>`}
+      <p class="hint">${w.orWithCard}</p>
+    </div>`;
+}

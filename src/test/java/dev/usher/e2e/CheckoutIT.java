@@ -1,0 +1,468 @@
+package dev.usher.e2e;
+
+import static dev.usher.e2e.BrowserBuyer.CARD_WITH_3D_SECURE;
+import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
+import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.BrowserBuyer.pay;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.util.Durations;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import dev.usher.api.booking.v1.BestAvailable;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ListHoldsRequest;
+import dev.usher.api.payment.v1.ListPaymentMethodsRequest;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
+import dev.usher.cli.term.Amounts;
+import dev.usher.tools.scenario.OrganizerClient;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** What the pages say about reservations and money, in a real browser behind a proxy. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class CheckoutIT {
+  /**
+   * Stands in for Stripe.js, which no test loads. As there, Enter in the card element submits the
+   * form around it, and a wallet's card can be read only after {@code elements.submit()}.
+   */
+  private static final String STRIPE_STAND_IN =
+      """
+      globalThis.Stripe = () => ({
+        elements: (options) => ({
+          async submit() { this.isSubmitted = true; return {}; },
+          create(type) {
+            const listeners = {};
+            const input = document.createElement(type === 'card' ? 'input' : 'button');
+            if (type === 'card') {
+              input.ariaLabel = 'Card number';
+              input.onkeydown = (event) => {
+                if (event.key === 'Enter') { event.preventDefault(); input.form.requestSubmit(); }
+              };
+            } else {
+              globalThis.walletOptions = JSON.stringify(options);
+              Object.assign(input, { type: 'button', textContent: 'Wallet', onclick: () => listeners.confirm({}) });
+            }
+            return {
+              input,
+              on: (name, listener) => { listeners[name] = listener; },
+              mount: (place) => { place.append(input); listeners.ready({ availablePaymentMethods: { applePay: true } }); },
+              destroy: () => input.remove(),
+            };
+          },
+        }),
+        createPaymentMethod: async ({ card, elements }) => card?.input.value || elements?.isSubmitted
+          ? { paymentMethod: { id: 'CARD_ID' } }
+          : { error: { message: 'Your card number is incomplete.' } },
+      });
+      """;
+
+  private static @Nullable Chromium browser;
+  private static String event = "";
+
+  private BrowserBuyer buyer;
+
+  @BeforeAll
+  static void findBrowser(EndToEndFixture fixture) throws IOException {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    browser = found.get();
+    event = DemoPageIT.saleOfTheatre(fixture, "checkout").event().getName();
+  }
+
+  @BeforeEach
+  void logIn(EndToEndFixture fixture) throws IOException {
+    buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser));
+  }
+
+  @AfterEach
+  void cleanUp(EndToEndFixture fixture) throws Exception {
+    fixture.sale().sandbox().enableFault("none", Map.of());
+    buyer.close();
+    assertThat(buyer.scriptErrors).isEmpty();
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    Optional.ofNullable(browser).ifPresent(Chromium::close);
+  }
+
+  @Test
+  void aReservationIsOnEveryPageAndCanBeChangedAndGivenBack() {
+    var tab = buyer.reserve(event);
+    var first = holds().getFirst();
+    tab.goBack();
+    click(tab, "List");
+    tab.locator(".opener").getByText("2 yours").click();
+    tab.locator(".opener").getByText("2 yours").nth(1).click();
+    tab.locator(".seats").getByText("reserved for you").nth(1).waitFor();
+    assertThat(Chromium.barriers(tab)).isEmpty();
+
+    tab = buyer.openTab("");
+    assertThat(tab.locator(".reservation").innerText())
+        .contains("2 seats reserved")
+        .containsPattern("1[0-5]:\\d\\d left");
+    click(tab, "Change");
+    tab.locator(".choice .remove").first().click();
+    tab.reload();
+    tab.getByText("These seats replace your reservation").waitFor();
+    assertThat(holds()).map(Hold::getName).containsExactly(first.getName());
+    click(tab, "Reserve 1 seat");
+    tab.locator(".countdown").waitFor();
+    assertThat(holds()).flatMap(Hold::getSeatsList).hasSize(1).isSubsetOf(first.getSeatsList());
+
+    tab.getByText("My tickets").click();
+    click(tab, "Give back");
+    awaitGone(tab.locator(".reservation"));
+    assertThat(holds()).isEmpty();
+  }
+
+  @Test
+  void chosenSeatsSurviveAReload() {
+    var tab = buyer.openTab(event);
+    click(tab, "Find the best seats");
+    var chosen = tab.locator(".choice ul").innerText();
+
+    tab.reload();
+
+    assertThat(tab.locator(".choice ul").innerText()).isEqualTo(chosen);
+  }
+
+  @Test
+  void onlyTheServerSaysThatAReservationHasEnded() {
+    var hold =
+        buyer.client.call(
+            BookingServiceGrpc.getCreateHoldMethod(),
+            CreateHoldRequest.newBuilder()
+                .setParent(event)
+                .setBestAvailable(BestAvailable.newBuilder().setCount(1))
+                .setTtl(Durations.fromSeconds(3))
+                .build());
+    var tab = buyer.openTab(hold.getName());
+    tab.getByText("Nothing was charged for this reservation").waitFor();
+    click(tab, "Reserve them again");
+    tab.locator(".countdown b").waitFor();
+    assertThat(holds()).flatMap(Hold::getSeatsList).isEqualTo(hold.getSeatsList());
+
+    // The countdown runs out while no answer arrives.
+    buyer.proxy.delay(ClientProxy.Delay.ANSWERS);
+    tab.evaluate("{ const now = Date.now; Date.now = () => now() + 3_600_000; }; 0");
+    tab.getByText("Checking whether the seats are still reserved").waitFor();
+    buyer.proxy.deliverDelayed();
+    tab.getByText("Time left to pay").waitFor();
+  }
+
+  @Test
+  void anotherAccountsReservationSaysNothingAboutMoney(EndToEndFixture fixture) {
+    var hold = fixture.sharedBuyers(1).getFirst().hold(fixture.event(), fixture.freshSeat());
+
+    var tab = buyer.openTab(hold.getName());
+
+    tab.getByText("We cannot find this reservation").waitFor();
+    assertThat(tab.locator("main").innerText()).contains("My tickets").doesNotContain("charged");
+  }
+
+  @Test
+  void aLimitIsNotTheOutcomeOfAnOrder() {
+    var tab = buyer.reserve(event);
+    // Other tabs of the account use up its allowance of payments, again and again.
+    tab.evaluate(
+        """
+        async () => {
+          const use = () => fetch('/usher.payment.v1.PaymentService/CreatePaymentMethod', {
+            method: 'POST', headers: { 'content-type': 'application/json', 'usher-page': '1' }, body: '{}' });
+          const send = fetch;
+          globalThis.fetch = async (address, request) => {
+            const isOrder = address.endsWith('/CreateBooking') && !globalThis.isCalm;
+            for (let i = 0; isOrder && i < 200 && (await use()).status !== 429; i++);
+            return send(address, request);
+          };
+        }\
+        """);
+    pay(tab, CARD_WITH_3D_SECURE);
+
+    var note = tab.getByRole(AriaRole.ALERT).filter(hasText("Too many requests"));
+    assertThat(note.innerText()).contains("We do not know yet").doesNotContain("Nothing was");
+    tab.evaluate("globalThis.isCalm = true");
+    tab.frameLocator(".bank").getByText("Approve").click();
+    assertPaidOnce(tab);
+  }
+
+  @Test
+  void whileTheBankAsksABuyerCanPayAnotherWay() {
+    var tab = buyer.reserve(event);
+    pay(tab, CARD_WITH_3D_SECURE);
+    var bankAddress = tab.locator(".bank").getAttribute("src");
+    assertThat(Chromium.barriers(tab)).isEmpty();
+    var list = buyer.openTab("bookings");
+    list.locator(".programme").getByText("Payment not finished").waitFor();
+    var bank = buyer.window.newPage();
+    bank.navigate(bankAddress);
+
+    click(tab, "Pay another way");
+    tab.getByRole(AriaRole.ALERT).getByText("The payment was cancelled").waitFor();
+    bank.getByText("Approve").click();
+    pay(tab, GOOD_CARD);
+
+    assertPaidOnce(tab);
+  }
+
+  @Test
+  void aFailedAuthenticationIsShownInEveryTab() {
+    var tab = buyer.reserve(event);
+    pay(tab, CARD_WITH_3D_SECURE);
+    tab.locator(".bank").waitFor();
+
+    var other = buyer.openTab(buyer.nameIn(tab));
+    other.frameLocator(".bank").getByText("Fail").click();
+
+    for (var each : List.of(tab, other)) {
+      each.getByRole(AriaRole.ALERT).getByText("This attempt was not charged").waitFor();
+    }
+    assertThat(buyer.charges()).isEmpty();
+  }
+
+  @Test
+  void theBanksPageLeadsBackToThePurchase() {
+    var tab = buyer.reserve(event);
+    pay(tab, CARD_WITH_3D_SECURE);
+    tab.navigate(tab.locator(".bank").getAttribute("src"));
+
+    tab.getByText("Approve").click();
+
+    assertPaidOnce(tab);
+  }
+
+  @Test
+  void aPaymentBegunElsewhereWithoutAReservationCanBeCancelled(EndToEndFixture fixture) {
+    buyer.client.call(
+        BookingServiceGrpc.getCreateBookingMethod(),
+        CreateBookingRequest.newBuilder()
+            .setParent(fixture.event())
+            .setBooking(Booking.newBuilder().addSeats(fixture.freshSeat()))
+            .setProviderPaymentMethod(cardAtProvider(CARD_WITH_3D_SECURE))
+            .setInteractive(true)
+            .setRequestId("elsewhere")
+            .build());
+    var tab = buyer.openTab("bookings");
+    tab.locator(".programme").getByText("Payment not finished").click();
+
+    click(tab, "Cancel this payment");
+
+    tab.getByText("We have no payment for this booking").waitFor();
+    assertThat(buyer.charges()).isEmpty();
+  }
+
+  @Test
+  void aCardIsSavedOnlyOnRequestAndCanBeRemoved() {
+    var tab = buyer.reserve(event);
+    pay(tab, GOOD_CARD);
+    assertPaidOnce(tab);
+    assertThat(savedCards()).isZero();
+
+    var second = buyer.reserve(event);
+    second.getByLabel("Save this card").check();
+    pay(second, GOOD_CARD);
+    second.getByText("You paid").waitFor();
+    second.waitForCondition(() -> savedCards() == 1);
+
+    var third = buyer.reserve(event);
+    third.getByRole(AriaRole.RADIO).first().waitFor();
+    click(third, "Pay €");
+    third.getByText("You paid").waitFor();
+
+    var fourth = buyer.reserve(event);
+    click(fourth, "Remove Visa ending in 4242");
+    fourth.locator(".card-form").waitFor();
+    assertThat(savedCards()).isZero();
+  }
+
+  @Test
+  void aRefundIsCalledMadeOnlyWhenItIs(EndToEndFixture fixture) throws Exception {
+    var tab = buyer.reserve(event);
+    pay(tab, GOOD_CARD);
+    assertPaidOnce(tab);
+    fixture.sale().sandbox().enableFault("down", Map.of("on", "refund"));
+
+    click(tab, "Cancel this booking");
+    tab.getByText("You get €90 back").waitFor();
+    click(tab, "Cancel the booking");
+
+    tab.getByText("A refund of €90 is not complete yet").waitFor();
+    fixture.sale().sandbox().enableFault("none", Map.of());
+    tab.getByText("We have refunded €90").waitFor();
+  }
+
+  @Test
+  void ticketsThatWereRefundedAtTheProviderAreNotShown() {
+    var tab = buyer.reserve(event);
+    pay(tab, GOOD_CARD);
+    assertPaidOnce(tab);
+
+    var payment = buyer.charges().getFirst().get("id").asText();
+    buyer.provider.create("/v1/refunds", "payment_intent=" + payment);
+
+    tab.waitForCondition(
+        () -> {
+          tab.reload();
+          return tab.locator(".money").innerText().contains("We have refunded €90");
+        });
+    assertThat(tab.locator("h1").innerText()).isEqualTo("These tickets are not valid");
+    assertThat(tab.locator(".ticket").count()).isZero();
+  }
+
+  @Test
+  void freeTicketsNeedNoCard(EndToEndFixture fixture) throws IOException {
+    var title =
+        "Öffentliche Probe für Groß und Klein, mit Gespräch über Bühne, Kostüme und Musik 🎭";
+    var free = publish(fixture, "free", title, "0", "EUR");
+    var tab = buyer.openTab("");
+    assertThat(tab.locator(".programme a").filter(hasText(title)).innerText()).contains("Free");
+
+    tab = buyer.reserve(free);
+    assertThat(tab.locator("main").innerText()).contains("Free").doesNotContain("€");
+    click(tab, "Get tickets");
+    tab.locator(".ticket").nth(1).waitFor();
+
+    var calendar = URLDecoder.decode(tab.getByText("Add to calendar").getAttribute("href"), UTF_8);
+    assertThat(calendar.lines()).allMatch(line -> line.getBytes(UTF_8).length <= 75);
+    assertThat(calendar.replace("\r\n ", "")).contains("SUMMARY:" + title.replace(",", "\\,"));
+
+    click(tab, "Cancel this booking");
+    assertThat(tab.locator("main").innerText()).doesNotContain("€");
+    click(tab, "Cancel the booking");
+    tab.getByText("Book again").waitFor();
+    assertThat(tab.locator("main").innerText()).doesNotContain("€", "bank");
+  }
+
+  @Test
+  void stripesFormIsWaitedForSaysWhatIsWrongAndTakesEnter(EndToEndFixture fixture)
+      throws IOException {
+    var scripts = useStripe(fixture);
+    var tab = buyer.reserve(event);
+    tab.waitForCondition(() -> !scripts.isEmpty());
+    assertThat(tab.locator(".payment .primary").isDisabled()).isTrue();
+    scripts.getFirst().abort();
+    click(tab, "Try again");
+    tab.waitForCondition(() -> scripts.size() == 2);
+    serveStandIn(scripts.getLast());
+
+    click(tab, "Pay €");
+    tab.getByRole(AriaRole.ALERT).getByText("Your card number is incomplete.").waitFor();
+    tab.getByLabel("Card number").fill("4242");
+    tab.getByLabel("Card number").press("Enter");
+
+    assertPaidOnce(tab);
+  }
+
+  @Test
+  void aWalletShowsTheAmountThatIsCharged(EndToEndFixture fixture) throws IOException {
+    var scripts = useStripe(fixture);
+    var tab = buyer.reserve(publish(fixture, "yen", "Kabuki", "4500", "JPY"));
+    tab.waitForCondition(() -> !scripts.isEmpty());
+    serveStandIn(scripts.getFirst());
+
+    click(tab, "Wallet");
+
+    tab.getByText("You paid JP¥9,000.").waitFor();
+    assertThat((String) tab.evaluate("walletOptions"))
+        .contains("\"amount\":" + buyer.charges().getFirst().get("amount_received") + ",")
+        .contains("\"currency\":\"jpy\"")
+        .contains("\"captureMethod\":\"manual\"", "\"paymentMethodCreation\":\"manual\"");
+  }
+
+  /** Tells the pages that the provider is Stripe. Returns their requests for its script. */
+  private List<Route> useStripe(EndToEndFixture fixture) throws IOException {
+    // This cluster's policy is the sandbox's; WebRouterTest checks the one for Stripe.
+    buyer.close();
+    var options = new Browser.NewContextOptions().setBypassCSP(true);
+    buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser), options);
+    var scripts = new ArrayList<Route>();
+    var config = "{\"nodes\":[],\"cardForm\":{\"kind\":\"stripe\",\"decimals\":{\"JPY\":0}}}";
+    buyer.window.route(
+        "**/config.json", route -> route.fulfill(new Route.FulfillOptions().setBody(config)));
+    buyer.window.route("https://js.stripe.com/dahlia/stripe.js", scripts::add);
+    return scripts;
+  }
+
+  private void serveStandIn(Route script) {
+    script.fulfill(
+        new Route.FulfillOptions()
+            .setContentType("text/javascript")
+            .setBody(STRIPE_STAND_IN.replace("CARD_ID", cardAtProvider(GOOD_CARD))));
+  }
+
+  private String cardAtProvider(String number) {
+    return buyer.provider.create(
+        "/v1/payment_methods",
+        "type=card&card[exp_month]=12&card[exp_year]=2039&card[cvc]=123&card[number]=" + number);
+  }
+
+  private static String publish(
+      EndToEndFixture fixture, String id, String title, String price, String currency)
+      throws IOException {
+    var organizer = new OrganizerClient(fixture.sale().operator());
+    var venue = organizer.importVenue(id, Files.readAllBytes(Path.of("conf/venues/theatre.json")));
+    var start = Instant.now().plus(Duration.ofDays(30));
+    return organizer.publish(id, title, venue, Amounts.parse(price, currency), start).getName();
+  }
+
+  private void assertPaidOnce(Page tab) {
+    tab.getByText("You paid €90.").waitFor();
+    assertThat(buyer.charges())
+        .map(charge -> charge.get("amount_received").asInt())
+        .containsExactly(9_000);
+  }
+
+  private List<Hold> holds() {
+    return buyer
+        .client
+        .call(
+            BookingServiceGrpc.getListHoldsMethod(),
+            ListHoldsRequest.newBuilder().setParent("events/-").build())
+        .getHoldsList();
+  }
+
+  private int savedCards() {
+    return buyer
+        .client
+        .call(
+            PaymentServiceGrpc.getListPaymentMethodsMethod(),
+            ListPaymentMethodsRequest.getDefaultInstance())
+        .getPaymentMethodsCount();
+  }
+
+  private static Locator.FilterOptions hasText(String text) {
+    return new Locator.FilterOptions().setHasText(text);
+  }
+
+  private static void awaitGone(Locator element) {
+    element.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+  }
+}

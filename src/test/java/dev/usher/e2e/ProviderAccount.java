@@ -1,0 +1,60 @@
+package dev.usher.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.cli.local.ClusterLayout;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/** The seller's account at the payment sandbox, read and changed without Usher. */
+record ProviderAccount(ClusterLayout layout) {
+  private static final HttpClient HTTP = HttpClient.newHttpClient();
+  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  /** The payments of a user that took money. */
+  List<JsonNode> charges(String userId) {
+    var query = URLEncoder.encode("metadata['user']:'" + userId + "'", StandardCharsets.UTF_8);
+    return send(request("/v1/payment_intents/search?limit=100&query=" + query))
+        .get("data")
+        .valueStream()
+        .filter(payment -> payment.get("amount_received").asLong() > 0)
+        .toList();
+  }
+
+  /** Returns the id of the new object. */
+  String create(String path, String form) {
+    return send(request(path)
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.ofString(form)))
+        .path("id")
+        .asText();
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(URI.create("http://" + layout.sandbox().clientAddress() + path))
+        .timeout(EndToEndFixture.TIMEOUT)
+        .header("Authorization", "Bearer " + layout.paymentKey());
+  }
+
+  private static JsonNode send(HttpRequest.Builder request) {
+    try {
+      var response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+      return MAPPER.readTree(response.body());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+}
