@@ -30,7 +30,7 @@ type Input<Method> = Method extends { input: infer Message extends DescMessage }
 type Output<Method> = Method extends { output: infer Message extends DescMessage } ? MessageJsonType<Message> : never;
 
 export class CallError extends Error {
-  constructor(error?: { code?: string; message?: string; details?: { type: string; debug?: unknown }[] });
+  constructor(error?: { code?: string; message?: string; details?: { type: string; value?: string }[] });
   code: string;
   reason: string;
   metadata: Record<string, string>;

@@ -13,23 +13,26 @@
  * onConnection tells when the page is looking for a node and when it has moved to another.
  * Fields with default values are missing in answers, and 64-bit numbers are strings (proto3 JSON).
  */
+import { readDetails } from './error-details.js';
+
 const ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 100;
 const MAX_PAUSE_MS = 2_000;
 /** Idle streams send a keep-alive about every 15 s. */
 const SILENCE_MS = 45_000;
 const MAX_MESSAGE_BYTES = 8 << 20;
+const UNKNOWN_TO_NODE = /Cannot find field: |Invalid enum value: /;
 
 /** A refusal. `reason` and `metadata` are those of google.rpc.ErrorInfo; see ErrorReason.java. */
 export class CallError extends Error {
   constructor({ code = 'unknown', message = '', details = [] } = {}) {
     super(message || code);
-    const debug = (type) => details.find((detail) => detail.type === type)?.debug;
     this.code = code;
-    this.reason = debug('google.rpc.ErrorInfo')?.reason ?? '';
-    this.metadata = debug('google.rpc.ErrorInfo')?.metadata ?? {};
-    this.fields = debug('google.rpc.BadRequest')?.fieldViolations ?? [];
-    this.retryMs = 1_000 * parseFloat(debug('google.rpc.RetryInfo')?.retryDelay ?? '0');
+    Object.assign(this, readDetails(details));
+    // During an upgrade a node may be older than this page. It has done nothing, and another node can serve the call.
+    if (this.reason === 'METHOD_UNKNOWN' || (this.reason === 'FIELD_INVALID' && UNKNOWN_TO_NODE.test(message))) {
+      Object.assign(this, { code: 'unavailable', reason: '' });
+    }
   }
 }
 

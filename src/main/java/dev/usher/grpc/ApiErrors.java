@@ -131,6 +131,10 @@ public final class ApiErrors {
     return build(ErrorReason.RATE_LIMITED, refusal.message(), Map.of(), refusal.retryAfter());
   }
 
+  public static CallException compressed() {
+    return of(ErrorReason.ENCODING_UNSUPPORTED, "Send messages uncompressed (identity).");
+  }
+
   static CallException messageTooLarge(long maxBytes) {
     return of(
         ErrorReason.MESSAGE_TOO_LARGE,

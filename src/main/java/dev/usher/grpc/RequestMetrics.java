@@ -3,6 +3,7 @@ package dev.usher.grpc;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.policy.MethodPolicy;
 import io.grpc.Status;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -48,7 +49,11 @@ public final class RequestMetrics {
   }
 
   void failed(ErrorReason reason) {
-    registry.counter("usher.grpc.errors", "reason", reason.name()).increment();
+    Counter.builder("usher.grpc.errors")
+        .description("Calls that failed, by the reason of the error.")
+        .tag("reason", reason.name())
+        .register(registry)
+        .increment();
   }
 
   /** An error is sent as headers alone; a response with a message has its OK in the trailers. */

@@ -114,9 +114,7 @@ public final class RequestRouter {
     }
     if (isCompressed(request)) {
       // A few kilobytes can decompress to gigabytes, and the decoder has no limit.
-      return reject(
-          request,
-          ApiErrors.of(ErrorReason.ENCODING_UNSUPPORTED, "Send messages uncompressed (identity)."));
+      return reject(request, ApiErrors.compressed());
     }
     var client = limits.clientOf(request);
     var refusal = limits.countCall(method, client);

@@ -7,6 +7,7 @@ import static dev.usher.api.booking.v1.BookingService.Serializers.HoldSerializer
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsRequestSerializer;
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
 
+import com.google.rpc.ErrorDetailsProto;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.AuthServicePowerApiHandlerFactory;
 import dev.usher.api.booking.v1.BookingService;
@@ -61,6 +62,7 @@ import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.seats.SeatGroups;
 import dev.usher.trace.CallTracer;
+import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -72,13 +74,16 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.grpc.ServiceDescription;
-import org.apache.pekko.grpc.javadsl.ServerReflection;
+import org.apache.pekko.grpc.internal.ServerReflectionImpl;
 import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
 
 /**
  * Creates all services of the client port and serves them, with the pages. Its HTTP settings are in
@@ -256,7 +261,29 @@ public final class EdgeServices {
         Health.name,
         HealthPowerApiHandlerFactory.create(health(), exceptionMapper, system)::apply,
         RequestRouter.REFLECTION,
-        ServerReflection.create(SERVICES, system)::apply);
+        reflection());
+  }
+
+  /**
+   * Also describes the details of errors, so that tools can show them. No service imports their
+   * file, and Pekko's public factory takes only services.
+   */
+  private RequestRouter.Handler reflection() {
+    var files =
+        Stream.concat(
+            SERVICES.stream().map(ServiceDescription::descriptor),
+            Stream.of(ErrorDetailsProto.getDescriptor()));
+    var names = SERVICES.stream().map(ServiceDescription::name);
+    var handler =
+        ServerReflectionHandler.apply(
+            ServerReflectionImpl.apply(
+                CollectionConverters.asScala(files.toList()).toList(),
+                CollectionConverters.asScala(names.toList()).toList()),
+            system);
+    return request ->
+        FutureConverters.asJava(
+                handler.apply((org.apache.pekko.http.scaladsl.model.HttpRequest) request))
+            .thenApply(response -> response);
   }
 
   private RequestRouter.Handler bookings(SeatWatch.WatchSettings watchSettings) {

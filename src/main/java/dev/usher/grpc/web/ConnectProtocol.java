@@ -18,6 +18,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
+import grpc.reflection.v1alpha.reflection.ServerReflection;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.http.javadsl.model.ContentType;
@@ -41,6 +43,7 @@ import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.RequestEntity;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -86,9 +89,13 @@ final class ConnectProtocol {
     }
 
     boolean fits(MethodDescriptor method) {
-      return this == JSON || isStream() == method.isServerStreaming();
+      return method.isClientStreaming()
+          ? this == PROTO_STREAM
+          : this == JSON || isStream() == method.isServerStreaming();
     }
   }
+
+  private static final int COMPRESSED = 1;
 
   /** Flag of the last message of a stream, which has the error or the trailers. */
   private static final int END_OF_STREAM = 2;
@@ -128,8 +135,10 @@ final class ConnectProtocol {
       ExceptionMapper exceptionMapper,
       ActorSystem<?> system) {
     this.methods =
-        services.stream()
-            .flatMap(service -> service.descriptor().getServices().stream())
+        Stream.concat(
+                services.stream().map(ServiceDescription::descriptor),
+                Stream.of(ServerReflection.descriptor()))
+            .flatMap(file -> file.getServices().stream())
             .flatMap(service -> service.getMethods().stream())
             .collect(
                 Collectors.toMap(
@@ -165,7 +174,9 @@ final class ConnectProtocol {
           StatusCodes.UNSUPPORTED_MEDIA_TYPE,
           ApiErrors.of(
               ErrorReason.ENCODING_UNSUPPORTED,
-              "Send JSON with the header 'Content-Type: application/json'."));
+              method.isClientStreaming()
+                  ? "Call " + path.substring(1) + " with gRPC or as application/connect+proto."
+                  : "Send JSON with the header 'Content-Type: application/json'."));
     }
     return call(request, method, encoding.get());
   }
@@ -179,12 +190,11 @@ final class ConnectProtocol {
 
   private CompletionStage<HttpResponse> call(
       HttpRequest request, MethodDescriptor method, Encoding encoding) {
-    return router
-        .readBody(request)
+    return toGrpcEntity(request, method, encoding)
         .thenCompose(
-            body -> {
+            entity -> {
               try {
-                return session.handle(toGrpc(request, decode(body, method, encoding)));
+                return session.handle(toGrpc(request, entity));
               } catch (Exception e) {
                 throw new CompletionException(e);
               }
@@ -194,16 +204,35 @@ final class ConnectProtocol {
             failure -> errorResponse(exceptionMapper.toStatus(failure), method, encoding));
   }
 
-  private static HttpRequest toGrpc(HttpRequest request, byte[] message) {
-    var call =
-        request.withEntity(ContentTypes.APPLICATION_GRPC_PROTO, GrpcFrame.encode(0, message));
-    var compression =
-        request
-            .getHeader("content-encoding")
-            .or(() -> request.getHeader("connect-content-encoding"));
-    if (compression.isPresent()) {
-      call = call.addHeader(RawHeader.create("grpc-encoding", compression.get().value()));
+  /** A stream of requests, which only reflection takes, has the frames of gRPC already. */
+  private CompletionStage<RequestEntity> toGrpcEntity(
+      HttpRequest request, MethodDescriptor method, Encoding encoding) {
+    if (isCompressed(request)) {
+      request.discardEntityBytes(system);
+      return CompletableFuture.failedFuture(ApiErrors.compressed());
     }
+    if (method.isClientStreaming()) {
+      return CompletableFuture.completedFuture(
+          HttpEntities.createChunked(
+              ContentTypes.APPLICATION_GRPC_PROTO, request.entity().getDataBytes()));
+    }
+    return router
+        .readBody(request)
+        .thenApply(
+            body ->
+                HttpEntities.create(
+                    ContentTypes.APPLICATION_GRPC_PROTO,
+                    GrpcFrame.encode(0, decode(body, method, encoding))));
+  }
+
+  private static boolean isCompressed(HttpRequest request) {
+    return Stream.of("content-encoding", "connect-content-encoding")
+        .flatMap(name -> request.getHeader(name).stream())
+        .anyMatch(header -> !header.value().equalsIgnoreCase("identity"));
+  }
+
+  private static HttpRequest toGrpc(HttpRequest request, RequestEntity entity) {
+    var call = request.withEntity(entity);
     var timeout = request.getHeader("connect-timeout-ms").map(HttpHeader::value);
     return timeout.isEmpty()
         ? call
@@ -232,12 +261,16 @@ final class ConnectProtocol {
       if (frame.flags() == 0) {
         return frame.message();
       }
+      if (frame.flags() == COMPRESSED) {
+        throw ApiErrors.compressed();
+      }
     } catch (IllegalArgumentException e) {
       // Reported below.
     }
     throw invalidRequest("must be one uncompressed message after its flags and length (5 bytes)");
   }
 
+  /** Refuses unknown fields: dropping a misspelt {@code expectedTotal} would drop its check. */
   private static Message parse(String json, MethodDescriptor method) {
     var message = DynamicMessage.newBuilder(method.getInputType());
     try {

@@ -102,6 +102,12 @@ class HealthAndReflectionTest {
     assertThat(reflect("usher.booking.v1.BookingService")).contains("CreateBookingRequest");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"google.rpc.ErrorInfo", "google.rpc.RetryInfo", "google.rpc.BadRequest"})
+  void reflectionDescribesTheDetailsOfErrors(String type) {
+    assertThat(reflect(type)).contains("google/rpc/error_details.proto");
+  }
+
   private static ServingStatus check(String service) {
     return edge.client
         .call(

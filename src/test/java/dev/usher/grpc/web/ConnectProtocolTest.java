@@ -12,10 +12,13 @@ import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.chatbot.v1.ChatbotService;
+import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.testing.EdgeFixture;
+import grpc.reflection.v1alpha.reflection.ServerReflectionRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.Base64;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,78 @@ class ConnectProtocolTest {
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(json(response).get("code").asText()).isEqualTo("invalid_argument");
     assertThat(json(response).get("message").asText()).contains(problem);
+  }
+
+  @Test
+  void aRequestWithAMisspeltFieldIsRefusedAndDoesNothing() throws Exception {
+    edge.publish("misspelt");
+    var response =
+        browser.call(
+            BookingService.name + "/CreateBooking",
+            """
+            {"parent":"events/misspelt","booking":{"seats":["events/misspelt/seats/A-1"]},
+             "paymentMethod":"paymentMethods/pm_ok","requestId":"misspelt",
+             "expectedTotl":{"currencyCode":"EUR","units":"1"}}
+            """,
+            "authorization",
+            "Bearer alice");
+
+    assertThat(json(response).get("code").asText()).isEqualTo("invalid_argument");
+    assertThat(json(response).get("message").asText()).contains("Cannot find field: expectedTotl");
+    assertThat(browser.call(LIST, "{\"parent\":\"events/misspelt\"}").body())
+        .doesNotContain("BOOKED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ListSeats, application/json, content-encoding",
+    "ListSeats, application/proto, content-encoding",
+    "WatchSeats, application/json, content-encoding",
+    "WatchSeats, application/connect+json, connect-content-encoding",
+    "WatchSeats, application/connect+proto, connect-content-encoding",
+    "WatchSeats, application/connect+json, connect-accept-encoding",
+  })
+  void aCompressedRequestIsUnimplemented(String method, String type, String gzipHeader)
+      throws Exception {
+    var message = WebFiles.gzip(ByteString.fromString(HAMLET));
+    var body = type.contains("connect") ? GrpcFrame.encode(1, message).toArray() : message;
+    var response =
+        browser.send(
+            browser
+                .request(
+                    "/" + BookingService.name + "/" + method,
+                    "content-type",
+                    type,
+                    gzipHeader,
+                    "gzip")
+                .POST(BodyPublishers.ofByteArray(body))
+                .build());
+
+    assertThat(new String(response.body(), UTF_8))
+        .contains("\"code\":\"unimplemented\"", "uncompressed (identity)");
+  }
+
+  @Test
+  void reflectionAnswersEachRequestOfAStream() throws Exception {
+    var request = ServerReflectionRequest.defaultInstance();
+    var requests =
+        GrpcFrame.encode(0, request.withListServices("").toByteArray())
+            .concat(
+                GrpcFrame.encode(
+                    0, request.withFileContainingSymbol(BookingService.name).toByteArray()));
+    var response =
+        browser.send(
+            browser
+                .request(
+                    "/" + RequestRouter.REFLECTION + "/ServerReflectionInfo",
+                    "content-type",
+                    "application/connect+proto")
+                .POST(BodyPublishers.ofByteArray(requests.toArray()))
+                .build());
+
+    assertThat(new String(response.body(), UTF_8))
+        .contains(ChatbotService.name, "CreateBookingRequest")
+        .endsWith(GrpcFrame.encode(2, "{}".getBytes(UTF_8)).utf8String());
   }
 
   @Test

@@ -1,0 +1,126 @@
+package dev.usher.grpc.web;
+
+import static dev.usher.grpc.web.Browser.JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.grpc.EdgeServer;
+import dev.usher.grpc.booking.SeatWatch;
+import dev.usher.grpc.testing.EdgeFixture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the pages' rpc.js in Node.js against a node whose errors arrive without {@code debug}. */
+class PageCallsTest {
+  private static final String SET_UP =
+      """
+      const node = process.argv[2];
+      globalThis.location = { origin: node };
+      const { call, callNode, setNodes } = await import('./rpc.js');
+      const send = fetch;
+      let change = (url, body) => [url, body];
+      globalThis.fetch = async (url, options) => {
+        const [to, body] = change(url, options.body);
+        const response = await send(to, { ...options, body });
+        const answer = await response.json();
+        answer.details?.forEach((detail) => delete detail.debug);
+        return Response.json(answer, { status: response.status });
+      };
+      const print = (promise) => promise.catch((error) => error).then((it) => console.log(JSON.stringify(it)));
+      """;
+
+  @AutoClose
+  private static final EdgeFixture edge = new EdgeFixture(EdgeFixture.UnreachableProvider.get());
+
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void publish() {
+    edge.publish("hamlet");
+  }
+
+  @Test
+  void anErrorHasItsReasonAndMetadata() throws Exception {
+    var name = "events/" + "m".repeat(60);
+    var error =
+        run("print(call('booking.BookingService', 'ListSeats', { parent: '" + name + "' }))");
+
+    assertThat(error.get("code").asText()).isEqualTo("not_found");
+    assertThat(error.get("reason").asText()).isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(error.at("/metadata/name").asText()).isEqualTo(name);
+    assertThat(error.get("retryMs").asInt()).isZero();
+  }
+
+  @Test
+  void anInvalidRequestNamesItsFields() throws Exception {
+    var error = run("print(call('booking.BookingService', 'ListSeats', { parent: 'hamlet' }))");
+
+    assertThat(error.get("code").asText()).isEqualTo("invalid_argument");
+    assertThat(error.at("/fields/0/field").asText()).isEqualTo("parent");
+    assertThat(error.at("/fields/0/description").asText()).isNotEmpty();
+  }
+
+  @Test
+  void aTemporaryErrorSaysHowLongToWait() throws Exception {
+    var drained =
+        edge.bind(
+            EdgeFixture.UnreachableProvider.get(), edge.seats, SeatWatch.WatchSettings.DEFAULT);
+    drained.setDraining(true);
+
+    var error = run(drained, "print(callNode(node, 'booking.BookingService', 'ListSeats'))");
+
+    assertThat(error.get("reason").asText()).isEqualTo("DRAINING");
+    assertThat(error.get("retryMs").asInt()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[url + 'Anew', body]", "[url, '{\"newField\": 1}']"})
+  void aCallThatAnOlderNodeDoesNotKnowGoesToAnother(String unknownCall) throws Exception {
+    var answer =
+        run(
+            """
+            setNodes(['newer']);
+            change = (url, body) => url.startsWith('newer') ? [url.replace('newer', node), body] : %s;
+            print(call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' }));
+            """
+                .formatted(unknownCall));
+
+    assertThat(answer.get("seats")).hasSize(4);
+  }
+
+  private JsonNode run(String script) throws Exception {
+    return run(edge.server, script);
+  }
+
+  private JsonNode run(EdgeServer server, String script) throws Exception {
+    for (var module : List.of("rpc.js", "error-details.js")) {
+      Files.copy(Path.of("src/main/resources/web/shared", module), directory.resolve(module));
+    }
+    Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");
+    var test = Files.writeString(directory.resolve("test.js"), SET_UP + script);
+    var node = startNode(test, "http://127.0.0.1:" + server.address().getPort());
+    var output = new String(node.getInputStream().readAllBytes(), UTF_8);
+    assertThat(node.waitFor()).as(output).isZero();
+    return JSON.readTree(output);
+  }
+
+  private static Process startNode(Path script, String address) {
+    try {
+      return new ProcessBuilder("node", "--no-warnings", script.toString(), address)
+          .redirectErrorStream(true)
+          .start();
+    } catch (IOException e) {
+      return abort("Node.js is not installed");
+    }
+  }
+}
