@@ -65,13 +65,21 @@ class ArchitectureTest {
     allow("sharding", "raft");
     // Replicated state
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
-    allow("seats", "raft", "replica..", "seats.plan");
+    allow("seats", "raft", "replica..", "seats.plan", "seats.ledger");
+    allow(
+        "seats.ledger",
+        "raft",
+        "replica.statemachine",
+        "seats.proto",
+        "seats.price",
+        "seats.storage");
     allow("seats.price", "seats.proto");
     allow("seats.table", "replica.statemachine", "seats.proto");
     allow("seats.storage", "raft");
     allow(
         "seats.state",
         "seats.table",
+        "seats.ledger",
         "seats.price",
         "raft",
         "replica..",

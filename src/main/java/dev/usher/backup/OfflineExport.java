@@ -16,6 +16,7 @@ import dev.usher.replica.statemachine.StateExport;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.state.SeatStateMachine;
 import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -94,7 +95,7 @@ public final class OfflineExport {
   private static StateMachine<?> emptyState(GroupId group, ScratchFile.Factory files) {
     return group.equals(AccountDirectoryState.group().id())
         ? new AccountDirectoryState()
-        : new SeatGroupState(files);
+        : new SeatGroupState(SeatStateMachine.numberOf(group), files);
   }
 
   /** Restores the newest snapshot that is intact. Position 0 if there is none. */

@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
@@ -98,13 +99,15 @@ public interface SeatGroupView {
   /** All pending settlements by kind; a kind without any is absent. */
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 
+  LedgerView ledger();
+
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();
 
   /** Estimated heap of each table in bytes, for metrics. */
   Map<String, Long> tableBytes();
 
-  /** Size of the files with archived bookings and their indexes, for metrics. */
+  /** Size of the files with archived bookings, the ledger and their indexes, for metrics. */
   long archiveDiskBytes();
 
   /**

@@ -10,6 +10,9 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.ArchivedBookings;
 import dev.usher.seats.proto.BookingRecord;
@@ -55,6 +58,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final SeatPlan.Plans plans = new SeatPlan.Plans();
   private final VenueTable venues = new VenueTable(plans);
   private final EventTable events = new EventTable(plans, watches);
+  private final Ledger ledger;
   private final BookingTable bookings;
   private final HoldTable holds;
   private final AttemptTable attempts = new AttemptTable(tables);
@@ -77,14 +81,25 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this(ScratchFile.Factory.inTemporaryDirectory());
   }
 
-  /**
-   * @param files for the {@link BookingArchive}
-   */
+  /** The first group. */
   public SeatGroupState(ScratchFile.Factory files) {
-    this(files, SeatLimits.MAX_SETTLED_BOOKINGS);
+    this(0, files);
+  }
+
+  /**
+   * @param group its number, which gives the first series of receipts
+   * @param files for the {@link BookingArchive} and the {@link Ledger}
+   */
+  public SeatGroupState(int group, ScratchFile.Factory files) {
+    this(group, files, SeatLimits.MAX_SETTLED_BOOKINGS);
   }
 
   SeatGroupState(ScratchFile.Factory files, int maxSettledBookings) {
+    this(0, files, maxSettledBookings);
+  }
+
+  private SeatGroupState(int group, ScratchFile.Factory files, int maxSettledBookings) {
+    this.ledger = new Ledger(files, ReceiptNumbers.firstSeries(group));
     this.bookings = new BookingTable(events, files);
     this.holds = new HoldTable(events, bookings);
     this.rejections = new BookingRejections(holds, bookings, attempts);
@@ -109,6 +124,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
     if (version >= ClusterVersion.V5) {
       holds.endForGood();
+      ledger.enable();
     }
   }
 
@@ -119,6 +135,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           "entry " + index + " at " + timeMs + " after " + revision + " at " + this.timeMs);
     }
     bookings.archive().requireIntact();
+    ledger.requireIntact();
     this.revision = index;
     this.timeMs = timeMs;
     unfinished.expire(index, timeMs);
@@ -232,7 +249,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
             bookings.archive().snapshot(),
             encoded(holds.snapshot()),
             encoded(tables.snapshot()),
-            encoded(bookings.snapshot()))
+            encoded(bookings.snapshot()),
+            ledger.snapshot())
         .reduce(Stream.empty(), Stream::concat)
         .iterator();
   }
@@ -250,6 +268,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     holds.clear();
     tables.clear();
     bookings.clear();
+    ledger.clear();
     revision = 0;
     timeMs = 0;
     FirstReleaseSnapshots.seats(pieces).forEachRemaining(piece -> restore(piece, parse(piece)));
@@ -276,6 +295,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case UNUSED_HOLDS -> holds.restore(piece.getUnusedHolds());
       case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
       case BOOKING -> restoreBooking(piece.getBooking());
+      case LEDGER_BLOCK -> ledger.restore(encoded, piece.getLedgerBlock());
+      case LEDGER_END -> ledger.restore(piece.getLedgerEnd());
       case PIECE_NOT_SET -> throw new IllegalArgumentException("an empty piece of a seat snapshot");
     }
   }
@@ -344,6 +365,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
     bookings.digest(digest, clusterVersion);
     tables.digest(digest);
+    ledger.digest(digest);
     return digest.finish();
   }
 
@@ -469,6 +491,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
+    public LedgerView ledger() {
+      return ledger;
+    }
+
+    @Override
     public Map<String, Integer> tableSizes() {
       return joined(
           tables.sizes(),
@@ -482,7 +509,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               "bookings",
               bookings.size(),
               "archived_bookings",
-              bookings.archive().size()));
+              bookings.archive().size(),
+              "ledger",
+              Math.clamp(ledger.lastNumber(), 0, Integer.MAX_VALUE)));
     }
 
     @Override
@@ -499,7 +528,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               "bookings",
               bookings.bytes(),
               "archived_bookings",
-              bookings.archive().heapBytes()));
+              bookings.archive().heapBytes(),
+              "ledger",
+              ledger.heapBytes()));
     }
 
     private static <T> Map<String, T> joined(Map<String, T> declared, Map<String, T> others) {
@@ -510,7 +541,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public long archiveDiskBytes() {
-      return bookings.archive().diskBytes();
+      return bookings.archive().diskBytes() + ledger.diskBytes();
     }
 
     @Override

@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * reads see the entry and its proposer is answered.
  */
 public final class SeatStateMachine extends StateMachineActor<SeatGroupView> {
+  private static final String GROUP_PREFIX = "seats-";
+
   private final SeatGroupState model;
 
   private SeatStateMachine(Setup<SeatGroupView> setup) {
@@ -39,11 +41,18 @@ public final class SeatStateMachine extends StateMachineActor<SeatGroupView> {
   /**
    * The group {@code seats-<number>}.
    *
-   * @param files for its archived bookings
+   * @param files for its archived bookings and its ledger
    */
   public static GroupSpec<SeatGroupView> group(int number, ScratchFile.Factory files) {
     return new GroupSpec<>(
-        new GroupId("seats-" + number), () -> new SeatGroupState(files), SeatStateMachine::new);
+        new GroupId(GROUP_PREFIX + number),
+        () -> new SeatGroupState(number, files),
+        SeatStateMachine::new);
+  }
+
+  /** The number of a seat group. */
+  public static int numberOf(GroupId group) {
+    return Integer.parseInt(group.value().substring(GROUP_PREFIX.length()));
   }
 
   @Override

@@ -7,6 +7,7 @@ import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
@@ -68,6 +69,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public long revision() {
       return empty ? 0 : now.revision();
+    }
+
+    @Override
+    public LedgerView ledger() {
+      return now.ledger();
     }
 
     @Override

@@ -1,0 +1,32 @@
+package dev.usher.seats.ledger;
+
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.ReceiptNumber;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Read access to a {@link Ledger}. Use it only inside a query of a {@code Replica}. */
+public interface LedgerView {
+  /** 0 while there is no record. */
+  long lastNumber();
+
+  /** Has the current series, and the number 0 while that has no receipt. */
+  ReceiptNumber lastReceipt();
+
+  /**
+   * The records with numbers in a closed range, as far as they exist now. The stream reads the disk
+   * lazily, and any one thread may use it after the query. It throws {@link
+   * java.io.UncheckedIOException} if the replica installs a snapshot meanwhile.
+   */
+  Stream<LedgerRecord> range(long firstNumber, long lastNumber);
+
+  /** Number of the first record at or after a log time; one above the last if there is none. */
+  long firstNumberAt(long timeMs);
+
+  /** Oldest first. */
+  List<LedgerRecord> ofBooking(String eventId, String bookingId);
+
+  /** The record of a receipt or credit note. */
+  Optional<LedgerRecord> findReceipt(ReceiptNumber receipt);
+}
