@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Runs {@code bin/check-protos}. Skipped where buf is not installed. */
+/** Runs {@code bin/check-protos}. Skipped without buf, or without the releases' commits. */
 class ProtoCheckTest {
-  private static final int NOT_INSTALLED = 127;
+  private static final int CANNOT_CHECK = 127;
 
   @Test
   void protosAreLintedAndCompatible() throws IOException, InterruptedException {
@@ -17,7 +17,7 @@ class ProtoCheckTest {
     String output = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     int exitCode = check.waitFor();
 
-    assumeTrue(exitCode != NOT_INSTALLED, output);
+    assumeTrue(exitCode != CANNOT_CHECK, output);
     assertThat(exitCode).as(output).isZero();
   }
 }
