@@ -45,7 +45,7 @@
     <usher.lint.phase>prepare-package</usher.lint.phase>
 
     <usher.jvm.opens>--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</usher.jvm.opens>
-    <usher.test.jvm>-Xmx2g @src/build/jvm.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
+    <usher.test.jvm>-Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -670,7 +670,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx1g @src/build/jvm.options ${usher.jvm.opens}</argLine>
+          <argLine>-Xmx1g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options ${usher.jvm.opens}</argLine>
           <includes>
             <include>**/*IT.java</include>
             <include>${usher.computing}</include>
@@ -748,6 +748,9 @@
                     <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <!-- These would overwrite each other. META-INF/THIRD-PARTY.txt has them all. -->
+                    <exclude>LICENSE</exclude>
+                    <exclude>NOTICE</exclude>
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>
@@ -902,11 +905,12 @@
       <resource>
         <directory>src/main/resources</directory>
       </resource>
-      <!-- the defaults that an operator reads are the defaults that the node has -->
+      <!-- the defaults that an operator reads are the defaults that the node has; the venues are the demo's -->
       <resource>
         <directory>conf</directory>
         <includes>
           <include>usher.conf</include>
+          <include>venues/*.json</include>
         </includes>
       </resource>
     </resources>

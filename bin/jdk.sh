@@ -47,7 +47,7 @@ find_jdk() {
 
 # True if the jar (or TESTS_JAR, if set) is missing or older than its sources.
 jar_is_stale() {
-  is_stale "$JAR" "$HOME_DIR/src/main" && return 0
+  is_stale "$JAR" "$HOME_DIR/src/main" "$HOME_DIR/conf/venues" && return 0
   [ -n "${TESTS_JAR:-}" ] && is_stale "$TESTS_JAR" "$HOME_DIR/src/main" "$HOME_DIR/src/test/java"
 }
 

@@ -2,6 +2,7 @@ package dev.usher;
 
 import dev.usher.cli.UsherCli;
 import dev.usher.cli.command.CliContext;
+import dev.usher.cli.local.Installation;
 import dev.usher.node.Node;
 import dev.usher.node.SandboxProcess;
 import dev.usher.tools.bench.AotTrainingRun;
@@ -15,24 +16,13 @@ import dev.usher.tools.raftbench.RaftBenchNode;
 import dev.usher.tools.simulate.SimulateCommand;
 import dev.usher.tools.statebench.StateBenchCommand;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 
 /** Main class of {@code usher.jar}: starts a server process or the command line. */
 public final class Main {
-  /** Commands of {@code dev.usher.tools}, which {@code dev.usher.cli} does not depend on. */
-  static final List<Function<CliContext, Object>> TOOLS =
-      List.of(
-          DemoCommand::new,
-          LoadCommand::new,
-          BenchCommand::new,
-          FailoverBenchCommand::new,
-          RaftBenchCommand::new,
-          StateBenchCommand::new,
-          SimulateCommand::new,
-          ChatEvalCommand::new);
-
   private static final int EXIT_USAGE = 2;
 
   private Main() {}
@@ -44,14 +34,33 @@ public final class Main {
       case "sandbox" -> {
         // `sandbox --config FILE` is the server, `sandbox fault` a command.
         if (rest.length == 0 || !rest[0].equals("--config")) {
-          System.exit(UsherCli.run(args, TOOLS));
+          System.exit(UsherCli.run(args, tools(Installation.current())));
         }
         SandboxProcess.run(configFile("sandbox", rest));
       }
       case "bench-node" -> RaftBenchNode.run(configFile("bench-node", rest));
       case "train" -> AotTrainingRun.run();
-      default -> System.exit(UsherCli.run(args, TOOLS));
+      default -> System.exit(UsherCli.run(args, tools(Installation.current())));
     }
+  }
+
+  /** Commands of {@code dev.usher.tools}, which {@code dev.usher.cli} does not depend on. */
+  static List<Function<CliContext, Object>> tools(Installation installation) {
+    var tools =
+        new ArrayList<Function<CliContext, Object>>(
+            List.of(
+                DemoCommand::new,
+                LoadCommand::new,
+                BenchCommand::new,
+                FailoverBenchCommand::new,
+                RaftBenchCommand::new,
+                StateBenchCommand::new));
+    // The simulator is test code, which the package does not contain.
+    if (!installation.isPackage()) {
+      tools.add(SimulateCommand::new);
+    }
+    tools.add(ChatEvalCommand::new);
+    return tools;
   }
 
   private static Path configFile(String process, String[] args) {
@@ -60,7 +69,7 @@ public final class Main {
     }
     System.err.printf(
         "Usage: java -jar usher.jar %s --config FILE%n"
-            + "To start a local cluster, run bin/start-node.sh instead.%n",
+            + "To start a local cluster, run `usher nodes start` instead.%n",
         process);
     System.exit(EXIT_USAGE);
     throw new IllegalStateException("exit returned");

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.Installation;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,12 +18,21 @@ class MainTest {
   @TempDir Path home;
 
   private TestCli.Result run(String commandLine) {
-    return new TestCli(home).withTools(Main.TOOLS).run("", commandLine.split(" "));
+    return new TestCli(home)
+        .withTools(Main.tools(new Installation(home)))
+        .run("", commandLine.split(" "));
   }
 
   @Test
   void listsToolsInTheHelp() {
     assertThat(run("--help").out()).containsSubsequence("Operations:", "benchmarks:", "demo ");
+  }
+
+  @Test
+  void thePackageDoesNotOfferTheSimulator() throws IOException {
+    Files.createDirectory(home.resolve("runtime"));
+
+    assertThat(run("--help").out()).contains("  demo ").doesNotContain("  simulate ");
   }
 
   @Test

@@ -292,7 +292,7 @@ public final class Node {
       return switch (replication.membershipStatus()) {
         case WAITING ->
             Optional.of(
-                "not added to a cluster yet: bin/usher cluster add "
+                "not added to a cluster yet: usher cluster add "
                     + replication.self()
                     + " "
                     + replication.peerAddress());
@@ -301,16 +301,16 @@ public final class Node {
             Optional.of(
                 "its data directory is not the one that joined the cluster as "
                     + replication.self()
-                    + ". To replace it: bin/usher cluster remove "
+                    + ". To replace it: usher cluster remove "
                     + replication.self()
                     + ", stop it, set usher.cluster.join = true, start it with an empty data"
-                    + " directory, then bin/usher cluster add "
+                    + " directory, then usher cluster add "
                     + replication.self()
                     + " "
                     + replication.peerAddress());
         case MEMBER ->
             replication.drainStatus().isOn()
-                ? Optional.of("drained: bin/usher cluster undrain " + replication.self())
+                ? Optional.of("drained: usher cluster undrain " + replication.self())
                 : notReadyReasonAsMember();
       };
     }

@@ -212,7 +212,7 @@ public record NodeSettings(
               + key
               + ": cannot read "
               + name
-              + "; bin/start-node.sh creates it for a local cluster");
+              + "; `usher nodes start` creates it for a local cluster");
     }
     return file;
   }

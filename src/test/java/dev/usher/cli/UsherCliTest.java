@@ -195,7 +195,7 @@ class UsherCliTest {
     }
     var ran = run("events", "--timeout", "1", "--nodes", "127.0.0.1:" + port);
     assertThat(ran.code()).isEqualTo(ExitCode.UNAVAILABLE);
-    assertThat(ran.err()).contains("bin/start-node.sh");
+    assertThat(ran.err()).contains("usher nodes start");
   }
 
   @Test

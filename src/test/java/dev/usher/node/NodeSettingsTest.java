@@ -129,7 +129,7 @@ class NodeSettingsTest {
     String everywhere = minimal() + "usher.listen { client = 0.0.0.0, peer = 0.0.0.0 }\n";
 
     assertThatThrownBy(() -> load(everywhere))
-        .hasMessageContaining("bin/usher cert")
+        .hasMessageContaining("usher cert")
         .hasMessageContaining("usher.tls.allow-plaintext");
     assertThat(load(everywhere + "usher.tls.allow-plaintext = on").ports().client())
         .isEqualTo(PortSettings.PortTls.OFF);

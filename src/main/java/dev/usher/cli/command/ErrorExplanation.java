@@ -129,7 +129,7 @@ public record ErrorExplanation(
     }
     return switch (e.code()) {
       case UNAVAILABLE, DEADLINE_EXCEEDED ->
-          "Start a local cluster with bin/start-node.sh, or specify a running one with --nodes,"
+          "Start a local cluster with `usher nodes start`, or specify a running one with --nodes,"
               + " and with --ca if it uses TLS";
       case UNAUTHENTICATED -> "Log in: usher login";
       case UNIMPLEMENTED -> "Use the same version of usher as the nodes";

@@ -59,8 +59,8 @@ final class StartupCheck {
     } catch (IOException e) {
       throw new LocalCluster.LocalClusterException(
           ("cannot open port %d (%s of %s) on %s: %s. If a local cluster uses it, run"
-               + " bin/start-node.sh --stop. To find the process: ss -ltnp sport = :%d. Or change"
-               + " %s in %s")
+                  + " `usher nodes stop`. To find the process: ss -ltnp sport = :%d. Or change"
+                  + " %s in %s")
               .formatted(
                   port.number(),
                   port.setting(),

@@ -7,7 +7,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
-import dev.usher.cli.local.ProcessLauncher;
+import dev.usher.cli.local.Installation;
 import dev.usher.cli.term.Table;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,8 +93,8 @@ public final class AuditCommands {
           : ExitCode.REFUSED;
     }
 
-    private static List<Path> localDirectories() throws IOException {
-      Path data = ProcessLauncher.home().resolve("data");
+    private List<Path> localDirectories() throws IOException {
+      Path data = Installation.current().localClusterDirectory(cli.environment()).resolve("data");
       if (!Files.isDirectory(data)) {
         return List.of();
       }

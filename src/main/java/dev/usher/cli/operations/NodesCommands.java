@@ -8,6 +8,7 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ClusterLayout;
+import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.local.ProcessSpec;
@@ -44,7 +45,9 @@ public final class NodesCommands {
     @Option(
         names = "--dir",
         paramLabel = "DIR",
-        description = "Base directory for relative paths in those files (default: Usher's own).",
+        description =
+            "Base directory for relative paths in those files (default: the checkout; with the"
+                + " package, ~/.local/state/usher).",
         order = 2)
     Optional<Path> dir = Optional.empty();
 
@@ -55,9 +58,12 @@ public final class NodesCommands {
     }
 
     LocalCluster cluster() {
-      Path home = ProcessLauncher.home();
-      Path workDir = dir.map(Path::toAbsolutePath).map(Path::normalize).orElse(home);
-      Path confDir = conf.map(Path::toAbsolutePath).orElse(home.resolve("conf"));
+      var installation = Installation.current();
+      Path workDir =
+          dir.map(Path::toAbsolutePath)
+              .map(Path::normalize)
+              .orElse(installation.localClusterDirectory(cli.environment()));
+      Path confDir = conf.map(Path::toAbsolutePath).orElse(installation.home().resolve("conf"));
       return new LocalCluster(
           ClusterLayout.read(confDir, workDir),
           ProcessLauncher.ofRunningJar(),
@@ -72,9 +78,7 @@ public final class NodesCommands {
         "",
         "Starts the nodes and the payment sandbox and waits until they are ready. Processes that"
             + " are already running are left alone. If one fails to start, all processes started"
-            + " by this command are stopped. Each process writes its log to its data directory.",
-        "",
-        "bin/start-node.sh does the same."
+            + " by this command are stopped. Each process writes its log to its data directory."
       })
   static final class Start extends LocalNodesCommand {
     @Parameters(
@@ -136,8 +140,12 @@ public final class NodesCommands {
               .formatted(
                   spec.name(),
                   spec.joins()
-                      ? "If it is new, add it to the cluster: bin/usher cluster add %s %s:%d"
-                          .formatted(spec.name(), spec.host(), spec.peerPort())
+                      ? "If it is new, add it to the cluster: %s cluster add %s %s:%d"
+                          .formatted(
+                              Installation.current().command(),
+                              spec.name(),
+                              spec.host(),
+                              spec.peerPort())
                       : "The cluster is available once a majority of its nodes runs"));
     }
 
@@ -152,9 +160,12 @@ public final class NodesCommands {
             process.runDir());
       }
       List<NodeAddress> addresses = layout.clientAddresses();
+      var installation = Installation.current();
+      var usher = "  " + installation.command();
+      // Without USHER_NODES, the package's command calls the nodes in /etc/default/usher.
       return table.render()
           + "\nNext steps:\n"
-          + (addresses.equals(NodeAddress.DEFAULTS)
+          + (addresses.equals(NodeAddress.DEFAULTS) && !installation.isPackage()
               ? ""
               : "  export USHER_NODES=" + NodeAddress.join(addresses) + "\n")
           + layout
@@ -163,14 +174,20 @@ public final class NodesCommands {
               .clientAuthority()
               .map(file -> "  export USHER_CA=" + file + "\n")
               .orElse("")
-          + "  bin/usher login --email "
+          + usher
+          + " login --email "
           + layout.operatorEmail()
           + " --password-file "
           + layout.operatorPasswordFile()
           + "\n"
-          + "  bin/usher cluster status\n"
-          + "  bin/usher venue import conf/venues/playhouse.json\n"
-          + "  bin/start-node.sh --stop\n";
+          + usher
+          + " cluster status\n"
+          + usher
+          + " venue import "
+          + installation.home().resolve("conf/venues/playhouse.json")
+          + "\n"
+          + usher
+          + " nodes stop\n";
     }
 
     private static String json(LocalCluster cluster) {

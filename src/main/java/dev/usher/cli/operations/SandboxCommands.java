@@ -5,6 +5,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.SandboxClient;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -181,12 +182,18 @@ public final class SandboxCommands {
         names = "--key-file",
         paramLabel = "FILE",
         description = "File with the sandbox's secret key (default: ${DEFAULT-VALUE}).")
-    Path keyFile = Path.of("data/secrets/payment-key");
+    Path keyFile;
 
     private final CliContext cli;
 
     SandboxCommand(CliContext cli) {
       this.cli = cli;
+      var installation = Installation.current();
+      var base =
+          installation.isPackage()
+              ? installation.localClusterDirectory(cli.environment())
+              : Path.of("");
+      keyFile = base.resolve("data/secrets/payment-key");
     }
 
     abstract HttpResponse<String> send(SandboxClient sandbox)
@@ -212,7 +219,7 @@ public final class SandboxCommands {
             ExitCode.UNAVAILABLE,
             "cannot reach the payment sandbox at "
                 + url
-                + "; start it with bin/start-node.sh, or set its address with --url");
+                + "; start it with `usher nodes start`, or set its address with --url");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new CliException(ExitCode.FAILED, "interrupted");

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Examples:",
-      "  usher chat-eval --data ../shared/chat --out target/chat-eval",
+      "  usher chat-eval --data utterances --out report",
       "  usher chat-eval --predict questions.tsv answers.tsv",
     })
 public final class ChatEvalCommand implements Callable<Integer> {

@@ -7,7 +7,6 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
-import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Terminal.Style;
@@ -16,9 +15,9 @@ import dev.usher.tools.scenario.LocalClusterOptions;
 import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.upgrade.OldJsonKeys;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -132,11 +131,10 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   private static byte[] seatingPlan(String name) {
-    Path file = ProcessLauncher.home().resolve("conf").resolve("venues").resolve(name);
-    try {
-      return Files.readAllBytes(file);
+    try (var plan = DemoCommand.class.getResourceAsStream("/venues/" + name)) {
+      return Objects.requireNonNull(plan, name).readAllBytes();
     } catch (IOException e) {
-      throw new CliException(ExitCode.FAILED, "cannot read the demo's seating plan " + file);
+      throw new UncheckedIOException(e);
     }
   }
 

@@ -5,6 +5,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.ProgressDisplay;
@@ -127,12 +128,16 @@ public final class LocalClusterOptions {
       }
       ClusterLayout layout = cluster.layout();
       if (keep) {
+        var usher = "  " + Installation.current().command();
         progress.println(
             ("The cluster is still running. To use it:%n"
                     + "  export USHER_NODES=%s%n"
-                    + "  bin/usher login --email %s --password-file %s%n"
-                    + "  bin/usher cluster status%n"
-                    + "  bin/usher nodes stop --conf %s --dir %s")
+                    + usher
+                    + " login --email %s --password-file %s%n"
+                    + usher
+                    + " cluster status%n"
+                    + usher
+                    + " nodes stop --conf %s --dir %s")
                 .formatted(
                     NodeAddress.join(layout.clientAddresses()),
                     layout.operatorEmail(),

@@ -49,7 +49,7 @@ class LocalClusterTest {
           .isInstanceOf(LocalCluster.LocalClusterException.class)
           .hasMessageContaining("port " + port)
           .hasMessageContaining("client-port of node-3")
-          .hasMessageContaining("--stop");
+          .hasMessageContaining("usher nodes stop");
     }
     assertThat(layout.sandbox().log()).doesNotExist();
     assertThat(layout.sandbox().pidFile()).doesNotExist();

@@ -21,7 +21,7 @@ class ProcessLauncherTest {
 
   @Test
   void usesTheAotCacheBesideTheJar() throws IOException {
-    assumeTrue(Runtime.version().feature() >= 25, "one-step AOT caches need JDK 25");
+    assumeTrue(Runtime.version().feature() >= 25, "AOT caches need JDK 25");
     Path cache = Files.createFile(dir.resolve("usher.aot"));
     assertThat(command()).containsSubsequence("-XX:AOTCache=" + cache, "-jar", "node", "--config");
   }
