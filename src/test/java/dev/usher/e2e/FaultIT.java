@@ -47,7 +47,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@EnabledIfSystemProperty(named = "usher.faults", matches = "true")
+@EnabledIfSystemProperty(
+    named = "usher.faults",
+    matches = "true",
+    disabledReason = "run bin/check-faults")
 class FaultIT {
   private static final int BUYERS = 30;
 

@@ -17,6 +17,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Media;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import dev.usher.Tool;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.ByteArrayInputStream;
@@ -37,7 +38,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Buyers use the pages in a real browser. Skipped on machines without Chromium or Node.js. */
@@ -155,7 +155,7 @@ class PageIT {
    * empty.
    */
   @Test
-  @EnabledIfSystemProperty(named = "usher.test.output", matches = "true")
+  @Tool("usher.test.output")
   void theFirstViewOfTheHallIsMeasured(EndToEndFixture fixture) throws Exception {
     var theatre = DemoPageIT.saleOfTheatre(fixture, "measured").event().getName();
     var processor = new JsonObject();

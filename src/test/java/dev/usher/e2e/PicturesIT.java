@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import dev.usher.Tool;
 import dev.usher.tools.demo.WebDemo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,11 +14,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Makes the pictures of the README. Run it with {@code bin/screenshots}. */
-@EnabledIfSystemProperty(named = "usher.pictures", matches = ".+")
+@Tool("usher.pictures")
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 class PicturesIT {
   private static final Path DIRECTORY = Path.of(System.getProperty("usher.pictures", "."));

@@ -1,23 +1,26 @@
 package dev.usher.seats.pretix;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.seats.pretix.PretixImport.Imported;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.state.SeatCommandChecks;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Imports real files: the demo theatre, and a concert hall from the project's shared directory. */
+/** Imports whole venues: the demo's, and a hall with the flaws of the pretix editor's exports. */
 class RealVenuesTest {
   @Test
   void thePlayhouseIsImportedWithoutARepair() throws IOException {
-    var playhouse = read(Path.of("conf", "venues", "playhouse.json"));
+    var playhouse = read(Files.readAllBytes(Path.of("conf", "venues", "playhouse.json")));
 
     assertThat(playhouse.name()).isEqualTo("Playhouse");
     assertThat(playhouse.repairs()).isEmpty();
@@ -29,16 +32,16 @@ class RealVenuesTest {
   }
 
   @Test
-  void allSeatsOfTheHallAreImportedEachWithAnIdOfItsOwn() throws IOException {
-    var hall = read(hall());
+  void allSeatsOfTheHallAreImportedEachWithAnIdOfItsOwn() {
+    var hall = hall();
 
-    assertThat(hall.plan().getSeatsCount()).isEqualTo(738);
-    assertThat(hall.plan().getCategoriesCount()).isEqualTo(5);
+    assertThat(hall.plan().getSeatsCount()).isEqualTo(720);
+    assertThat(hall.plan().getCategoriesCount()).isEqualTo(3);
     assertThat(
             hall.plan().getSeatsList().stream()
                 .map(seat -> seat.getSection() + "/" + seat.getRow())
                 .collect(Collectors.toSet()))
-        .hasSize(90);
+        .hasSize(72);
     assertThat(hall.plan().getSeatsList())
         .extracting(PlanSeat::getSeatId)
         .contains("ground-floor-a-1", "ground-floor-a-2nd-1", "first-floor-l-7");
@@ -46,29 +49,29 @@ class RealVenuesTest {
   }
 
   @Test
-  void theRepairsOfTheHallAreThreeSentences() throws IOException {
-    var hall = read(hall());
+  void theRepairsOfTheHallAreThreeSentences() {
+    var hall = hall();
 
     assertThat(hall.repairs()).hasSize(3);
-    assertThat(hall.repairs().getFirst()).startsWith("420 of 738 seats with a duplicate seat_guid");
+    assertThat(hall.repairs().getFirst()).startsWith("480 of 720 seats with a duplicate seat_guid");
     assertThat(hall.repairs().get(1))
-        .startsWith("54 rows of zone Ground floor with a duplicate name (A ×7");
+        .startsWith("24 rows of zone Ground floor with a duplicate name (A ×2");
     assertThat(hall.repairs().get(2))
-        .startsWith("6 rows of zone First Floor with a duplicate name");
+        .startsWith("24 rows of zone First Floor with a duplicate name");
   }
 
   @Test
-  void positionsInTheHallAreAbsoluteAndNoTwoSeatsOfAFloorAreInOnePlace() throws IOException {
-    var hall = read(hall());
+  void positionsInTheHallAreAbsoluteAndNoTwoSeatsOfAFloorAreInOnePlace() {
+    var hall = hall();
 
-    assertThat(hall.plan().getSeats(1).getX()).isEqualTo(1261.05673144212 + 25);
-    assertThat(hall.plan().getSeats(1).getY()).isEqualTo(478.85213751448657);
+    assertThat(hall.plan().getSeats(1).getX()).isEqualTo(100.375 + 25);
+    assertThat(hall.plan().getSeats(1).getY()).isEqualTo(50.125);
     assertThat(
             hall.plan().getSeatsList().stream()
                 .map(seat -> seat.getSection() + "@" + seat.getX() + "," + seat.getY())
                 .distinct()
                 .count())
-        .isEqualTo(738);
+        .isEqualTo(720);
   }
 
   private static void assertValid(Plan plan) {
@@ -79,15 +82,46 @@ class RealVenuesTest {
         .allMatch(id -> id.matches("[a-z0-9]+(-[a-z0-9]+)*"));
   }
 
-  private static Path hall() {
-    var shared = System.getProperty("usher.shared.dir", Path.of("..", "shared").toString());
-    var hall = Path.of(shared, "venues", "hall.json");
-    assumeTrue(Files.exists(hall), "no such file: " + hall);
-    return hall;
+  /**
+   * Two floors of three blocks. Copying a block in the editor repeats its row names and its {@code
+   * seat_guid}s. Positions are fractions, relative to the row, and some fields are in no schema.
+   */
+  private static Imported hall() {
+    var hall = new ObjectMapper().createObjectNode().put("name", "Hall");
+    var categories = hall.putArray("categories");
+    var zones = hall.putArray("zones");
+    for (int block = 0; block < 3; block++) {
+      categories.addObject().put("name", "Block " + block).put("color", "#4CAF50");
+    }
+    for (var floor : List.of("Ground floor", "First Floor")) {
+      var zone = at(zones.addObject(), 0, 0).put("name", floor).put("zone_id", floor);
+      zone.putArray("areas").addObject().putObject("text").put("text", "Stage");
+      var rows = zone.putArray("rows");
+      for (int block = 0; block < 3; block++) {
+        for (char name = 'A'; name <= 'L'; name++) {
+          var row = at(rows.addObject(), 100.375 + 300 * block, 50.125 + 30 * (name - 'A'));
+          row.put("row_number", String.valueOf(name)).put("row_number_position", "start");
+          var seats = row.putArray("seats");
+          for (int number = 1; number <= 10; number++) {
+            at(seats.addObject(), 25 * (number - 1), 0)
+                .put("seat_number", String.valueOf(number))
+                .put("seat_guid", floor + "-" + name + "-" + number)
+                .put("uuid", floor + block + name + number)
+                .put("category", "Block " + block);
+          }
+        }
+      }
+    }
+    return read(hall.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static Imported read(Path file) throws IOException {
-    var result = PretixImport.read(Files.readAllBytes(file));
+  private static ObjectNode at(ObjectNode node, double x, double y) {
+    node.putObject("position").put("x", x).put("y", y);
+    return node;
+  }
+
+  private static Imported read(byte[] file) {
+    var result = PretixImport.read(file);
     assertThat(result).isInstanceOf(Imported.class);
     return (Imported) result;
   }

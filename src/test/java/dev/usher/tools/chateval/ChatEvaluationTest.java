@@ -2,8 +2,8 @@ package dev.usher.tools.chateval;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.usher.Tool;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.model.IntentModel;
 import java.io.IOException;
@@ -17,16 +17,13 @@ class ChatEvaluationTest {
   private static final ChatEvaluation EVALUATION =
       new ChatEvaluation(LanguageReader.loadBundled("en"), IntentModel.loadBundled("en"));
 
-  /** Labeled utterances from public data sets. They are not part of the repository. */
-  private static final Path DATA = Path.of("..", "shared", "chat");
-
   @TempDir Path folder;
 
+  /** The property names a directory with the public data, which the repository may not contain. */
   @Test
+  @Tool("usher.chat.data")
   void theAccuracyOnPublicDataStaysAsGoodAsItWas() {
-    assumeTrue(Files.isDirectory(DATA), DATA + " not found: no data to measure");
-
-    var results = EVALUATION.measure(DATA, "dev");
+    var results = EVALUATION.measure(Path.of(System.getProperty("usher.chat.data")), "dev");
     var scores = IntentScores.of(results.inScope());
     var scope =
         IntentScores.OutOfScopeScores.atRejectionRate(
