@@ -130,3 +130,8 @@ cues:
   trade: [karte, karten, ticket, tickets, platz, plätze, buchen, buchung, kaufen, reservieren, bestellen, zahlen, bezahlen, viel, kostet, kosten, preis, preise, teuer, frei, noch, ausverkauft, sehen, stornieren, geld]
   pause: [moment, sekunde, augenblick, warte, überlegen, nachfragen]
   elsewhere: [hotel, hotels, restaurant, taxi, flug, flüge, pizza]
+  # ob eine Zahlung geklappt hat
+  outcome: [geklappt, funktioniert hat, zahlung funktioniert, es funktioniert, das funktioniert, durchgegangen, zahlung durch, zahlung erfolgreich, buchung erfolgreich, kauf erfolgreich, zahlung angekommen, zahlung eingegangen, zahlung erhalten, zahlung bestätigt, zahlung abgeschlossen, zahlungsstatus, status meiner zahlung, status der zahlung, mit meiner zahlung, schon abgebucht, etwas abgebucht, was abgebucht, geld abgebucht, betrag abgebucht, doppelt abgebucht, karte belastet, schon belastet, schon bezahlt, ich bezahlt, habe bezahlt, jetzt bezahlt, es bezahlt, gerade bezahlt, nochmal zahlen, nochmal bezahlen, noch einmal zahlen, noch einmal bezahlen, jetzt gebucht, es gebucht]
+  # vor dem Namen einer Veranstaltung
+  titles: [karte für, karten für, platz für, plätze für, ticket für, tickets für, was kostet]
+  codes: [qr, barcode, strichcode, ticketcode]

@@ -7,13 +7,12 @@ replies:
   help: >-
     Ich sage Ihnen, was läuft („Was läuft am Wochenende?“), sehe nach freien Plätzen („Gibt es noch Karten für …?“) und Preisen, buche Karten
     („Zwei Karten für …“), zeige Ihre Buchungen und storniere eine. Vor jeder Buchung lese ich sie Ihnen vor; mit „Stopp“ lassen wir fallen, was gerade läuft.
-  refund_policy: "Wenn Sie hier eine Buchung stornieren, werden ihre Plätze sofort frei, und alles, was Sie bezahlt haben, geht auf die Karte zurück, mit der Sie bezahlt haben. Sagen Sie dazu „Buchung stornieren“."
-  cancellation_policy: "Eine Buchung können Sie hier stornieren, solange die Veranstaltung nicht begonnen hat und keine ihrer Karten benutzt wurde. Es kostet nichts: Alles, was Sie bezahlt haben, geht auf die Karte zurück. Sagen Sie dazu „Buchung stornieren“."
-  change_booking: "Ändern kann ich eine Buchung nicht, aber stornieren und neu buchen: Sagen Sie „Buchung stornieren“ und danach, was Sie stattdessen möchten. Ihre Plätze bleiben dazwischen nicht reserviert; sehen Sie also vorher nach, ob es andere gibt."
-  transfer_or_sell: "Karten kann ich nicht an jemand anderen weitergeben. Wenn Sie sie nicht brauchen, sagen Sie „Buchung stornieren“: Sie bekommen alles zurück, und die Plätze kommen wieder in den Verkauf."
+  refund_policy: "Wenn Sie hier eine Buchung stornieren, werden ihre Plätze sofort frei, und was Sie bezahlt haben, geht auf die Karte zurück, mit der Sie bezahlt haben. Jede Veranstaltung hat dafür eine Frist. Sagen Sie dazu „Buchung stornieren“."
+  cancellation_policy: "Eine Buchung können Sie hier bis zur Frist ihrer Veranstaltung stornieren, wenn keine ihrer Karten benutzt wurde. Es kostet nichts: Was Sie bezahlt haben, geht auf die Karte zurück. Sagen Sie dazu „Buchung stornieren“."
+  change_booking: "Ändern kann ich eine Buchung nicht, aber bis zur Frist der Veranstaltung stornieren und neu buchen: Sagen Sie „Buchung stornieren“ und danach, was Sie stattdessen möchten. Ihre Plätze bleiben dazwischen nicht reserviert; sehen Sie also vorher nach, ob es andere gibt."
+  transfer_or_sell: "Karten kann ich nicht an jemand anderen weitergeben. Wenn Sie sie nicht brauchen, sagen Sie „Buchung stornieren“: Bis zur Frist der Veranstaltung bekommen Sie Ihr Geld zurück, und die Plätze kommen wieder in den Verkauf."
   pay: "Bezahlt wird beim Buchen, nie für sich allein: Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“, und ich nenne Ihnen die Summe, bevor etwas abgebucht wird."
-  payment_methods: "Mit Kredit- und Debitkarte. Hinterlegen Sie zuerst eine (`usher book --card …` oder das Feld `payment_method` der Nachricht); was abgebucht wird, lese ich Ihnen immer vorher vor."
-  payment_issue: "Das tut mir leid. Sehen Sie unter „Meine Buchungen“ nach: Was dort nicht steht, wurde nicht abgebucht, und ein nur vorgemerkter Betrag wird wieder freigegeben. Versuchen Sie es dann mit einer anderen Karte, oder fragen Sie die Theaterkasse."
+  payment_methods: "Mit Kredit- und Debitkarte. Wählen Sie eine, wenn Sie das Gespräch beginnen (`usher chat --card` oder das Feld `payment_method` der Nachricht); was abgebucht wird, lese ich Ihnen immer vorher vor. Für kostenlose Karten brauchen Sie keine."
   delivery: "Sie müssen auf nichts warten: Eine Buchung gilt, sobald ich sie bestätige, und Sie finden sie unter „Meine Buchungen“. Am Einlass zeigen Sie den Code jeder Karte (`usher tickets` oder im Browser)."
   privacy_policy: "Ich speichere, was eine Buchung braucht: Ihr Konto, Ihre Plätze, was bezahlt wurde. Kartennummern sehe ich nie, und dieses Gespräch wird nach einer Stunde ohne Nachricht gelöscht."
   human_agent: "Die Theaterkasse hilft Ihnen gern weiter. Verbinden kann ich Sie von hier aus nicht, und ihre Nummer habe ich nicht, aber was wir bisher getan haben, sieht man dort unter „Meine Buchungen“."
@@ -26,15 +25,16 @@ replies:
   fallback_box_office: "Ich verstehe es noch immer nicht und möchte lieber nicht raten. Die Theaterkasse hilft Ihnen gern; oder sagen Sie „Hilfe“, um zu sehen, was ich kann."
   not_conversation_owner: "Dieses Gespräch gehört einem anderen Benutzer. Bitte beginnen Sie ein neues."
   too_long: "Diese Nachricht ist zu lang. Bitte verwenden Sie höchstens 1000 Zeichen."
-  read_failed: "Ich kann Veranstaltungen und Buchungen im Moment nicht abrufen, es wurde also nichts geändert. Bitte senden Sie das in ein paar Sekunden noch einmal."
+  read_failed: "Ich kann Veranstaltungen und Buchungen im Moment nicht abrufen. Bitte senden Sie das in ein paar Sekunden noch einmal."
   busy: "Ich bearbeite noch Ihre vorige Nachricht. Bitte versuchen Sie es gleich noch einmal."
   language_changed: "Gern, ab jetzt auf Deutsch."
 
   no_events: "Im Moment ist nichts im Verkauf. Schauen Sie später wieder herein."
   no_events_match: "So etwas habe ich nicht im Verkauf gefunden. Sagen Sie „Was läuft?“, um alles zu sehen."
+  event_not_found: "Eine Veranstaltung „{name}“ habe ich nicht gefunden."
   events_found: "Das habe ich gefunden:\n{lines}"
-  event_line: "{event}: {date}, {venue}, ab {price}"
-  event_line_city: "{event}: {date}, {venue}, {city}, ab {price}"
+  event_line: "{event}: {date}, {venue}, {price}"
+  event_line_city: "{event}: {date}, {venue}, {city}, {price}"
   more_events: "… und {count} weitere. Mit einem Tag oder einer Stadt werden es weniger."
   which_event: "Was davon meinen Sie?\n{lines}"
   other_days: "{event} gibt es an diesem Tag oder Ort nicht, aber hier; was möchten Sie?\n{lines}"
@@ -62,15 +62,17 @@ replies:
   seats_free: "Ja, für {event} noch zu haben: {seats}. Möchten Sie buchen?"
   available_enough: "Ja: {free} für {event}, {tickets} sind also zu haben. Möchten Sie buchen?"
   not_enough: "Leider nicht ganz: {free} für {event}, das reicht nicht für {tickets}. Nennen Sie weniger Karten, oder sagen Sie „Was läuft?“."
-  category_free: "{category}: {free}, je {price}"
-  sold_out: "{event} ist leider ausverkauft. Plätze kommen zurück, wenn jemand storniert; es lohnt sich also, wieder zu fragen. „Was läuft?“ zeigt die anderen Veranstaltungen."
+  category_free: "{category}: {free}, {price}"
+  sold_out: "{event} ist im Moment leider ausverkauft. Plätze kommen zurück, wenn eine Reservierung endet oder jemand storniert; es lohnt sich also, wieder zu fragen. „Was läuft?“ zeigt die anderen Veranstaltungen."
   one_free: "1 freier Platz"
   many_free: "{count} freie Plätze"
   one_ticket: "1 Karte"
   many_tickets: "{count} Karten"
   prices: "Karten für {event} kosten:\n{lines}\nMöchten Sie buchen?"
   category_price: "{category}: {price}"
-  free_of_charge: "{amount}"
+  price_from: "ab {price}"
+  price_some_free: "manche Plätze kostenlos, andere ab {price}"
+  free_of_charge: "kostenlos"
 
   ask: "{question}"
   ask_availability: "Gibt es noch Karten für {event}?"
@@ -94,18 +96,28 @@ replies:
   accessible_unknown: "Ich weiß nicht, welche Plätze bei {event} für einen Rollstuhl geeignet sind, und habe deshalb keine ausgesucht. Die Theaterkasse weiß es und hilft gern."
   accessible_too_few: "{tickets} mit Platz für einen Rollstuhl kann ich bei {event} nicht anbieten. Die Theaterkasse hilft gern."
   confirm_booking: "{tickets} für {event}, {date}, {venue}: {seats}, {prices}. Zusammen {total}, bezahlt mit {payment}. Ich halte die Plätze bis {until} Uhr für Sie frei. Soll ich das buchen?"
-  confirm_free_booking: "{tickets} für {event}, {date}, {venue}: {seats}. Zu bezahlen ist nichts. Ich halte die Plätze bis {until} Uhr für Sie frei. Soll ich das buchen?"
-  confirm_booking_again: "Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Soll ich genau das buchen: {tickets} für {event}, {date}, {seats}, zusammen {total}? Bitte sagen Sie „Ja“ oder „Nein“."
+  confirm_free_booking: "{tickets} für {event}, {date}, {venue}: {seats}. Der Eintritt ist kostenlos. Zu bezahlen ist nichts. Ich halte die Plätze bis {until} Uhr für Sie frei. Soll ich das buchen?"
+  confirm_booking_again: "Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Soll ich genau das buchen: {tickets} für {event}, {date}, {seats}, {total}? Bitte sagen Sie „Ja“ oder „Nein“."
+  total: "zusammen {total}"
+  booking_paused: "Das eilt nicht. Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Wenn Sie sie möchten ({total}), sagen Sie „Ja“ oder „Buchen“."
+  button_pay: "Zahlungspflichtig buchen: {total}"
+  button_book_free: "Kostenlose Karten buchen"
+  button_cancel: "Stornieren und {total} erstatten"
+  button_cancel_free: "Buchung stornieren"
+  link_checkout: "Zur Kasse"
+  link_other_payment: "Anders bezahlen"
+  link_payment: "Zahlung ansehen"
   price_each: "je {price}"
   price_of_some: "{count} zu {price}"
+  price_of_some_free: "{count} kostenlos"
   card: "Ihrer {brand}, die auf {digits} endet"
   card_line: "{brand}, die auf {digits} endet"
   which_card: "{tickets} für {event}, {date}: {seats}, zusammen {total}. Ich halte die Plätze bis {until} Uhr für Sie frei. Mit welcher Karte möchten Sie bezahlen?\n{lines}"
   no_such_card: "Eine solche Karte haben Sie hier nicht hinterlegt."
-  no_payment_method: "{tickets} für {event}, {date}: {seats}, zusammen {total}. Ich halte die Plätze bis {until} Uhr für Sie frei. Zum Buchen brauche ich ein Zahlungsmittel: Hinterlegen Sie eine Karte (`usher book --card …` oder das Feld `payment_method` der Nachricht) und sagen Sie dann „Buche das“."
+  no_payment_method: "{tickets} für {event}, {date}: {seats}, zusammen {total}. Ich halte die Plätze bis {until} Uhr für Sie frei. Zum Buchen brauche ich ein Zahlungsmittel: Hinterlegen Sie eine Karte (das Feld `payment_method` der Nachricht) und sagen Sie dann „Buche das“, oder bezahlen Sie mit `usher book {event_id} --hold {hold} --card`."
   card_changed: "Sie haben seit dem Vorlesen eine andere Karte gewählt, deshalb habe ich noch nichts gebucht."
   hold_expired: "Ich konnte die Plätze nur eine Zeit lang freihalten, und die ist um; gebucht habe ich also nichts. Ich habe neu nachgesehen:"
-  hold_expired_meanwhile: "Übrigens ist die Zeit um, für die ich Ihre Plätze freihalten konnte. Sagen Sie „Buche das“, und ich sehe neu nach."
+  hold_expired_meanwhile: "Die Zeit ist um, für die ich Ihre Plätze freihalten konnte. Sagen Sie „Buche das“, und ich sehe neu nach."
   confirmation_outdated: "Dieses Ja galt einem früheren Angebot; ich habe also nichts getan. Sagen Sie, was Sie möchten, oder „Meine Buchungen“, um zu sehen, was gebucht ist."
   no_other_seats: "Andere Plätze dieser Art habe ich nicht für Sie."
   next_request: "Und nun das Nächste:"
@@ -117,11 +129,22 @@ replies:
   aborted: "Gut, das habe ich fallen lassen. Kann ich sonst noch etwas für Sie tun?"
   nothing_to_abort: "Es läuft gerade nichts, was sich abbrechen ließe. Wenn Sie eine Buchung stornieren möchten, sagen Sie „Buchung stornieren“."
   booked: "Erledigt: {event}, {date}, {seats}. Abgebucht: {total}. Ihre Buchung ist {booking}."
+  booked_free: "Erledigt: {event}, {date}, {seats}. Der Eintritt ist kostenlos. Ihre Buchung ist {booking}."
+  booked_meanwhile: "Diese Buchung ist zustande gekommen."
   booked_committed: "Die Plätze gehören Ihnen: {event}, {date}, {seats}. Die Zahlung von {total} wird gerade eingezogen. Ihre Buchung ist {booking}."
   booking_ended: "Diese Buchung ({booking}) gibt es nicht mehr. Bitte sehen Sie unter „Meine Buchungen“ nach."
-  payment_unknown: "Der Herausgeber Ihrer Karte hat noch nicht geantwortet, ich kenne das Ergebnis also nicht. Sehen Sie in einer Minute unter „Meine Buchungen“ nach. Noch einmal Ja zu sagen ist sicher und zahlt nie doppelt. Die Buchung wäre {booking}."
-  outcome_pending: "Ich weiß noch nicht, wie die letzte Buchung ausgegangen ist, deshalb möchte ich sie jetzt nicht ändern. Sagen Sie Ja, und ich frage noch einmal nach (gebucht wird dabei nie doppelt), oder sehen Sie unter „Meine Buchungen“ nach."
-  attempt_abandoned: "Gut, aber diese Buchung kann noch zustande kommen. Bitte sehen Sie in einer Minute unter „Meine Buchungen“ nach."
+  payment_unknown: "Die Zahlung von {total} für {event} hat noch kein Ergebnis und kann noch zustande kommen; bitte zahlen Sie also nicht noch einmal. Fragen Sie mich gleich, ob sie geklappt hat."
+  payment_authorizing: "Ihre Bank möchte, dass Sie die Zahlung von {total} für {event} bestätigen. Bitte tun Sie das hier:\n{address}\nDie Buchung geht dann von selbst weiter; bitte zahlen Sie also nicht noch einmal. Fragen Sie mich danach, ob es geklappt hat."
+  declined: "Die Zahlung wurde abgelehnt: {decline} Abgebucht wurde nichts, und gebucht ist nichts."
+  payment_stop_hint: "Um die Zahlung zu beenden, sagen Sie „Stopp“."
+  payment_cancel_hint: "Um die Zahlung zu beenden: `usher cancel {booking}`."
+  payment_stopped: "Ich habe das beendet und die Plätze zurückgegeben. Sie sind nicht gebucht, und abgebucht wird dafür nichts."
+  payment_ended: "Diese Zahlung hat ohne Buchung geendet, und abgebucht wird dafür nichts. Sagen Sie „Buche das“, um neu zu beginnen."
+  payment_status: "Ihre neueste Buchung ist von {created}:\n{line}\n{charged}Eine offene Zahlung sehe ich nicht. Wenn Ihre Bank etwas anderes zeigt, fragen Sie bitte die Theaterkasse, bevor Sie noch einmal zahlen."
+  payment_status_none: "Ich sehe keine Buchung und keine offene Zahlung von Ihnen. Eine, die gerade erst begonnen hat, sehe ich vielleicht noch nicht; fragen Sie mich also noch einmal, bevor Sie wieder zahlen. Ein Betrag, den Ihre Bank nur vorgemerkt hat, wird wieder freigegeben."
+  charged: "Abgebucht wurden dafür {total}."
+  outcome_pending: "Ich weiß noch nicht, wie die letzte Buchung ausgegangen ist; bitte buchen Sie also nicht noch einmal. Sagen Sie Ja, und ich frage noch einmal nach (gebucht wird dabei nie doppelt), oder sagen Sie „Stopp“."
+  attempt_abandoned: "Gut, aber was Sie bestätigt haben, kann noch zustande kommen. Bitte sehen Sie in einer Minute unter „Meine Buchungen“ nach, bevor Sie es wiederholen."
 
   no_bookings: "Sie haben noch keine Buchungen. Sagen Sie „Was läuft?“, um etwas zu finden."
   bookings: "Ihre Buchungen:\n{lines}"
@@ -133,24 +156,55 @@ replies:
   state_payment_failed: "die Zahlung ist fehlgeschlagen, nichts ist gebucht"
   state_refund_pending: "storniert, das Geld ist auf dem Weg zu Ihnen"
   state_refunded: "storniert, das Geld wurde zurückgegeben"
+  state_refund_failed: "storniert, aber die Erstattung ist fehlgeschlagen; bitte fragen Sie die Theaterkasse"
+  state_partly_refunded: "{state}, {amount} wurden zurückgegeben"
+  state_refund_under_way: "{state}, eine Erstattung ist unterwegs"
+  state_disputed: "die Zahlung wurde bei Ihrer Bank angefochten, die Karten gelten deshalb nicht"
+  state_void: "die Karten gelten nicht mehr"
+  state_authorizing: "noch nicht gebucht, Ihre Bank wartet auf Ihre Bestätigung"
+  state_payment_unknown: "noch nicht gebucht, die Zahlung hat noch kein Ergebnis"
   nothing_to_cancel: "Sie haben keine Buchung, die sich stornieren ließe."
   which_booking: "Welche davon soll ich stornieren?\n{lines}"
   confirm_cancellation: "{event}, {date}, {seats} stornieren? Die Plätze würden sofort frei, und {total} gehen auf Ihre Karte zurück."
-  confirm_free_cancellation: "{event}, {date}, {seats} stornieren? Die Plätze würden sofort frei; bezahlt wurde nichts, also geht auch nichts zurück."
-  confirm_cancellation_again: "Storniert ist noch nichts. Soll ich die ganze Buchung für {event}, {seats}, stornieren? Zurück gehen {total}. Bitte sagen Sie „Ja“ oder „Nein“."
+  confirm_free_cancellation: "{event}, {date}, {seats} stornieren? Die Plätze würden sofort frei; zu erstatten ist nichts."
+  confirm_cancellation_again: "Storniert ist noch nichts. Soll ich die ganze Buchung für {event}, {seats}, stornieren? {refund} Bitte sagen Sie „Ja“ oder „Nein“."
+  cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist. Wenn Sie sie stornieren möchten, sagen Sie „Ja“ oder „Stornieren“."
+  refund_would_be: "Zurück gehen {total}."
+  cancellation_deadline: "Für {event} endet die Frist am {date}."
+  cancellation_refused: "Diese Buchung konnte ich nicht stornieren ({reason}). Die Theaterkasse hilft Ihnen gern."
   booking_changed: "Diese Buchung hat sich seit dem Vorlesen geändert, deshalb habe ich nichts storniert."
   whole_booking_only: "Ich kann nur eine ganze Buchung stornieren; danach können Sie weniger Karten buchen."
-  cancelled: "Ihre Buchung für {event}, {seats}, ist storniert. {total} sind auf dem Weg zurück auf Ihre Karte."
-  cancelled_free: "Ihre Buchung für {event}, {seats}, ist storniert."
+  cancelled: "Ihre Buchung für {event}, {seats}, ist storniert. {refund}"
+  refund_under_way: "{total} sind auf dem Weg zurück auf Ihre Karte."
+  refund_made: "{total} wurden auf Ihre Karte zurückgegeben."
+  refund_failed: "Die Erstattung ist fehlgeschlagen; bitte fragen Sie die Theaterkasse."
+  refund_disputed: "Die Zahlung wurde bei Ihrer Bank angefochten, deshalb kann ich sie nicht erstatten. Bitte fragen Sie die Theaterkasse."
+  refund_unknown: "Was von Ihrer Karte abgebucht wurde, geht dorthin zurück; unter „Meine Buchungen“ sehen Sie, wie weit das ist."
   booking_kept: "Gut, Ihre Buchung bleibt, wie sie ist."
 
   unknown_event: "eine Veranstaltung, die nicht mehr gelistet ist"
   list_and: "{first} und {last}"
 
+# Diese ersetzen eine Antwort auf den Seiten für Käufer, die Schaltflächen und eine Kasse haben.
+in_page:
+  payment_methods: "Mit Kredit- und Debitkarte. Sie geben Ihre an der Kasse ein, oder ich nehme eine, die Sie gespeichert haben; die Summe sehen Sie immer vorher. Für kostenlose Karten brauchen Sie keine."
+  delivery: "Sie müssen auf nichts warten: Sobald eine Buchung bestätigt ist, stehen Ihre Karten mit ihren Codes oben auf dieser Seite unter „Meine Karten“. Zeigen Sie jeden Code am Einlass."
+  confirm_booking_again: "Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei: {tickets} für {event}, {date}, {seats}, {total}. Zum Buchen drücken Sie bitte die Schaltfläche."
+  booking_paused: "Das eilt nicht. Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Wenn Sie sie möchten ({total}), drücken Sie die Schaltfläche."
+  no_payment_method: "{tickets} für {event}, {date}: {seats}, zusammen {total}. Ich halte die Plätze bis {until} Uhr für Sie frei. Bezahlen können Sie an der Kasse."
+  booked: "Erledigt: {event}, {date}, {seats}. Abgebucht: {total}."
+  booked_free: "Erledigt: {event}, {date}, {seats}. Der Eintritt ist kostenlos."
+  booked_committed: "Die Plätze gehören Ihnen: {event}, {date}, {seats}. Die Zahlung von {total} wird gerade eingezogen."
+  booking_ended: "Diese Buchung gibt es nicht mehr. Bitte sehen Sie unter „Meine Buchungen“ nach."
+  payment_authorizing: "Ihre Bank möchte, dass Sie die Zahlung von {total} für {event} bestätigen. Bitte tun Sie das an der Kasse, und zahlen Sie nicht noch einmal."
+  payment_cancel_hint: "Beenden können Sie die Zahlung auf ihrer Seite."
+  confirm_cancellation_again: "Storniert ist noch nichts. Um die ganze Buchung für {event}, {seats}, zu stornieren, drücken Sie bitte die Schaltfläche. {refund}"
+  cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist, solange Sie nicht die Schaltfläche drücken."
+
 # Warum eine Buchung oder Stornierung fehlgeschlagen ist, und was dann zu tun ist.
 refusals:
   SEAT_UNAVAILABLE: "Jemand anderes hat gerade einen dieser Plätze genommen. Abgebucht wurde nichts."
-  HOLD_EXPIRED: "Die Zeit, für die die Plätze freigehalten wurden, ist um, und jemand anderes hat jetzt einen davon. Abgebucht wurde nichts."
+  HOLD_EXPIRED: "Die Zeit, für die die Plätze freigehalten wurden, ist um. Abgebucht wurde nichts."
   NOT_ENOUGH_ADJACENT_SEATS: "So viele Plätze nebeneinander gibt es nicht mehr. Abgebucht wurde nichts. Nennen Sie weniger Karten oder einen anderen Bereich."
   ORPHAN_SEAT: "Dabei bliebe ein einzelner Platz übrig, den niemand möchte. Abgebucht wurde nichts. Bitte wählen Sie Plätze ein Stück daneben."
   REQUEST_ID_REUSED: "So etwas ist schon in Arbeit, deshalb habe ich nichts getan. Bitte sehen Sie unter „Meine Buchungen“ nach, und sagen Sie es noch einmal, wenn es dort nicht steht."
@@ -159,6 +213,9 @@ refusals:
   SOLD_OUT: "Die Veranstaltung ist gerade ausverkauft. Abgebucht wurde nichts. „Was läuft?“ zeigt die anderen Veranstaltungen."
   PRICE_CHANGED: "Der Preis hat sich gerade geändert, deshalb habe ich nichts gebucht, und abgebucht wurde auch nichts. So sieht es jetzt aus:"
   PAYMENT_DECLINED: "Die Zahlung wurde abgelehnt: {decline} Abgebucht wurde nichts, und gebucht ist nichts. Wählen Sie eine andere Karte und sagen Sie „Buche das“."
+  PAYMENT_REJECTED: "Der Veranstalter kann diese Zahlung im Moment nicht annehmen; an Ihrer Karte liegt es nicht. Abgebucht wurde nichts. Bitte fragen Sie die Theaterkasse."
+  PAYMENT_CANCELLED: "Diese Zahlung wurde abgebrochen. Abgebucht wurde nichts, und gebucht ist nichts. Sagen Sie „Buche das“, um neu zu beginnen."
+  PAYMENT_TIMED_OUT: "Diese Zahlung wurde nicht rechtzeitig abgeschlossen. Abgebucht wurde nichts, und gebucht ist nichts. Sagen Sie „Buche das“, um neu zu beginnen."
   PAYMENT_THROTTLED: "In der letzten Stunde wurden zu viele Ihrer Karten abgelehnt. Abgebucht wurde nichts. Bitte versuchen Sie es später noch einmal oder fragen Sie an der Kasse."
   SALE_NOT_STARTED: "Der Verkauf für diese Veranstaltung hat noch nicht begonnen. Abgebucht wurde nichts. Bitte kommen Sie wieder, wenn er beginnt."
   SALE_ENDED: "Der Verkauf für diese Veranstaltung ist beendet. Abgebucht wurde nichts. Vielleicht hat die Abendkasse noch Plätze."
@@ -172,9 +229,9 @@ refusals:
   QUEUE_TURN_REQUIRED: "Für diese Veranstaltung gibt es eine Warteschlange, und Sie sind noch nicht an der Reihe. Abgebucht wurde nichts. Sagen Sie es noch einmal, wenn Sie an der Reihe sind."
   DRAINING: "Dieser Teil des Buchungssystems wird gerade neu gestartet. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
   RESOURCE_NOT_FOUND: "Das finde ich nicht mehr. Bitte sehen Sie unter „Meine Buchungen“ oder „Was läuft?“ nach."
-  NO_LEADER: "Das Buchungssystem ist gerade nicht verfügbar, und es wurde nichts entschieden. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
+  NO_LEADER: "Das Buchungssystem ist gerade nicht verfügbar. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
   OVERLOADED: "Das Buchungssystem ist gerade stark ausgelastet. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
-  DISK_FULL: "Das Buchungssystem kann im Moment keine neuen Buchungen speichern; es wurde also nichts entschieden. Sagen Sie in ein paar Minuten noch einmal Ja: Nichts geschieht je doppelt."
+  DISK_FULL: "Das Buchungssystem kann im Moment keine neuen Buchungen speichern. Sagen Sie in ein paar Minuten noch einmal Ja: Nichts geschieht je doppelt."
   NOT_READY: "Das Buchungssystem startet gerade. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
   PROVIDER_UNAVAILABLE: "Kartenzahlungen sind im Moment nicht möglich. Sagen Sie in einer Minute noch einmal Ja: Nichts wird je doppelt bezahlt."
   OUTCOME_UNKNOWN: "Ich weiß noch nicht, ob es geklappt hat. Sagen Sie noch einmal Ja, und ich finde es heraus: Nichts geschieht je doppelt."
@@ -186,6 +243,7 @@ declines:
   incorrect_cvc: "Die Prüfziffer stimmt nicht."
   incorrect_number: "Die Kartennummer stimmt nicht."
   processing_error: "Der Herausgeber der Karte hatte eine technische Störung; dieselbe Karte geht vielleicht etwas später."
+  authentication_required: "Die Zahlung wurde bei Ihrer Bank nicht bestätigt."
   OTHER: "Der Herausgeber der Karte hat Nein gesagt, ohne uns den Grund zu nennen."
 
 # Nachrichten, die der Benutzer als Nächstes senden kann.
@@ -207,9 +265,7 @@ suggestions:
   confirm_booking: ["Ja", "Nein"]
   confirm_free_booking: ["Ja", "Nein"]
   no_payment_method: ["Buche das", "Vergiss es"]
-  outcome_pending: ["Ja", "Meine Buchungen"]
   attempt_abandoned: ["Meine Buchungen"]
-  payment_unknown: ["Ja", "Meine Buchungen"]
   booked: ["Meine Buchungen"]
   booked_committed: ["Meine Buchungen"]
   bookings: ["Buchung stornieren"]
@@ -223,10 +279,17 @@ suggestions:
   cancellation_policy: ["Buchung stornieren"]
   change_booking: ["Meine Buchungen", "Buchung stornieren"]
   transfer_or_sell: ["Buchung stornieren"]
-  payment_issue: ["Meine Buchungen"]
   delivery: ["Meine Buchungen"]
   human_agent: ["Meine Buchungen"]
   smalltalk: ["Was läuft?", "Hilfe"]
   unsure: ["Was läuft?", "Vergiss es"]
   refund_policy: ["Buchung stornieren"]
   sold_out: ["Was läuft?"]
+  booking_paused: ["Ja", "Vergiss es"]
+  cancellation_paused: ["Ja", "Vergiss es"]
+  outcome_pending: ["Ja", "Meine Buchungen"]
+  payment_unknown: ["Hat die Zahlung geklappt?"]
+  payment_authorizing: ["Hat die Zahlung geklappt?"]
+  payment_status: ["Meine Buchungen"]
+  payment_ended: ["Buche das", "Vergiss es"]
+  booked_free: ["Meine Buchungen"]

@@ -130,3 +130,8 @@ cues:
   trade: [ticket, tickets, seat, seats, book, booking, buy, reserve, pay, cash, card, much, cost, costs, price, prices, expensive, left, available, sold, free, room, space, see, go, get, refund, cancel, send, money]
   pause: [let me, hang on, hold on, second, sec, moment, minute, to ask, to check, to think]
   elsewhere: [hotel, hotels, restaurant, restaurants, taxi, cab, flight, flights, pizza]
+  # whether a payment has worked
+  outcome: [payment worked, payment work, it worked, that worked, did it work, did that work, gone through, go through, went through, come through, came through, been charged, i charged, get charged, got charged, you charged, card charged, did you charge, been debited, have i paid, did i pay, i already paid, i have paid, i've paid, i just paid, is it paid, been paid, are they paid, payment successful, payment succeed, payment succeeded, payment ok, payment accepted, payment complete, payment confirmed, payment done, payment received, payment arrived, payment status, payment pending, payment still, status of my payment, status of the payment, happened to my payment, happened to the payment, get my payment, got my payment, receive my payment, received my payment, taken the money, taken my money, money taken, money been taken, pay again, paid twice, charged twice, booking successful, purchase successful, order successful, is it booked, are they booked]
+  # before the name of an event
+  titles: [ticket for, tickets for, seat for, seats for, tickets to, ticket to, to see, how much is]
+  codes: [qr, barcode, barcodes, ticket code, ticket codes]

@@ -7,13 +7,12 @@ replies:
   help: >-
     I can tell you what's on ("What's on this weekend?"), check seats ("Any seats left for …?") and prices, book tickets
     ("Two tickets for …"), show your bookings and cancel one. I always read a booking back before I make it; "stop" drops what we are doing.
-  refund_policy: "When you cancel a booking here, its seats are freed at once and everything you paid goes back to the card you paid with. To begin, say \"cancel my booking\"."
-  cancellation_policy: "You can cancel a booking here as long as its event has not begun and no ticket of it was used. It costs nothing: everything you paid goes back to the card. To begin, say \"cancel my booking\"."
-  change_booking: "I can't change a booking, but I can cancel it and book anew: say \"cancel my booking\", and then what you would like instead. Your seats are not kept in between, so look first whether there are others."
-  transfer_or_sell: "I can't pass tickets on to somebody else. If you can't use them, say \"cancel my booking\": you get everything back, and the seats go on sale again."
+  refund_policy: "When you cancel a booking here, its seats are freed at once and what you paid goes back to the card you paid with. Each event has a deadline for that. To begin, say \"cancel my booking\"."
+  cancellation_policy: "You can cancel a booking here until its event's deadline, if no ticket of it was used. It costs nothing: what you paid goes back to the card. To begin, say \"cancel my booking\"."
+  change_booking: "I can't change a booking, but until the event's deadline I can cancel it and book anew: say \"cancel my booking\", and then what you would like instead. Your seats are not kept in between, so look first whether there are others."
+  transfer_or_sell: "I can't pass tickets on to somebody else. If you can't use them, say \"cancel my booking\": until the event's deadline you get your money back, and the seats go on sale again."
   pay: "You pay when you book, never separately: say what you would like, for example \"two tickets for …\", and I read the total back before anything is charged."
-  payment_methods: "Credit and debit cards. Add one first (`usher book --card …`, or the `payment_method` field of the message); I always read back what will be charged."
-  payment_issue: "I'm sorry about that. Look at \"my bookings\": what is not there was not charged, and an amount that was only reserved is given back. Then try another card, or ask the people at the box office."
+  payment_methods: "Credit and debit cards. Choose one when you start the chat (`usher chat --card`, or the `payment_method` field of the message); I always read back what will be charged. Free tickets need no card."
   delivery: "There is nothing to wait for: a booking is valid as soon as I confirm it, and you find it under \"my bookings\". At the entrance, show each ticket's code (`usher tickets`, or in the browser)."
   privacy_policy: "I keep what a booking needs: your account, your seats, what was paid. I never see card numbers, and this conversation is deleted after an hour without a message."
   human_agent: "The people at the box office will gladly help you. I can't connect you from here and don't have their number, but what we did so far is under \"my bookings\" for them to see."
@@ -26,15 +25,16 @@ replies:
   fallback_box_office: "I still don't understand, and I'd rather not guess. The people at the box office will gladly help, or say \"help\" to see what I can do."
   not_conversation_owner: "This conversation belongs to another user. Please start a new one."
   too_long: "That message is too long. Please use at most 1000 characters."
-  read_failed: "I can't look up events and bookings at the moment, so nothing was changed. Please send that again in a few seconds."
+  read_failed: "I can't look up events and bookings at the moment. Please send that again in a few seconds."
   busy: "I'm still working on your previous message. Please try again in a moment."
   language_changed: "Gladly, in English from now on."
 
   no_events: "Nothing is on sale at the moment. Please look in again later."
   no_events_match: "I found nothing like that on sale. Say \"what's on\" to see everything."
+  event_not_found: "I found no event called \"{name}\"."
   events_found: "Here is what I found:\n{lines}"
-  event_line: "{event}: {date}, {venue}, from {price}"
-  event_line_city: "{event}: {date}, {venue}, {city}, from {price}"
+  event_line: "{event}: {date}, {venue}, {price}"
+  event_line_city: "{event}: {date}, {venue}, {city}, {price}"
   more_events: "… and {count} more. A day or a city narrows it down."
   which_event: "Which of these do you mean?\n{lines}"
   other_days: "{event} isn't on sale for that day or place. It is for these; which would you like?\n{lines}"
@@ -62,15 +62,17 @@ replies:
   seats_free: "Yes, {seats} can still be had for {event}. Would you like to book?"
   available_enough: "Yes: {free} for {event}, so {tickets} can be had. Would you like to book?"
   not_enough: "Not quite: there are {free} for {event}, which is not enough for {tickets}."
-  category_free: "{category}: {free}, {price} each"
-  sold_out: "{event} is sold out, I'm sorry. Seats come back when somebody cancels, so it is worth asking again; \"what's on\" shows the other events."
+  category_free: "{category}: {free}, {price}"
+  sold_out: "{event} is sold out at the moment, I'm sorry. Seats come back when a reservation ends or somebody cancels, so it is worth asking again; \"what's on\" shows the other events."
   one_free: "1 free seat"
   many_free: "{count} free seats"
   one_ticket: "1 ticket"
   many_tickets: "{count} tickets"
   prices: "Tickets for {event} cost:\n{lines}\nWould you like to book?"
   category_price: "{category}: {price}"
-  free_of_charge: "nothing"
+  price_from: "from {price}"
+  price_some_free: "some seats free, others from {price}"
+  free_of_charge: "free"
 
   ask: "{question}"
   ask_availability: "Are there any seats left for {event}?"
@@ -94,18 +96,28 @@ replies:
   accessible_unknown: "I can't tell which seats at {event} have room for a wheelchair, so I haven't chosen any. The people at the box office know, and will gladly help."
   accessible_too_few: "I can't offer {tickets} with room for a wheelchair at {event}. The people at the box office will gladly help."
   confirm_booking: "{tickets} for {event}, {date}, {venue}: {seats}, {prices}. The total is {total}, paid with your {payment}. I'm holding the seats for you until {until}. Shall I book this?"
-  confirm_free_booking: "{tickets} for {event}, {date}, {venue}: {seats}. There is nothing to pay. I'm holding the seats for you until {until}. Shall I book this?"
-  confirm_booking_again: "Nothing is booked yet, and I'm holding the seats until {until}. Shall I book exactly this: {tickets} for {event}, {date}, {seats}, total {total}? Please say \"yes\" or \"no\"."
+  confirm_free_booking: "{tickets} for {event}, {date}, {venue}: {seats}. Admission is free, so there is nothing to pay. I'm holding the seats for you until {until}. Shall I book this?"
+  confirm_booking_again: "Nothing is booked yet, and I'm holding the seats until {until}. Shall I book exactly this: {tickets} for {event}, {date}, {seats}, {total}? Please say \"yes\" or \"no\"."
+  total: "total {total}"
+  booking_paused: "No hurry. Nothing is booked yet, and I'm holding the seats until {until}. When you want them ({total}), say \"yes\" or \"book it\"."
+  button_pay: "Pay {total}"
+  button_book_free: "Get free tickets"
+  button_cancel: "Cancel and refund {total}"
+  button_cancel_free: "Cancel the booking"
+  link_checkout: "Go to the checkout"
+  link_other_payment: "Pay another way"
+  link_payment: "See the payment"
   price_each: "{price} each"
   price_of_some: "{count} at {price}"
+  price_of_some_free: "{count} free"
   card: "{brand} ending in {digits}"
   card_line: "{brand} ending in {digits}"
   which_card: "{tickets} for {event}, {date}: {seats}, {total} altogether. I'm holding the seats for you until {until}. Which card would you like to pay with?\n{lines}"
   no_such_card: "You have no such card here."
-  no_payment_method: "{tickets} for {event}, {date}: {seats}, {total} altogether. I'm holding the seats for you until {until}. To book I need a way to pay: add a card (`usher book --card …`, or the `payment_method` field of the message) and then say \"book it\"."
+  no_payment_method: "{tickets} for {event}, {date}: {seats}, {total} altogether. I'm holding the seats for you until {until}. To book I need a way to pay: add a card (the `payment_method` field of the message) and then say \"book it\", or pay with `usher book {event_id} --hold {hold} --card`."
   card_changed: "You have chosen another card since I read it back to you, so I haven't booked anything yet."
   hold_expired: "I could hold the seats for a while only, and that time is over, so I haven't booked anything. I looked again:"
-  hold_expired_meanwhile: "By the way, the time I could hold your seats for is over. Say \"book it\" and I'll look again."
+  hold_expired_meanwhile: "The time I could hold your seats for is over. Say \"book it\" and I'll look again."
   confirmation_outdated: "That yes was for an earlier offer, so I did nothing. Say what you would like, or \"my bookings\" to see what is booked."
   no_other_seats: "I have no other seats like that for you."
   next_request: "And now the next:"
@@ -117,11 +129,22 @@ replies:
   aborted: "All right, I've dropped that. Is there anything else?"
   nothing_to_abort: "There is nothing in progress to drop. If you want to cancel a booking you have, say \"cancel my booking\"."
   booked: "Done: {event}, {date}, {seats}. {total} was charged. Your booking is {booking}."
+  booked_free: "Done: {event}, {date}, {seats}. Admission is free. Your booking is {booking}."
+  booked_meanwhile: "That booking has gone through."
   booked_committed: "The seats are yours: {event}, {date}, {seats}. The payment of {total} is being taken. Your booking is {booking}."
   booking_ended: "That booking ({booking}) has come to an end already. Please look at \"my bookings\"."
-  payment_unknown: "Your card's issuer hasn't answered yet, so I don't know the outcome. Ask for \"my bookings\" in a minute. Saying yes again is safe and never pays twice. The booking would be {booking}."
-  outcome_pending: "I don't yet know how the last booking ended, so I'd rather not change it now. Say yes and I'll ask again (that never books twice), or look at \"my bookings\"."
-  attempt_abandoned: "All right, but that booking may still go through. Please look at \"my bookings\" in a minute."
+  payment_unknown: "The payment of {total} for {event} has no outcome yet and may still go through, so please don't pay again. Ask me in a moment whether it has worked."
+  payment_authorizing: "Your bank wants you to confirm the payment of {total} for {event}. Please do that here:\n{address}\nThe booking then goes on by itself, so please don't pay again. Ask me afterwards whether it has worked."
+  declined: "The payment was declined: {decline} Nothing was charged and nothing is booked."
+  payment_stop_hint: "To end the payment, say \"stop\"."
+  payment_cancel_hint: "To end the payment: `usher cancel {booking}`."
+  payment_stopped: "I have stopped that and given the seats back. They are not booked, and nothing is charged for them."
+  payment_ended: "That payment has ended without a booking, and nothing is charged for it. Say \"book it\" to begin again."
+  payment_status: "Your newest booking was made on {created}:\n{line}\n{charged}I see no unfinished payment. If your bank shows something else, please ask the people at the box office before you pay again."
+  payment_status_none: "I see no booking and no unfinished payment of yours. One that has just begun may not show yet, so ask me once more before you pay again. An amount that your bank has only reserved is given back."
+  charged: "{total} was charged for it."
+  outcome_pending: "I don't yet know how the last booking ended, so please don't book again. Say yes and I'll ask again (that never books twice), or say \"stop\"."
+  attempt_abandoned: "All right, but what you confirmed may still go through. Please look at \"my bookings\" in a minute, before you do it again."
 
   no_bookings: "You have no bookings yet. Say \"what's on\" to find something."
   bookings: "Your bookings:\n{lines}"
@@ -133,24 +156,55 @@ replies:
   state_payment_failed: "the payment failed, nothing is booked"
   state_refund_pending: "cancelled, the money is on its way back"
   state_refunded: "cancelled, the money was given back"
+  state_refund_failed: "cancelled, but the refund has failed; please ask the people at the box office"
+  state_partly_refunded: "{state}, {amount} was given back"
+  state_refund_under_way: "{state}, a refund is on its way"
+  state_disputed: "the payment is disputed at your bank, so the tickets are not valid"
+  state_void: "the tickets are no longer valid"
+  state_authorizing: "not booked yet, your bank waits for your confirmation"
+  state_payment_unknown: "not booked yet, the payment has no outcome so far"
   nothing_to_cancel: "You have no booking that could be cancelled."
   which_booking: "Which of these shall I cancel?\n{lines}"
   confirm_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once and {total} goes back to your card."
-  confirm_free_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once; nothing was paid, so nothing goes back."
-  confirm_cancellation_again: "Nothing is cancelled yet. Shall I cancel the whole booking for {event}, {seats}? The refund would be {total}. Please say \"yes\" or \"no\"."
+  confirm_free_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once; there is no money to give back."
+  confirm_cancellation_again: "Nothing is cancelled yet. Shall I cancel the whole booking for {event}, {seats}? {refund} Please say \"yes\" or \"no\"."
+  cancellation_paused: "No hurry. Your booking stays as it is. If you want to cancel it, say \"yes\" or \"cancel it\"."
+  refund_would_be: "The refund would be {total}."
+  cancellation_deadline: "For {event} the deadline is {date}."
+  cancellation_refused: "I could not cancel that booking ({reason}). The people at the box office will gladly help."
   booking_changed: "That booking has changed since I read it back to you, so I haven't cancelled anything."
   whole_booking_only: "I can cancel only a whole booking; you can then book fewer tickets."
-  cancelled: "Your booking for {event}, {seats}, is cancelled. {total} is on its way back to your card."
-  cancelled_free: "Your booking for {event}, {seats}, is cancelled."
+  cancelled: "Your booking for {event}, {seats}, is cancelled. {refund}"
+  refund_under_way: "{total} is on its way back to your card."
+  refund_made: "{total} was given back to your card."
+  refund_failed: "The refund has failed; please ask the people at the box office."
+  refund_disputed: "The payment is disputed at your bank, so I can't refund it. Please ask the people at the box office."
+  refund_unknown: "Any amount that was taken from your card goes back to it; \"my bookings\" shows how far that is."
   booking_kept: "Fine, your booking stays as it is."
 
   unknown_event: "an event that is no longer listed"
   list_and: "{first} and {last}"
 
+# These take the place of a reply in the buyers' pages, which have buttons and a checkout.
+in_page:
+  payment_methods: "Credit and debit cards. You enter yours at the checkout, or I use one that you have saved; you always see the sum first. Free tickets need no card."
+  delivery: "There is nothing to wait for: your tickets and their codes are under \"My tickets\" at the top of this page as soon as a booking is confirmed. Show each code at the entrance."
+  confirm_booking_again: "Nothing is booked yet, and I'm holding the seats until {until}: {tickets} for {event}, {date}, {seats}, {total}. To book them, please press the button."
+  booking_paused: "No hurry. Nothing is booked yet, and I'm holding the seats until {until}. When you want them ({total}), press the button."
+  no_payment_method: "{tickets} for {event}, {date}: {seats}, {total} altogether. I'm holding the seats for you until {until}. You can pay for them at the checkout."
+  booked: "Done: {event}, {date}, {seats}. {total} was charged."
+  booked_free: "Done: {event}, {date}, {seats}. Admission is free."
+  booked_committed: "The seats are yours: {event}, {date}, {seats}. The payment of {total} is being taken."
+  booking_ended: "That booking has come to an end already. Please look at \"my bookings\"."
+  payment_authorizing: "Your bank wants you to confirm the payment of {total} for {event}. Please do that at the checkout, and don't pay again."
+  payment_cancel_hint: "You can end the payment on its page."
+  confirm_cancellation_again: "Nothing is cancelled yet. To cancel the whole booking for {event}, {seats}, please press the button. {refund}"
+  cancellation_paused: "No hurry. Your booking stays as it is, unless you press the button."
+
 # Why a booking or cancellation failed, and what to do next.
 refusals:
   SEAT_UNAVAILABLE: "Somebody else has just taken one of these seats. Nothing was charged."
-  HOLD_EXPIRED: "The time the seats were held for is over, and somebody else has one of them now. Nothing was charged."
+  HOLD_EXPIRED: "The time the seats were held for is over. Nothing was charged."
   NOT_ENOUGH_ADJACENT_SEATS: "There are not that many seats side by side any more. Nothing was charged. Choose fewer tickets or another section."
   ORPHAN_SEAT: "That would leave a single seat that nobody wants. Nothing was charged. Please choose seats a little further along."
   REQUEST_ID_REUSED: "Something like that is under way already, so I did nothing. Please look at \"my bookings\", and say it again if it is not there."
@@ -159,6 +213,9 @@ refusals:
   SOLD_OUT: "The event has just sold out. Nothing was charged. \"What's on\" shows the other events."
   PRICE_CHANGED: "The price has just changed, so I haven't booked anything and nothing was charged. This is how it is now:"
   PAYMENT_DECLINED: "The payment was declined: {decline} Nothing was charged and nothing is booked. Choose another card and say \"book it\"."
+  PAYMENT_REJECTED: "The seller cannot take this payment at the moment; that is not the fault of your card. Nothing was charged. Please ask the people at the box office."
+  PAYMENT_CANCELLED: "That payment was cancelled. Nothing was charged and nothing is booked. Say \"book it\" to begin again."
+  PAYMENT_TIMED_OUT: "That payment was not completed in time. Nothing was charged and nothing is booked. Say \"book it\" to begin again."
   PAYMENT_THROTTLED: "Too many of your cards were declined in the last hour. Nothing was charged. Please try again later, or ask the people at the box office."
   SALE_NOT_STARTED: "The sale of this event hasn't started yet. Nothing was charged. Please come back when it does."
   SALE_ENDED: "The sale of this event has ended. Nothing was charged. The box office may still have seats at the door."
@@ -172,9 +229,9 @@ refusals:
   QUEUE_TURN_REQUIRED: "There is a queue for this event, and it is not your turn yet. Nothing was charged. Say it again when your turn has come."
   DRAINING: "This part of the booking system is being restarted. Say yes again in a few seconds: nothing is ever done twice."
   RESOURCE_NOT_FOUND: "I can't find that any more. Please look at \"my bookings\" or \"what's on\"."
-  NO_LEADER: "The booking system is not available for a moment, and nothing was decided. Say yes again in a few seconds: nothing is ever done twice."
+  NO_LEADER: "The booking system is not available for a moment. Say yes again in a few seconds: nothing is ever done twice."
   OVERLOADED: "The booking system is very busy. Say yes again in a few seconds: nothing is ever done twice."
-  DISK_FULL: "The booking system can't store new bookings at the moment, so nothing was decided. Say yes again in a few minutes: nothing is ever done twice."
+  DISK_FULL: "The booking system can't store new bookings at the moment. Say yes again in a few minutes: nothing is ever done twice."
   NOT_READY: "The booking system is starting. Say yes again in a few seconds: nothing is ever done twice."
   PROVIDER_UNAVAILABLE: "Card payments are not available at the moment. Say yes again in a minute: nothing is ever paid twice."
   OUTCOME_UNKNOWN: "I don't know yet whether it worked. Say yes again and I'll find out: nothing is ever done twice."
@@ -186,6 +243,7 @@ declines:
   incorrect_cvc: "the security code is not right."
   incorrect_number: "the card number is not right."
   processing_error: "the card's issuer had a technical fault; the same card may work in a while."
+  authentication_required: "the payment was not confirmed at your bank."
   OTHER: "the card's issuer said no, without telling us why."
 
 # Messages that the user may send next.
@@ -207,9 +265,7 @@ suggestions:
   confirm_booking: ["Yes", "No"]
   confirm_free_booking: ["Yes", "No"]
   no_payment_method: ["Book it", "Never mind"]
-  outcome_pending: ["Yes", "My bookings"]
   attempt_abandoned: ["My bookings"]
-  payment_unknown: ["Yes", "My bookings"]
   booked: ["My bookings"]
   booked_committed: ["My bookings"]
   bookings: ["Cancel my booking"]
@@ -223,11 +279,17 @@ suggestions:
   cancellation_policy: ["Cancel my booking"]
   change_booking: ["My bookings", "Cancel my booking"]
   transfer_or_sell: ["Cancel my booking"]
-  payment_issue: ["My bookings"]
   delivery: ["My bookings"]
   human_agent: ["My bookings"]
   smalltalk: ["What's on?", "Help"]
   unsure: ["What's on?", "Never mind"]
   refund_policy: ["Cancel my booking"]
   sold_out: ["What's on?"]
-
+  booking_paused: ["Yes", "Never mind"]
+  cancellation_paused: ["Yes", "Never mind"]
+  outcome_pending: ["Yes", "My bookings"]
+  payment_unknown: ["Has the payment worked?"]
+  payment_authorizing: ["Has the payment worked?"]
+  payment_status: ["My bookings"]
+  payment_ended: ["Book it", "Never mind"]
+  booked_free: ["My bookings"]

@@ -200,6 +200,8 @@ export const de = {
   bookAgain: 'Neu buchen',
 
   assistant: 'Assistent',
+  assistantNoOutcome:
+    'Ich habe keine Antwort bekommen und weiß noch nicht, ob das geklappt hat. Drücken Sie die Schaltfläche noch einmal: Nichts geschieht doppelt.',
   assistantHello:
     'Guten Tag! Fragen Sie mich nach dem Spielplan, oder sagen Sie, was Sie möchten: „zwei Karten für Samstag, bis 50 Euro“.',
   conversation: 'Gespräch',

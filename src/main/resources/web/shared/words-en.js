@@ -198,6 +198,8 @@ export const en = {
   bookAgain: 'Book again',
 
   assistant: 'Assistant',
+  assistantNoOutcome:
+    'I got no answer, so I don’t know yet whether that worked. Press the button again to find out: nothing is done twice.',
   assistantHello:
     'Hello! Ask me what’s on, or tell me what you would like: “two tickets for Saturday, up to 50 euros”.',
   conversation: 'Conversation',

@@ -5,6 +5,7 @@ import { Refusal } from '../shared/parts.js';
 import { call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { language, w } from '../shared/words.js';
+import { AssistantActions } from './assistant-actions.js';
 
 const MAX_MESSAGES = 100;
 
@@ -21,19 +22,31 @@ export function Assistant({ onClose }) {
   useEffect(() => input.current.focus(), []);
 
   const say = (message) => setMessages((all) => [...all, message].slice(-MAX_MESSAGES));
-  const send = async (text) => {
+  const send = async (text, consent) => {
     if (isBusy || !text.trim()) return;
-    say({ text, isMine: true });
+    const pressed = consent && last.actions.find((action) => action.confirmationToken);
+    say({ text: pressed?.label ?? text, isMine: true });
     setBusy(true);
     setError(null);
-    const request = { ...conversation.current, text, requestId: newRequestId(), languageCode: language.value };
+    const request = {
+      ...conversation.current,
+      ...consent,
+      text,
+      requestId: pressed?.requestId ?? newRequestId(),
+      languageCode: language.value,
+      inPage: true,
+      event: location.pathname.match(/^\/(events\/[\w-]+)/)?.[1],
+    };
     try {
       const answer = await withSession(() => call('chatbot.ChatbotService', 'SendMessage', request));
       conversation.current = { conversation: answer.conversation, confirmationToken: answer.confirmationToken };
       say({ text: answer.text, actions: answer.suggestedActions, booking: answer.booking });
       input.current.value = '';
     } catch (refusal) {
-      if (!(refusal instanceof SessionDeclined)) setError(refusal);
+      if (refusal instanceof SessionDeclined) return;
+      // The error is that of the call: the booking or cancellation may have been made.
+      if (consent) say({ text: w.assistantNoOutcome, actions: [{ ...pressed, requestId: request.requestId }] });
+      else setError(refusal);
     } finally {
       setBusy(false);
     }
@@ -59,12 +72,7 @@ export function Assistant({ onClose }) {
       ${
         !isBusy &&
         last.actions?.length > 0 &&
-        html`
-        <p class="suggestions">
-          ${last.actions.map(
-            ({ label, text }) => html`<button class="quiet" onClick=${() => send(text)}>${label}</button>`,
-          )}
-        </p>`
+        html`<${AssistantActions} actions=${last.actions} onSend=${send} onLeave=${onClose} />`
       }
       <form onSubmit=${submit}>
         <input ref=${input} aria-label=${w.yourMessage} placeholder=${w.messageExample}

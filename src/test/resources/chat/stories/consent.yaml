@@ -1,6 +1,6 @@
 a word of agreement is no yes:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
-  - { say: "ok wait", hear: ["Nothing is booked yet", "exactly this: 2 tickets for The Tempest", "A-3 and A-4", "£90.00"], suggests: ["Yes", "No"], bookings: [] }
+  - { say: "yeah right", hear: ["Nothing is booked yet", "exactly this: 2 tickets for The Tempest", "A-3 and A-4", "£90.00"], suggests: ["Yes", "No"], bookings: [] }
   - { say: "I'd say yes if my wife was here", never: ["Done"], bookings: [] }
   - { say: "yes", hear: ["Done"], bookings: ["tempest:A-3,A-4"] }
 
@@ -28,10 +28,25 @@ giving seats back takes a clear yes too:
   - { say: "yes but only one of them", never: ["is cancelled."], bookings: ["tempest:A-3,A-4"] }
   - { say: "yes, cancel it", hear: ["is cancelled"], bookings: [] }
 
+a request for time is answered without a question, and the thanks is no yes:
+  - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
+  - { say: "let me ask my wife first", hear: ["No hurry", "until 00:10"], never: ["?"], free: 14 }
+  - { say: "ok thanks", hear: ["Nothing is booked yet"], never: ["?"], bookings: [] }
+  - { say: "how long is the play?", hear: ["150 minutes", "until 00:10"], never: ["Shall I book"] }
+  - { say: "ok", bookings: [] }
+  - { say: "yes", hear: ["Done"], bookings: ["tempest:A-3,A-4"] }
+
+a change after a pause is read back as a question:
+  - { say: "two tickets for the Tempest" }
+  - { say: "please reserve them for me", hear: ["until 00:10", "£90.00"], bookings: [] }
+  - { say: "wait, make it three", hear: ["3 tickets", "Shall I book"] }
+  - { say: "ok", hear: ["Done"] }
+
 in German:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"] }
     - { say: "Das ist ja Wucher", never: ["Erledigt"], bookings: [] }
     - { say: "klingt gut, aber ich frag erst nach", hear: ["Gebucht ist noch nichts"], bookings: [] }
-    - { say: "ja, passt", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
+    - { say: "ok danke", never: ["Erledigt", "?"], bookings: [] }
+    - { say: "ja, buchen", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }

@@ -1,7 +1,7 @@
 # Each story: what is said, and what must be heard. See StoriesTest for the parts of a step.
 
 everything that is on:
-  - { say: "What's on?", hear: ["Hamlet: Friday 9 January 2026, 19:30, Royal Theatre, London, from £25.00", "An Evening of Jazz: Friday 16 January 2026, 20:00, Corn Hall, Leeds, from nothing", "The Tempest"], intent: find_events }
+  - { say: "What's on?", hear: ["Hamlet: Friday 9 January 2026, 19:30, Royal Theatre, London, from £25.00", "An Evening of Jazz: Friday 16 January 2026, 20:00, Corn Hall, Leeds, free", "The Tempest"], intent: find_events }
 
 what is on in a city:
   - { say: "What is on in Leeds?", hear: ["Jazz", "Tempest"], never: ["Hamlet"], slots: { city: Leeds } }

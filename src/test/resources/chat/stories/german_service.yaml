@@ -1,7 +1,7 @@
 was läuft:
   language: de
   steps:
-    - { say: "Was läuft?", intent: find_events, hear: ["Hamlet: Freitag, 9. Januar 2026, 19:30 Uhr, Royal Theatre, London, ab 25,00 £", "ab 0,00 £", "The Tempest"] }
+    - { say: "Was läuft?", intent: find_events, hear: ["Hamlet: Freitag, 9. Januar 2026, 19:30 Uhr, Royal Theatre, London, ab 25,00 £", "Leeds, kostenlos", "The Tempest"] }
     - { say: "Und in Leeds?", hear: ["Jazz", "Tempest"], never: ["Hamlet"], slots: { city: Leeds } }
 
 an einem Wochenende, dann an einem anderen Tag:
@@ -72,7 +72,7 @@ Regeln und Auskünfte:
     - { say: "Wie bekomme ich meine Karten?", intent: delivery, hear: ["auf nichts warten"] }
     - { say: "Was macht ihr mit meinen Daten?", intent: privacy_policy, hear: ["Kartennummern sehe ich nie"] }
     - { say: "Welche Zahlungsarten gibt es?", intent: payment_methods, hear: ["Kredit- und Debitkarte"] }
-    - { say: "Meine Zahlung wurde abgelehnt", intent: payment_issue, hear: ["Das tut mir leid"] }
+    - { say: "Meine Zahlung wurde abgelehnt", intent: payment_issue, hear: ["keine offene Zahlung"] }
     - { say: "Ich möchte bezahlen", intent: pay, hear: ["Bezahlt wird beim Buchen"] }
     - { say: "Ich möchte mit einem Menschen sprechen", intent: human_agent, hear: ["Theaterkasse"] }
 

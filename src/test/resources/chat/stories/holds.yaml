@@ -19,7 +19,7 @@ another errand lets them go:
   - { say: "one ticket for the jazz evening" }
   - { say: "yes", bookings: ["jazz:A-3"] }
   - { say: "two tickets for the Tempest", free: 14 }
-  - { say: "cancel my tickets for the jazz evening", hear: ["Cancel An Evening of Jazz", "nothing was paid"], free: 16 }
+  - { say: "cancel my tickets for the jazz evening", hear: ["Cancel An Evening of Jazz", "no money to give back"], free: 16 }
 
 a yes after the hold ended books nothing and reads back anew:
   - { say: "two tickets for the Tempest", hear: ["until 00:10"] }
@@ -28,8 +28,8 @@ a yes after the hold ended books nothing and reads back anew:
 
 a yes after the hold ended, and somebody else was there:
   - { say: "two tickets for the Tempest", hear: ["A-3 and A-4"] }
-  - { say: "thanks", after_minutes: 11, hear: ["Nothing is booked yet"] }
-  - { say: "yes", other_buys: [A-4], event: tempest, hear: ["time is over", "B-3 and B-4"], bookings: [] }
+  - { say: "thanks", after_minutes: 11, hear: ["is over"], never: ["holding"] }
+  - { say: "yes", other_buys: [A-4], event: tempest, hear: ["B-3 and B-4"], bookings: [] }
 
 a yes in the last moment:
   - { say: "two tickets for the Tempest", hear: ["until 00:10"] }

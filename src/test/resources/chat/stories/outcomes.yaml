@@ -60,16 +60,16 @@ a call that failed altogether is not taken for a no:
 
 nothing is changed while an outcome is open:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
-  - { say: "yes", told_instead: PAYMENT_UNKNOWN, hear: ["issuer hasn't answered"] }
-  - { say: "make it three", hear: ["how the last booking ended"], bookings: ["tempest:A-3,A-4"] }
+  - { say: "yes", undone: PAYMENT_UNKNOWN, hear: ["no outcome yet"] }
+  - { say: "make it three", hear: ["how the last booking ended"], bookings: [] }
   - { say: "what's on", hear: ["Hamlet"] }
   - { say: "yes", hear: ["Done"], bookings: ["tempest:A-3,A-4"] }
 
 an open outcome that is left:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
   - { say: "yes", told_instead: OUTCOME_UNKNOWN, hear: ["yes again"] }
-  - { say: "stop", hear: ["may still go through"] }
-  - { say: "yes", hear: ["nothing for me to confirm"], bookings: ["tempest:A-3,A-4"] }
+  - { say: "stop", hear: ["£90.00 was charged", "Cancel The Tempest"] }
+  - { say: "no", hear: ["stays as it is"], bookings: ["tempest:A-3,A-4"] }
 
 the same request again gets the same reply and books once:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }

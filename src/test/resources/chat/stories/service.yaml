@@ -35,7 +35,7 @@ ways to pay, in the middle of a booking:
   - { say: "yes", hear: ["Done"] }
 
 a payment that went wrong:
-  - { say: "My payment failed", hear: ["sorry about that"], intent: payment_issue }
+  - { say: "My payment failed", hear: ["no booking and no unfinished payment"], never: ["another card"], intent: payment_issue }
 
 paying without a booking:
   - { say: "I want to pay", hear: ["when you book"], intent: pay }

@@ -7,7 +7,7 @@ help:
   - { say: "What can you do?", hear: ["what's on"], intent: help }
 
 refunds:
-  - { say: "What is your refund policy?", hear: ["everything you paid goes back"], intent: refund_policy }
+  - { say: "What is your refund policy?", hear: ["what you paid goes back"], intent: refund_policy }
 
 out of scope:
   - { say: "What's the weather like?", hear: ["beyond me"], intent: out_of_scope }
@@ -28,7 +28,7 @@ say that again:
 
 not sure yet:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
-  - { say: "I'm not sure", hear: ["No hurry", "Back to where we were", "Shall I book"], intent: unsure, bookings: [] }
+  - { say: "I'm not sure", hear: ["No hurry", "holding the seats until"], never: ["Shall I book"], intent: unsure, bookings: [] }
 
 a yes to nothing:
   - { say: "yes", hear: ["nothing for me to confirm"], bookings: [] }

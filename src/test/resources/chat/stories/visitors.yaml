@@ -30,7 +30,7 @@ where the seats are, in German:
 
 whether a refund is possible, before anything is paid:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
-  - { say: "do I get my money back or not", hear: ["everything you paid goes back", "Shall I book"], bookings: [] }
+  - { say: "do I get my money back or not", hear: ["what you paid goes back", "Shall I book"], bookings: [] }
   - { say: "yes", hear: ["Done"] }
 
 what is not known is not answered with something else:

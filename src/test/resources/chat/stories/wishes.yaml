@@ -59,7 +59,7 @@ the party sits beside the wheelchair:
 only wishes about the seats change them:
   - { say: "2 seats for the Tempest, max 50 a ticket", hear: ["A-3 and A-4"] }
   - { say: "can you recommend a cheap restaurant nearby?", hear: ["beyond me", "A-3 and A-4"] }
-  - { say: "alright, let me ask my wife", hear: ["A-3 and A-4"], never: ["beyond me"] }
+  - { say: "alright, let me ask my wife", hear: ["holding the seats until"], never: ["beyond me"] }
   - { say: "got anything nearer the back?", hear: ["C-1"] }
 
 a need after a comma belongs to the order:

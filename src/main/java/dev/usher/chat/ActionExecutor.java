@@ -3,6 +3,7 @@ package dev.usher.chat;
 import static java.util.stream.Collectors.toMap;
 
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.ResourceIds;
 import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
@@ -11,6 +12,7 @@ import dev.usher.chat.dialogue.DialogueAction.HoldFailed;
 import dev.usher.chat.dialogue.DialogueAction.HoldResult;
 import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
+import dev.usher.chat.dialogue.Purchases;
 import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.directory.AccountDirectoryClient;
@@ -24,6 +26,7 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeatCommand;
@@ -33,12 +36,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the {@link DialogueAction}s of conversations: linearizable reads, holds, bookings. Safe
@@ -80,15 +86,17 @@ public final class ActionExecutor {
    * Executes an action.
    *
    * @return computes the next action; must run in the conversation's actor. Fails when a read
-   *     failed; then nothing was changed
+   *     failed
    */
   CompletionStage<Supplier<DialogueAction>> execute(
-      DialogueAction action, ChatClient.Turn turn, Duration timeout) {
+      DialogueAction action, ChatClient.Turn turn, long nowMs, Duration timeout) {
     return switch (action) {
       case DialogueAction.Respond respond -> CompletableFuture.completedFuture(() -> respond);
       case DialogueAction.ReadSeats read -> then(readSeats(read.eventId(), timeout), read.then());
       case DialogueAction.ReadBookings read ->
-          then(readBookings(turn.userId(), timeout), read.then());
+          then(readBookings(turn.userId(), nowMs, timeout), read.then());
+      case DialogueAction.ReadPurchases read ->
+          then(readPurchases(turn.userId(), read.conversation(), timeout), read.then());
       case DialogueAction.ReadCards read -> then(readCards(turn.userId(), timeout), read.then());
       case DialogueAction.Hold hold -> then(hold(turn.userId(), hold, timeout), hold.then());
       case DialogueAction.Release release ->
@@ -123,7 +131,7 @@ public final class ActionExecutor {
         book.paymentMethodId(),
         OptionalLong.of(book.totalMinor()),
         book.currency(),
-        false,
+        true,
         BookingRecord.State.STATE_CONFIRMED);
   }
 
@@ -174,14 +182,68 @@ public final class ActionExecutor {
             timeout);
   }
 
-  private CompletionStage<List<OwnBooking>> readBookings(String userId, Duration timeout) {
+  private CompletionStage<List<OwnBooking>> readBookings(
+      String userId, long nowMs, Duration timeout) {
     return readAllGroups(
             view ->
                 view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS)).stream()
-                    .map(booking -> new OwnBooking(booking, view.event(booking.getEventId())))
+                    .map(booking -> ownBooking(booking, view, nowMs))
                     .toList(),
             timeout)
         .thenApply(all -> all.stream().sorted(NEWEST_FIRST).limit(MAX_BOOKINGS).toList());
+  }
+
+  private static OwnBooking ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
+    var event = view.event(booking.getEventId());
+    return new OwnBooking(
+        booking, event, event.filter(found -> nowMs >= found.refundEndMs()).isPresent());
+  }
+
+  /** Reads the user's unfinished payments, and what has become of the conversation's hold. */
+  CompletionStage<Purchases> readPurchases(
+      String userId, Conversation conversation, Duration timeout) {
+    var hold = conversation.hold();
+    var bookingId = conversation.pendingRequestId().map(id -> ResourceIds.bookingId(userId, id));
+    return readAllGroups(view -> List.of(purchases(view, userId, hold, bookingId)), timeout)
+        .thenApply(
+            groups ->
+                new Purchases(
+                    groups.stream()
+                        .flatMap(group -> group.unfinished().stream())
+                        .sorted(Comparator.comparingLong(PaymentAttempt::getCreateTimeMillis))
+                        .toList(),
+                    groups.stream()
+                        .map(Purchases::hold)
+                        .filter(Objects::nonNull)
+                        .findAny()
+                        .orElse(null),
+                    groups.stream()
+                        .map(Purchases::refusal)
+                        .filter(Objects::nonNull)
+                        .findAny()
+                        .orElse(null)));
+  }
+
+  private static Purchases purchases(
+      SeatGroupView view,
+      String userId,
+      Conversation.@Nullable HeldSeats hold,
+      Optional<String> bookingId) {
+    var unfinished = view.attemptsOf(userId);
+    if (hold == null) {
+      return new Purchases(unfinished, null, null);
+    }
+    var refusal = bookingId.flatMap(id -> view.refusal(hold.eventId(), id));
+    var status =
+        view.holdStatus(hold.eventId(), hold.holdId(), userId)
+            // Before cluster version 5 a booking does not name its hold.
+            .or(
+                () ->
+                    bookingId
+                        .filter(id -> refusal.isEmpty())
+                        .flatMap(id -> view.booking(hold.eventId(), id))
+                        .map(SeatGroupView.HoldStatus.Booked::new));
+    return new Purchases(unfinished, status.orElse(null), refusal.orElse(null));
   }
 
   private <T> CompletionStage<List<T>> readAllGroups(

@@ -5,6 +5,7 @@ import dev.usher.chat.dialogue.DialogueReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Sends messages to conversations, which may run on any node. Safe for any thread. */
 public interface ChatClient {
@@ -35,6 +36,9 @@ public interface ChatClient {
    *     read-back
    * @param requestId a repeated id gets the same reply again; may be empty
    * @param languageCode BCP 47; when it is empty or not supported, the language is detected
+   * @param inPage whether the client shows a button for consent and can open the checkout
+   * @param confirmed whether the user pressed the button that belongs to {@code confirmationToken}
+   * @param eventId of the event that the user is looking at, if any
    */
   record Turn(
       Principal user,
@@ -43,7 +47,10 @@ public interface ChatClient {
       String paymentMethodId,
       String confirmationToken,
       String requestId,
-      String languageCode) {
+      String languageCode,
+      boolean inPage,
+      boolean confirmed,
+      @Nullable String eventId) {
     public String userId() {
       return user.userId();
     }

@@ -2,6 +2,7 @@ package dev.usher.chat;
 
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
+import dev.usher.chat.dialogue.Purchases;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.journal.ReplicatedJournal;
@@ -68,7 +69,7 @@ public final class ChatbotActor
   /** Sent by the shard. A turn in progress is finished first. */
   public record Stop() implements Command, CborSerializable {}
 
-  private record CatalogLoaded(EventCatalog catalog) implements Command {}
+  private record StateRead(EventCatalog catalog, Purchases purchases) implements Command {}
 
   private record ActionCompleted(Supplier<DialogueAction> next) implements Command {}
 
@@ -203,8 +204,11 @@ public final class ChatbotActor
         .onCommand(ProcessTurn.class, this::processTurn)
         .onCommand(ResetConversation.class, this::resetConversation)
         .onCommand(
-            CatalogLoaded.class,
-            loaded -> turn == null ? none() : execute(turn, turn.understand(loaded.catalog())))
+            StateRead.class,
+            loaded ->
+                turn == null
+                    ? none()
+                    : execute(turn, turn.understand(loaded.catalog(), loaded.purchases())))
         .onCommand(
             ActionCompleted.class,
             completed -> turn == null ? none() : execute(turn, completed.next().get()))
@@ -243,7 +247,12 @@ public final class ChatbotActor
     var started =
         new PendingTurn(command, state.conversation(id, nowMs), state.lastReplyText(), deps);
     turn = started;
-    await(deps.actions().readCatalog(nowMs, started.remainingTime()), CatalogLoaded::new);
+    var timeout = started.remainingTime();
+    var purchases =
+        deps.actions().readPurchases(command.turn().userId(), started.conversation(), timeout);
+    await(
+        deps.actions().readCatalog(nowMs, timeout).thenCombine(purchases, StateRead::new),
+        read -> read);
     return none();
   }
 
@@ -317,6 +326,7 @@ public final class ChatbotActor
       case DialogueAction.Cancel cancel -> persistThenStart(current, cancel, cancel.conversation());
       case DialogueAction.ReadSeats read -> run(current, read);
       case DialogueAction.ReadBookings read -> run(current, read);
+      case DialogueAction.ReadPurchases read -> run(current, read);
       case DialogueAction.ReadCards read -> run(current, read);
       case DialogueAction.Hold hold -> run(current, hold);
       case DialogueAction.Release release -> run(current, release);
@@ -337,7 +347,8 @@ public final class ChatbotActor
 
   private void start(PendingTurn current, DialogueAction action) {
     await(
-        deps.actions().execute(action, current.turn(), current.remainingTime()),
+        deps.actions()
+            .execute(action, current.turn(), deps.clock().millis(), current.remainingTime()),
         ActionCompleted::new);
   }
 
@@ -363,7 +374,7 @@ public final class ChatbotActor
     waitingTurns = 0;
   }
 
-  /** Nothing was changed, so the user may send the same message again. */
+  /** The user may send the same message again: a confirmed action keeps its request id. */
   private Effect<ChatState.ChatEvent, ChatState> failTurn(
       ChatState state, PendingTurn current, String cause) {
     context.getLog().warn("chat turn failed: conversation={} cause=\"{}\"", id, cause);

@@ -21,7 +21,8 @@ import java.util.concurrent.CompletableFuture;
 public final class Languages {
   private static final List<String> BUNDLED = List.of("en", "de");
 
-  record LanguagePipeline(Language language, NluPipeline nlu, DialogueManager dialogue) {}
+  record LanguagePipeline(
+      Language language, NluPipeline nlu, DialogueManager dialogue, DialogueManager pageDialogue) {}
 
   private record LoadedLanguages(List<LanguagePipeline> pipelines, LanguageDetector detector) {
     static LoadedLanguages load(ZoneId zone) {
@@ -71,7 +72,8 @@ public final class Languages {
     return new LanguagePipeline(
         language,
         new NluPipeline(language, IntentModel.loadBundled(id)),
-        new DialogueManager(language, zone));
+        new DialogueManager(language, zone, false),
+        new DialogueManager(language, zone, true));
   }
 
   /** The first language when the code is not supported. */

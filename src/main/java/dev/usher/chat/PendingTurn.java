@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
 import dev.usher.chat.dialogue.Form;
+import dev.usher.chat.dialogue.Purchases;
 import dev.usher.chat.dialogue.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
@@ -15,11 +16,20 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** The turn that a conversation is working on, from the message to the reply. */
 final class PendingTurn {
+  private static final Set<IntentId> ABOUT_AN_EVENT =
+      Set.of(
+          IntentId.BOOK_TICKETS,
+          IntentId.ASK_PRICE,
+          IntentId.CHECK_AVAILABILITY,
+          IntentId.EVENT_INFO);
+
   private final ChatbotActor.ProcessTurn command;
   private final Conversation before;
   private final String lastReplyText;
@@ -48,6 +58,10 @@ final class PendingTurn {
     return command.turn();
   }
 
+  Conversation conversation() {
+    return before;
+  }
+
   ActorRef<ChatbotActor.TurnReply> replyTo() {
     return command.replyTo();
   }
@@ -58,53 +72,86 @@ final class PendingTurn {
   }
 
   /** Parses the message and decides on the first action. */
-  DialogueAction understand(EventCatalog catalog) {
+  DialogueAction understand(EventCatalog catalog, Purchases purchases) {
     var now = deps.clock().instant();
     var today = LocalDate.ofInstant(now, deps.zone());
     String text = turn().text();
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
     var conversation = before.withLanguage(choice);
-    var dialogue = pipeline.dialogue();
+    var dialogue = turn().inPage() ? pipeline.pageDialogue() : pipeline.dialogue();
     var parsed = pipeline.nlu().parse(text, catalog, today, conversation.context());
+    nluResult = parsed;
+    var input =
+        new TurnInput(
+            text,
+            parsed,
+            catalog,
+            purchases,
+            List.of(turn().paymentMethodId()),
+            turn().confirmationToken(),
+            lastReplyText,
+            now.toEpochMilli());
     if (deps.languages().requestsLanguage(text)) {
       String language = choice.language();
-      var result =
-          parsed.asExactMatch(
-              IntentId.INFORM, "language_request." + language, "asks for " + language);
-      return dialogue.changeLanguage(conversation, input(result, catalog, now.toEpochMilli()));
+      return dialogue.changeLanguage(
+          conversation,
+          exactly(input, IntentId.INFORM, "language_request." + language, "asks for " + language));
+    }
+    boolean consent =
+        turn().confirmed() || dialogue.isConsent(conversation, text, parsed.entities());
+    if (consent) {
+      var yes = exactly(input, IntentId.AFFIRM, "consent", "a yes word for word");
+      // Repeating a booking without an outcome is how its saga is asked.
+      return conversation.outcomePending()
+          ? dialogue.confirm(conversation, yes, turn().confirmed())
+          : dialogue
+              .reportOutcome(conversation, yes)
+              .orElseGet(() -> dialogue.confirm(conversation, yes, turn().confirmed()));
+    }
+    var outcome = dialogue.reportOutcome(conversation, input);
+    if (outcome.isPresent()) {
+      return outcome.get();
     }
     if (conversation.acceptsCard()) {
       var card = pipeline.nlu().findCard(text);
       if (card.isPresent()) {
-        var result = parsed.asExactMatch(IntentId.INFORM, "card", "names a card");
         return dialogue.changeCard(
-            conversation, input(result, catalog, now.toEpochMilli()), card.get());
+            conversation, exactly(input, IntentId.INFORM, "card", "names a card"), card.get());
       }
-    }
-    if (dialogue.isConsent(conversation, text, parsed.entities())) {
-      var result = parsed.asExactMatch(IntentId.AFFIRM, "consent", "a yes word for word");
-      return dialogue.confirm(conversation, input(result, catalog, now.toEpochMilli()));
     }
     if (conversation.acceptsSeveralRequests()) {
       var parts = pipeline.nlu().parseRequests(text, catalog, today, conversation.context());
       if (parts.size() > 1) {
-        return dialogue.handleAll(conversation, input(parsed, catalog, now.toEpochMilli()), parts);
+        return dialogue.handleAll(conversation, input, parts);
       }
     }
-    return dialogue.handle(conversation, input(parsed, catalog, now.toEpochMilli()));
+    var unknownEvent = pipeline.nlu().findUnknownEvent(text, parsed, catalog);
+    return unknownEvent.isPresent()
+        ? dialogue.handleUnknownEvent(conversation, input, unknownEvent.get())
+        : dialogue.handle(conversation, withShownEvent(conversation, input));
   }
 
-  private TurnInput input(NluResult result, EventCatalog catalog, long nowMs) {
+  /** On the page of an event, a request that names no other is about that event. */
+  private TurnInput withShownEvent(Conversation conversation, TurnInput input) {
+    var message = input.nluResult();
+    boolean aboutIt =
+        ABOUT_AN_EVENT.contains(message.intent())
+            && Stream.of(SlotId.EVENT, SlotId.DATE, SlotId.CITY, SlotId.VENUE, SlotId.CHOICE)
+                .noneMatch(message::has)
+            && !conversation.hasSubject()
+            && turn().eventId() != null
+            && input.catalog().event(turn().eventId()).isPresent();
+    return aboutIt
+        ? input.withNluResult(message.with(SlotId.EVENT, List.of(requireNonNull(turn().eventId()))))
+        : input;
+  }
+
+  /** The message as one that was recognized word for word. */
+  private TurnInput exactly(TurnInput input, IntentId intent, String templateId, String reason) {
+    var result = input.nluResult().asExactMatch(intent, templateId, reason);
     nluResult = result;
-    return new TurnInput(
-        turn().text(),
-        result,
-        catalog,
-        List.of(turn().paymentMethodId()),
-        turn().confirmationToken(),
-        lastReplyText,
-        nowMs);
+    return input.withNluResult(result);
   }
 
   /** The event to persist, with the reply. */

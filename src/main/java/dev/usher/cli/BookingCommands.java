@@ -1,27 +1,33 @@
 package dev.usher.cli;
 
-import com.google.protobuf.Duration;
+import com.google.type.Money;
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
-import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,79 +38,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code usher hold}, {@code book}, {@code bookings} and {@code cancel}. */
+/** {@code usher book}, {@code bookings} and {@code cancel}. */
 final class BookingCommands {
   private BookingCommands() {}
-
-  @Command(
-      name = "hold",
-      header = "Hold seats for a while and pay later.",
-      footer = {
-        "",
-        "Examples:",
-        "  usher hold hamlet --seats stalls-a-1,stalls-a-2 --minutes 5",
-        "  usher hold hamlet --best 2 --section Balcony",
-        "  usher book hamlet --hold HOLD --test-card ok"
-      })
-  static final class PlaceHold extends ApiCommand {
-    @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
-    String event = "";
-
-    @ArgGroup(exclusive = true, multiplicity = "1")
-    SeatSelection selection = new SeatSelection();
-
-    static final class SeatSelection {
-      @Option(
-          names = "--seats",
-          split = ",",
-          hideParamSyntax = true,
-          paramLabel = "SEAT,…",
-          description = "Seats to hold. `usher seats EVENT --list` shows their names.",
-          order = 1)
-      List<String> seats = List.of();
-
-      @ArgGroup(exclusive = false)
-      @Nullable BestSeatsOptions best;
-    }
-
-    @Option(
-        names = "--minutes",
-        paramLabel = "N",
-        description = "Duration of the hold (default: 15, maximum: 120).",
-        order = 20)
-    Optional<Integer> minutes = Optional.empty();
-
-    @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    PlaceHold(CliContext cli) {
-      super(cli);
-    }
-
-    @Override
-    protected int run(UsherClient client) {
-      String parent = ShortNames.expand("events", event);
-      var request = CreateHoldRequest.newBuilder().setParent(parent).setRequestId(requestId.id());
-      if (selection.best != null) {
-        request.setBestAvailable(selection.best.toProto());
-      } else {
-        request.getHoldBuilder().addAllSeats(seatNames(parent, selection.seats));
-      }
-      minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
-      Hold hold =
-          requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request.build());
-      return print(
-          hold,
-          () ->
-              "Held %s%s for %s until %s%n→ Book them: usher book %s --hold %s --card"
-                  .formatted(
-                      seatIds(hold.getSeatsList(), ", "),
-                      hold.getAdjacent() ? "" : " (not adjacent)",
-                      Amounts.text(hold.getTotal()),
-                      Times.text(hold.getExpireTime()),
-                      ShortNames.id(parent),
-                      ShortNames.id(hold.getName())));
-    }
-  }
 
   @Command(
       name = "book",
@@ -112,7 +48,11 @@ final class BookingCommands {
       description = {
         "",
         "The card is charged only after the seats are booked. If someone else gets a seat first,"
-            + " you pay nothing.",
+            + " you pay nothing. Free tickets need no card.",
+        "",
+        "If your bank asks for authentication (3-D Secure), the command prints the bank's address"
+            + " on standard error and waits for the outcome: on a terminal until the payment ends,"
+            + " otherwise for --timeout seconds.",
       },
       footer = {
         "",
@@ -125,6 +65,8 @@ final class BookingCommands {
         "  usher book hamlet --hold h3f… --card"
       })
   static final class Book extends ApiCommand {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
     @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
     String event = "";
 
@@ -154,6 +96,12 @@ final class BookingCommands {
 
     @Mixin final PaymentOptions payment = new PaymentOptions();
 
+    @Option(
+        names = "--unattended",
+        description = "Nobody can open the bank's page: decline a card that needs authentication.",
+        order = 23)
+    boolean unattended;
+
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     Book(CliContext cli) {
@@ -166,23 +114,123 @@ final class BookingCommands {
       var request =
           CreateBookingRequest.newBuilder()
               .setParent(parent)
-              .setPaymentMethod(payment.resolve(cli, client, requestId.id()))
+              .setPaymentMethod(paymentMethod(client, parent))
+              .setInteractive(!unattended)
               .setRequestId(requestId.id());
       if (selection.best != null) {
-        request.setHold(holdBest(client, parent, selection.best).getName());
+        request.setHold(requirePayable(client, holdBest(client, parent, selection.best)).getName());
       } else if (selection.hold.isPresent()) {
         request.setHold(ShortNames.expandUnder(parent, "holds", selection.hold.get()));
       } else {
         request.getBookingBuilder().addAllSeats(seatNames(parent, selection.seats));
       }
-      Booking booking =
-          requestId.call(cli, client, BookingServiceGrpc.getCreateBookingMethod(), request.build());
+      Booking booking = book(client, request.build());
       print(booking, () -> text(booking));
-      if (booking.getState() == Booking.State.STATE_PAYMENT_UNKNOWN) {
-        requestId.printRetryHint(cli, "The payment provider has not answered yet.");
+      if (BookingText.isUnfinished(booking)) {
+        requestId.printRetryHint(
+            cli,
+            booking.getState() == Booking.State.STATE_AUTHORIZING
+                ? "The payment has no outcome yet and may still be confirmed at the bank."
+                : "The payment provider has not answered yet.");
         return ExitCode.UNAVAILABLE;
       }
       return ExitCode.OK;
+    }
+
+    /** Empty if none was given and the event has free tickets. */
+    private String paymentMethod(UsherClient client, String parent) {
+      if (payment.isPresent()) {
+        return payment.resolve(cli, client, requestId.id());
+      }
+      var found =
+          client.call(
+              CatalogServiceGrpc.getGetEventMethod(),
+              GetEventRequest.newBuilder().setName(parent).build());
+      if (found.getPricesList().stream().noneMatch(price -> isFree(price.getPrice()))) {
+        throw PaymentOptions.missing();
+      }
+      return "";
+    }
+
+    /** Gives seats back that the cluster chose and that cannot be paid for. */
+    private Hold requirePayable(UsherClient client, Hold hold) {
+      if (payment.isPresent() || isFree(hold.getTotal())) {
+        return hold;
+      }
+      client.call(
+          BookingServiceGrpc.getDeleteHoldMethod(),
+          DeleteHoldRequest.newBuilder()
+              .setName(hold.getName())
+              .setRequestId(newRequestId())
+              .build());
+      throw PaymentOptions.missing();
+    }
+
+    private Booking book(UsherClient client, CreateBookingRequest request) {
+      boolean mayBeUnderWay = requestId.isGiven();
+      try {
+        var booking = client.call(BookingServiceGrpc.getCreateBookingMethod(), request);
+        mayBeUnderWay = true;
+        boolean waits =
+            booking.getState() == Booking.State.STATE_AUTHORIZING
+                || (BookingText.isUnfinished(booking) && cli.terminal().inputInteractive());
+        return waits ? awaitOutcome(client, request, booking) : booking;
+      } catch (CallFailedException e) {
+        if (e.reason().equals("PAYMENT_METHOD_REQUIRED") && !payment.isPresent()) {
+          throw PaymentOptions.missing();
+        }
+        if (!e.isFinal() && (mayBeUnderWay || isTransient(e))) {
+          requestId.printRetryHint(cli, "The request may have succeeded.");
+        }
+        if (e.reason().equals("HOLD_EXPIRED") && !request.getHold().isEmpty()) {
+          HoldCommands.find(client, request.getHold())
+              .filter(hold -> hold.getState() == Hold.State.STATE_BOOKED)
+              .ifPresent(hold -> cli.terminal().err().println(HoldCommands.wasBooked(hold)));
+        }
+        throw e;
+      }
+    }
+
+    /** Returns the last known state if a script has waited long enough. */
+    private Booking awaitOutcome(UsherClient client, CreateBookingRequest request, Booking begun) {
+      var err = cli.terminal().err();
+      err.println(BookingText.unfinished(begun));
+      err.println(
+          "Waiting for the outcome. Ctrl-C does not end the payment; usher bookings shows what"
+              + " became of it.");
+      long endNanos = cli.clock().nanoTime() + Duration.ofSeconds(timeoutSeconds).toNanos();
+      var booking = begun;
+      var pause = POLL_INTERVAL;
+      String shown = begun.getNextActionUri();
+      while (BookingText.isUnfinished(booking) && !Thread.currentThread().isInterrupted()) {
+        long leftNanos =
+            cli.terminal().inputInteractive() ? Long.MAX_VALUE : endNanos - cli.clock().nanoTime();
+        if (leftNanos <= 0) {
+          break;
+        }
+        cli.clock().sleep(Duration.ofNanos(Math.min(pause.toNanos(), leftNanos)));
+        try {
+          booking = client.call(BookingServiceGrpc.getCreateBookingMethod(), request);
+          pause = POLL_INTERVAL;
+        } catch (CallFailedException e) {
+          if (e.isFinal() || !isTransient(e)) {
+            throw e;
+          }
+          pause =
+              e.retryDelay()
+                  .filter(asked -> asked.compareTo(POLL_INTERVAL) > 0)
+                  .orElse(POLL_INTERVAL);
+        }
+        if (shown.isEmpty() && !booking.getNextActionUri().isEmpty()) {
+          shown = booking.getNextActionUri();
+          err.println(BookingText.unfinished(booking));
+        }
+      }
+      return booking;
+    }
+
+    private static boolean isTransient(CallFailedException e) {
+      return ErrorExplanation.of(e).exitCode() == ExitCode.UNAVAILABLE;
     }
 
     /** Uses the booking's request id, so a retry gets the same hold, even if it was booked. */
@@ -197,23 +245,33 @@ final class BookingCommands {
     }
 
     private static String text(Booking booking) {
+      if (BookingText.isUnfinished(booking)) {
+        return ShortNames.label(booking.getState()) + ": " + booking.getName();
+      }
       var line =
           "%s: %s for %s, %s"
-              .formatted(
-                  ShortNames.label(booking.getState()),
-                  seatIds(booking.getSeatsList(), ", "),
-                  Amounts.text(booking.getTotal()),
-                  booking.getName());
+                  .formatted(
+                      ShortNames.label(booking.getState()),
+                      seatIds(booking.getSeatsList(), ", "),
+                      price(booking.getTotal()),
+                      booking.getName())
+              + remarks(booking);
       return booking.getTicketsCount() == 0
           ? line
           : line + "\n→ Tickets: usher tickets " + booking.getName();
     }
   }
 
-  @Command(name = "bookings", header = "List your bookings.")
+  @Command(name = "bookings", header = "List your bookings and unfinished payments.")
   static final class ListBookings extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only bookings of this event.")
     Optional<String> event = Optional.empty();
+
+    @Option(
+        names = "--unfinished",
+        description =
+            "Only payments that have no outcome yet. JSON lists them only with this option.")
+    boolean unfinishedOnly;
 
     ListBookings(CliContext cli) {
       super(cli);
@@ -221,49 +279,66 @@ final class BookingCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var parent = ShortNames.expand("events", event.orElse("-"));
-      List<Booking> bookings =
-          PageFetcher.all(
-              page ->
-                  client.call(
-                      BookingServiceGrpc.getListBookingsMethod(),
-                      ListBookingsRequest.newBuilder()
-                          .setParent(parent)
-                          .setPageToken(page)
-                          .build()),
-              ListBookingsResponse::getBookingsList,
-              ListBookingsResponse::getNextPageToken);
-      return print(bookings, () -> text(bookings));
+      // In this order, a payment that is booked between the two calls is not missed.
+      var unfinished = new ArrayList<>(list(client, true));
+      // Nodes of an older version ignore the filter.
+      unfinished.removeIf(booking -> !BookingText.isUnfinished(booking));
+      if (unfinishedOnly) {
+        return print(
+            unfinished,
+            () -> unfinished.isEmpty() ? "No unfinished payments." : text(List.of(), unfinished));
+      }
+      var bookings = list(client, false);
+      var names = bookings.stream().map(Booking::getName).collect(Collectors.toSet());
+      unfinished.removeIf(booking -> names.contains(booking.getName()));
+      if (common.json() && !unfinished.isEmpty()) {
+        cli.terminal()
+            .err()
+            .println("Some payments have no outcome yet: usher bookings --unfinished");
+      }
+      return print(bookings, () -> text(bookings, unfinished));
     }
 
-    private static String text(List<Booking> bookings) {
-      if (bookings.isEmpty()) {
+    private List<Booking> list(UsherClient client, boolean unfinished) {
+      var request =
+          ListBookingsRequest.newBuilder()
+              .setParent(ShortNames.expand("events", event.orElse("-")))
+              .setUnfinished(unfinished);
+      return PageFetcher.all(
+          page ->
+              client.call(
+                  BookingServiceGrpc.getListBookingsMethod(), request.setPageToken(page).build()),
+          ListBookingsResponse::getBookingsList,
+          ListBookingsResponse::getNextPageToken);
+    }
+
+    private static String text(List<Booking> bookings, List<Booking> unfinished) {
+      var all = new ArrayList<>(bookings);
+      all.addAll(unfinished);
+      if (all.isEmpty()) {
         return "No bookings.";
       }
       var table = Table.of("BOOKING", "SEATS", "TOTAL", "CAPTURED", "REFUNDED", "CREATED", "STATE");
-      for (Booking booking : bookings) {
+      for (Booking booking : all) {
         table.row(
             booking.getName(),
             seatIds(booking.getSeatsList(), ","),
-            Amounts.text(booking.getTotal()),
+            price(booking.getTotal()),
             Amounts.text(booking.getCaptured()),
             Amounts.text(booking.getRefunded()),
             Times.text(booking.getCreateTime()),
-            state(booking));
+            BookingText.state(booking));
       }
-      return table.render();
-    }
-
-    private static String state(Booking booking) {
-      long redeemed = booking.getTicketsList().stream().filter(Ticket::hasRedeemTime).count();
-      String state = ShortNames.label(booking.getState());
-      return redeemed == 0 ? state : state + ", " + redeemed + " redeemed";
+      return table.render().stripTrailing()
+          + unfinished.stream()
+              .map(booking -> "\n" + BookingText.unfinished(booking))
+              .collect(Collectors.joining());
     }
   }
 
   @Command(
       name = "cancel",
-      header = "Cancel a booking and refund it.",
+      header = "Cancel a booking and refund it, or end an unfinished payment.",
       footer = {"", "Example:", "  usher cancel events/hamlet/bookings/b52…"})
   static final class Cancel extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
@@ -275,6 +350,13 @@ final class BookingCommands {
             "Cancel the booking of a customer, who can read the reason. Requires the role"
                 + " box-office or finance.")
     String reason = "";
+
+    @Option(
+        names = "--unfinished-only",
+        description =
+            "Only end an unfinished payment. A booking that was made meanwhile stays (exit code"
+                + " 3).")
+    boolean unfinishedOnly;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
@@ -289,28 +371,54 @@ final class BookingCommands {
               .setName(booking.validated())
               .setRequestId(requestId.id())
               .setReason(reason)
+              .setUnfinishedOnly(unfinishedOnly)
               .build();
       Booking cancelled =
           requestId.call(cli, client, BookingServiceGrpc.getCancelBookingMethod(), request);
-      return print(
-          cancelled,
-          () ->
-              "%s: %s, captured %s, refunded %s"
-                  .formatted(
-                      ShortNames.label(cancelled.getState()),
-                      cancelled.getName(),
-                      Amounts.text(cancelled.getCaptured()),
-                      Amounts.text(cancelled.getRefunded())));
+      print(cancelled, () -> text(cancelled));
+      if (cancelled.getState() == Booking.State.STATE_COMMITTED
+          || cancelled.getState() == Booking.State.STATE_CONFIRMED) {
+        cli.terminal().err().println("The payment has gone through, so the booking stays.");
+        return ExitCode.REFUSED;
+      }
+      return ExitCode.OK;
+    }
+
+    private static String text(Booking booking) {
+      var line = ShortNames.label(booking.getState()) + ": " + booking.getName();
+      return isFree(booking.getTotal())
+          ? line + ", free"
+          : "%s, captured %s, refunded %s%s"
+              .formatted(
+                  line,
+                  Amounts.text(booking.getCaptured()),
+                  Amounts.text(booking.getRefunded()),
+                  remarks(booking));
     }
   }
 
-  private static List<String> seatNames(String event, List<String> seats) {
+  private static String remarks(Booking booking) {
+    return BookingText.remarks(booking).stream()
+        .map(remark -> ", " + remark)
+        .collect(Collectors.joining());
+  }
+
+  /** False for an amount that is not set. */
+  static boolean isFree(Money total) {
+    return !total.getCurrencyCode().isEmpty() && total.getUnits() == 0 && total.getNanos() == 0;
+  }
+
+  static String price(Money total) {
+    return isFree(total) ? "free" : Amounts.text(total);
+  }
+
+  static List<String> seatNames(String event, List<String> seats) {
     return seats.stream()
         .map(seat -> ShortNames.expandUnder(event, "seats", seat.strip()))
         .toList();
   }
 
-  private static String seatIds(List<String> names, String separator) {
+  static String seatIds(List<String> names, String separator) {
     return names.stream().map(ShortNames::id).collect(Collectors.joining(separator));
   }
 

@@ -31,9 +31,10 @@ import picocli.CommandLine.Option;
     header = "Ask the assistant about events and bookings.",
     description = {
       "",
-      "The assistant finds events and seats, and books with your session after you confirm. To"
-          + " book, set a card. Each line is one message, typed or from a pipe. A conversation can"
-          + " be continued for one hour with --conversation.",
+      "The assistant finds events and seats, and books with your session after you confirm. To pay,"
+          + " set a card; free tickets need none. If your bank asks for authentication, the"
+          + " assistant gives you its address. Each line is one message, typed or from a pipe. A"
+          + " conversation can be continued for one hour with --conversation.",
       "",
       "Commands: /seats shows the seats of the current event, /reset starts over and releases held"
           + " seats, /help lists the commands, /quit or Ctrl-D ends.",

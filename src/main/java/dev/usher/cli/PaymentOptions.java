@@ -89,7 +89,11 @@ final class PaymentOptions {
     if (choice.card) {
       return create(client, readCard(cli), requestId);
     }
-    throw CliException.usage(
+    throw missing();
+  }
+
+  static CliException missing() {
+    return CliException.usage(
         "missing payment method; use --card, --payment-method NAME, or in the sandbox --test-card"
             + " ok");
   }

@@ -3,6 +3,7 @@ package dev.usher.cli;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
@@ -72,13 +73,14 @@ final class TicketCommands {
           client.call(
               BookingServiceGrpc.getGetBookingMethod(),
               GetBookingRequest.newBuilder().setName(booking.validated()).build());
-      return print(found.getTicketsList(), () -> text(found.getTicketsList()));
+      return print(found.getTicketsList(), () -> text(found));
     }
 
-    private static String text(List<Ticket> tickets) {
-      return tickets.isEmpty()
-          ? "No tickets: the booking is not paid, or was cancelled."
-          : tickets.stream()
+    private static String text(Booking booking) {
+      return booking.getTicketsCount() == 0
+              || booking.getTicketBlock() != Booking.TicketBlock.TICKET_BLOCK_UNSPECIFIED
+          ? "No tickets. State of the booking: " + BookingText.state(booking) + "."
+          : booking.getTicketsList().stream()
               .map(
                   ticket ->
                       "%s: %s%n%s"

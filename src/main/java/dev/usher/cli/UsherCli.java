@@ -185,7 +185,9 @@ public final class UsherCli {
         List.of(
             new EventCommands.ListEvents(cli),
             new EventCommands.ShowSeats(cli),
-            new BookingCommands.PlaceHold(cli),
+            new HoldCommands.PlaceHold(cli),
+            new HoldCommands.ListHolds(cli),
+            new HoldCommands.Release(cli),
             new BookingCommands.Book(cli),
             new BookingCommands.ListBookings(cli),
             new TicketCommands.ListTickets(cli),

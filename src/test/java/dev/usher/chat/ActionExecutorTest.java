@@ -57,12 +57,22 @@ class ActionExecutorTest {
     var ids = new ArrayList<String>();
     var read = new DialogueAction.ReadBookings(bookings -> keepIds(bookings, ids));
     var turn =
-        new ChatClient.Turn(TestPrincipal.customer("anna"), "c1", "my bookings", "", "", "r1", "");
+        new ChatClient.Turn(
+            TestPrincipal.customer("anna"),
+            "c1",
+            "my bookings",
+            "",
+            "",
+            "r1",
+            "",
+            false,
+            false,
+            null);
     var unused =
         fixture
             .deps
             .actions()
-            .execute(read, turn, ChatFixture.TIMEOUT)
+            .execute(read, turn, fixture.replica.time(), ChatFixture.TIMEOUT)
             .toCompletableFuture()
             .join()
             .get();

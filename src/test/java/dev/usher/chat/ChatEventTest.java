@@ -2,10 +2,15 @@ package dev.usher.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.directory.proto.JournalValue;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -20,9 +25,9 @@ class ChatEventTest {
     KIT.shutdownTestKit();
   }
 
-  private static JournalValue written() {
+  private static JournalValue written(String name) {
     var fixture = new ChatFixture(DIRECTORY);
-    var chat = KIT.spawn(ChatbotActor.create("node-1~written", fixture.deps));
+    var chat = KIT.spawn(ChatbotActor.create("node-1~" + name, fixture.deps));
     var probe = KIT.<ChatbotActor.TurnReply>createTestProbe();
     var turn =
         new ChatClient.Turn(
@@ -32,10 +37,13 @@ class ChatEventTest {
             "pm_visa",
             "",
             "r1",
-            "");
+            "",
+            false,
+            false,
+            null);
     chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
     probe.receiveMessage(TIMEOUT);
-    var id = ChatbotActor.persistenceId("node-1~written").id();
+    var id = ChatbotActor.persistenceId("node-1~" + name).id();
     return DIRECTORY
         .replica
         .readStale(view -> view.journal().events(id, 1, 1, 1, 1 << 20).getFirst().getPayload())
@@ -43,8 +51,31 @@ class ChatEventTest {
         .join();
   }
 
+  /** Nodes of two releases read each other's events during a rolling upgrade. */
+  @Test
+  void anEventWithoutTheNewerFieldsAndWithAnUnknownOneIsRead() throws IOException {
+    var written = written("other-release");
+    var cbor = new CBORMapper();
+    var event = (ObjectNode) cbor.readTree(written.getData().toByteArray());
+    for (var field : List.of("atCheckout", "confirms", "page")) {
+      assertThat(event.findParents(field)).isNotEmpty();
+      event
+          .findParents(field)
+          .forEach(parent -> ((ObjectNode) parent).put("unknown", true).remove(field));
+    }
+
+    assertThat(read(written, cbor.writeValueAsBytes(event)))
+        .isEqualTo(read(written, written.getData().toByteArray()));
+  }
+
+  private static Object read(JournalValue written, byte[] data) {
+    return SerializationExtension.get(KIT.system())
+        .deserialize(data, written.getSerializerId(), written.getManifest())
+        .get();
+  }
+
   @Test
   void anEventIsSmall() {
-    assertThat(written().getData().size()).isLessThan(3000);
+    assertThat(written("small").getData().size()).isLessThan(3000);
   }
 }

@@ -57,7 +57,16 @@ class ChatFailoverTest {
       String text, String requestId, ActorRef<ChatbotActor.TurnReply> replyTo) {
     var turn =
         new ChatClient.Turn(
-            TestPrincipal.customer("anna"), "c1", text, "pm_visa", "", requestId, "");
+            TestPrincipal.customer("anna"),
+            "c1",
+            text,
+            "pm_visa",
+            "",
+            requestId,
+            "",
+            false,
+            false,
+            null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, replyTo);
   }
 
@@ -98,9 +107,21 @@ class ChatFailoverTest {
     fixture.bookings.awaitRequests(1);
     var after = moved();
 
-    assertThat(say(after, "make it three", "r3").text()).contains("how the last booking ended");
     assertThat(say(after, "yes", "r2").text()).startsWith("Done");
     assertThat(fixture.bookings.requestIds().stream().distinct()).hasSize(1);
+    assertThat(fixture.bookingsOf("anna")).containsExactly("tempest:A-3,A-4");
+  }
+
+  @Test
+  void aChangeAfterAYesWhoseNodeDiedLearnsOfTheBooking() {
+    say(before, "two tickets for the Tempest");
+    fixture.bookings.nextResultAfter(new CompletableFuture<>());
+    before.tell(turn("yes", "r2", FIRST.<ChatbotActor.TurnReply>createTestProbe().ref()));
+    fixture.bookings.awaitRequests(1);
+
+    assertThat(say(moved(), "make it three", "r3").text())
+        .startsWith("Done")
+        .doesNotContain("3 tickets");
     assertThat(fixture.bookingsOf("anna")).containsExactly("tempest:A-3,A-4");
   }
 

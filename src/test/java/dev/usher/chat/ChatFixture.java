@@ -14,6 +14,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VisitorInfo;
@@ -168,6 +169,50 @@ final class ChatFixture {
     if (!(result instanceof BookingCoordinator.Booked)) {
       throw new AssertionError("not booked: " + result);
     }
+  }
+
+  /** The user pays for their only hold, without the assistant. */
+  void payAtCheckout(String userId) {
+    var hold =
+        replica
+            .readStale(view -> view.holdsOf(userId).getFirst().hold())
+            .toCompletableFuture()
+            .join();
+    var request =
+        new BookingCoordinator.BookingRequest(
+            TestPrincipal.customer(userId),
+            "checkout",
+            hold.getEventId(),
+            List.of(),
+            hold.getHoldId(),
+            "pm_new",
+            OptionalLong.of(hold.getTotalMinor()),
+            "GBP",
+            true,
+            BookingRecord.State.STATE_CONFIRMED);
+    bookings.book(request, TIMEOUT).toCompletableFuture().join();
+  }
+
+  /** The provider reports a refund or a dispute of all of the only booking. */
+  void reverse(ReversalRecord.State state) {
+    var booking =
+        replica
+            .readStale(view -> view.bookingsAfter("", "", 1).getFirst())
+            .toCompletableFuture()
+            .join();
+    var command = SeatCommand.newBuilder();
+    command
+        .getRecordReversalsBuilder()
+        .setEventId(booking.getEventId())
+        .setBookingId(booking.getBookingId())
+        .setPaymentId(booking.getPaymentId())
+        .addReversals(
+            ReversalRecord.newBuilder()
+                .setId("re_1")
+                .setNumber(booking.getState() == BookingRecord.State.STATE_CANCELLED ? 1 : 0)
+                .setState(state)
+                .setAmountMinor(booking.getTotalMinor()));
+    propose(command.build());
   }
 
   void redeemTicket(String eventId, String seatId) {

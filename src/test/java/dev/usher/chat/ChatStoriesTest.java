@@ -8,6 +8,7 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.dialogue.DialogueReply;
 import dev.usher.chat.language.IntentId;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReversalRecord;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -60,6 +61,14 @@ class ChatStoriesTest {
           "answer_lost",
           "capture_fails",
           "reads",
+          "of",
+          "provider",
+          "looking_at",
+          "press",
+          "button",
+          "link",
+          "bank",
+          "checkout",
           "code",
           "language");
 
@@ -92,10 +101,11 @@ class ChatStoriesTest {
   /** A story with a {@code language} expects every reply in it. */
   private static void play(Object story) {
     if (story instanceof List) {
-      new Story("").play(list(story));
+      new Story("", false).play(list(story));
     } else {
       var parts = map(story);
-      new Story(text(parts, "language", "")).play(list(parts.getOrDefault("steps", List.of())));
+      new Story(text(parts, "language", ""), parts.containsKey("in_page"))
+          .play(list(parts.getOrDefault("steps", List.of())));
     }
   }
 
@@ -122,7 +132,10 @@ class ChatStoriesTest {
     private final String language;
     private int turns;
 
-    Story(String language) {
+    private final boolean inPage;
+
+    Story(String language, boolean inPage) {
+      this.inPage = inPage;
       this.language = language;
     }
 
@@ -139,7 +152,8 @@ class ChatStoriesTest {
               .isEqualTo(Integer.parseInt(text(parts, "free", "")));
         }
         if (parts.containsKey("bookings")) {
-          assertThat(fixture.bookingsOf("anna")).isEqualTo(texts(parts.get("bookings")));
+          assertThat(fixture.bookingsOf(text(parts, "of", "anna")))
+              .isEqualTo(texts(parts.get("bookings")));
         }
       }
     }
@@ -173,6 +187,24 @@ class ChatStoriesTest {
       if (parts.containsKey("capture_fails")) {
         fixture.bookings.nextCaptureFails();
       }
+      switch (text(parts, "checkout", "")) {
+        case "pays" -> fixture.payAtCheckout(text(parts, "as", "anna"));
+        case "begins" -> {
+          fixture.bookings.nextWaits("https://bank.example/3ds");
+          fixture.payAtCheckout(text(parts, "as", "anna"));
+        }
+        default -> {}
+      }
+      switch (text(parts, "bank", "")) {
+        case "asks" -> fixture.bookings.nextWaits("https://bank.example/3ds");
+        case "silent" -> fixture.bookings.nextWaits("");
+        case "approves" -> fixture.bookings.approveWaiting();
+        case "declines" -> fixture.bookings.declineWaiting();
+        default -> {}
+      }
+      if (parts.containsKey("provider")) {
+        fixture.reverse(ReversalRecord.State.valueOf("STATE_" + text(parts, "provider", "")));
+      }
       if (parts.containsKey("reads")) {
         fixture.replica.setAvailable(text(parts, "reads", "").equals("up"));
       }
@@ -200,7 +232,10 @@ class ChatStoriesTest {
               card.equals("none") ? "" : card,
               token(parts),
               "turn-" + turns,
-              text(parts, "code", ""));
+              text(parts, "code", ""),
+              inPage,
+              parts.containsKey("press"),
+              text(parts, "looking_at", ""));
       var probe = KIT.<ChatbotActor.TurnReply>createTestProbe();
       chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
       var reply = probe.receiveMessage(TIMEOUT).reply();
@@ -210,7 +245,7 @@ class ChatStoriesTest {
 
     /** The confirmation token of an earlier reply: {@code token: 1} is that of the last one. */
     private String token(Map<String, Object> parts) {
-      int back = Integer.parseInt(text(parts, "token", "0"));
+      int back = Integer.parseInt(text(parts, "token", text(parts, "press", "0")));
       return back == 0 ? "" : tokens.get(tokens.size() - back);
     }
 
@@ -243,6 +278,19 @@ class ChatStoriesTest {
         assertThat(reply.suggestions())
             .extracting(DialogueReply.SuggestedAction::text)
             .containsAll(texts(parts.get("suggests")));
+      }
+      if (parts.containsKey("button")) {
+        assertThat(reply.suggestions())
+            .filteredOn(DialogueReply.SuggestedAction::confirms)
+            .extracting(DialogueReply.SuggestedAction::label)
+            .isEqualTo(texts(parts.get("button")));
+      }
+      if (parts.containsKey("link")) {
+        assertThat(reply.suggestions())
+            .anyMatch(action -> String.valueOf(action.page()).startsWith(text(parts, "link", "")));
+      }
+      if (inPage) {
+        assertThat(reply.text()).doesNotContain("usher ", "payment_method", "events/", "https:");
       }
       if (parts.containsKey("slots")) {
         map(parts.get("slots"))

@@ -36,7 +36,16 @@ class ChatbotActorTest {
   private ChatbotActor.ProcessTurn say(String text, String requestId) {
     var turn =
         new ChatClient.Turn(
-            TestPrincipal.customer("anna"), "c1", text, "pm_visa", "", requestId, "");
+            TestPrincipal.customer("anna"),
+            "c1",
+            text,
+            "pm_visa",
+            "",
+            requestId,
+            "",
+            false,
+            false,
+            null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, user.ref());
   }
 

@@ -1,5 +1,7 @@
 package dev.usher.chat;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.seats.SeatGroups;
@@ -7,9 +9,11 @@ import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelBooking;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.RecordAttempt;
 import dev.usher.seats.proto.RecordCapture;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.RefuseBooking;
 import dev.usher.seats.proto.ReleaseUnpaid;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
@@ -20,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Books on the seat model as the saga does, without a payment provider. The payment method {@code
@@ -33,6 +38,9 @@ final class FakeBookings implements BookingCoordinator {
   private Function<CompletionStage<Result>, CompletionStage<Result>> next = Function.identity();
   private Optional<Result> nextWithoutEffect = Optional.empty();
   private boolean captureFails;
+  private @Nullable String nextAddress;
+  private @Nullable BookingRequest waiting;
+  private @Nullable Result unfinished;
 
   FakeBookings(SeatGroups seats) {
     this.seats = seats;
@@ -86,7 +94,61 @@ final class FakeBookings implements BookingCoordinator {
   public synchronized CompletionStage<Result> book(BookingRequest request, Duration timeout) {
     requestIds.add(request.requestId());
     notifyAll();
-    return answer(() -> commit(request));
+    if (nextAddress != null) {
+      begin(request, nextAddress);
+    }
+    return unfinished != null && waiting != null && waiting.requestId().equals(request.requestId())
+        ? CompletableFuture.completedFuture(unfinished)
+        : answer(() -> commit(request));
+  }
+
+  /**
+   * The payment of the next booking stays unfinished.
+   *
+   * @param address of the bank's page; empty for a provider that does not answer
+   */
+  synchronized void nextWaits(String address) {
+    nextAddress = address;
+  }
+
+  private void begin(BookingRequest request, String address) {
+    nextAddress = null;
+    if (!address.isEmpty() && !request.interactive()) {
+      nextNotExecuted(declined("authentication_required"));
+      return;
+    }
+    var order = order(request);
+    var attempt =
+        RecordAttempt.newBuilder()
+            .setOrder(order)
+            .setNextActionUri(address)
+            .setTtlMillis(Duration.ofMinutes(15).toMillis())
+            .setHoldExpireTimeMillis(Long.MAX_VALUE);
+    propose("", SeatCommand.newBuilder().setRecordAttempt(attempt).build())
+        .toCompletableFuture()
+        .join();
+    waiting = request;
+    unfinished =
+        address.isEmpty()
+            ? new PaymentUnknown(request.eventId(), order.getBookingId())
+            : new Authorizing(request.eventId(), order.getBookingId(), address);
+  }
+
+  synchronized void approveWaiting() {
+    unfinished = null;
+    commit(requireNonNull(waiting)).toCompletableFuture().join();
+  }
+
+  synchronized void declineWaiting() {
+    var declined = declined("insufficient_funds");
+    unfinished = declined;
+    var refuse =
+        RefuseBooking.newBuilder()
+            .setOrder(order(requireNonNull(waiting)))
+            .setRefusal(declined.refusal());
+    propose("", SeatCommand.newBuilder().setRefuseBooking(refuse).build())
+        .toCompletableFuture()
+        .join();
   }
 
   @Override
@@ -119,21 +181,26 @@ final class FakeBookings implements BookingCoordinator {
     if (request.paymentMethodId().equals("pm_poor")) {
       return CompletableFuture.completedFuture(declined("insufficient_funds"));
     }
+    var order = order(request);
+    return propose(
+            "commit/" + order.getBookingId(),
+            SeatCommand.newBuilder().setCommitBooking(order).build())
+        .thenCompose(result -> capture(result));
+  }
+
+  private static CommitBooking order(BookingRequest request) {
     String bookingId = ResourceIds.bookingId(request.userId(), request.requestId());
     long total = request.expectedTotalMinor().orElseThrow();
-    var command =
-        CommitBooking.newBuilder()
-            .setEventId(request.eventId())
-            .setBookingId(bookingId)
-            .setUserId(request.userId())
-            .addAllSeatIds(request.seatIds())
-            .setHoldId(request.holdId())
-            .setTotalMinor(total)
-            .setCurrency(request.expectedCurrency())
-            .setPaymentId(total == 0 ? "" : "pi_" + bookingId);
-    return propose(
-            "commit/" + bookingId, SeatCommand.newBuilder().setCommitBooking(command).build())
-        .thenCompose(result -> capture(result));
+    return CommitBooking.newBuilder()
+        .setEventId(request.eventId())
+        .setBookingId(bookingId)
+        .setUserId(request.userId())
+        .addAllSeatIds(request.seatIds())
+        .setHoldId(request.holdId())
+        .setTotalMinor(total)
+        .setCurrency(request.expectedCurrency())
+        .setPaymentId(total == 0 ? "" : "pi_" + bookingId)
+        .build();
   }
 
   private CompletionStage<Result> capture(Result committed) {
@@ -167,7 +234,7 @@ final class FakeBookings implements BookingCoordinator {
         .thenApply(released -> declined("capture_failed"));
   }
 
-  private static Result declined(String code) {
+  private static Refused declined(String code) {
     return new Refused(
         Refusal.newBuilder()
             .setReason("PAYMENT_DECLINED")

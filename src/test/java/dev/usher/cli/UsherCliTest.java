@@ -64,7 +64,6 @@ class UsherCliTest {
         "book hamlet --test-card ok",
         "book hamlet --seats a --hold h --test-card ok",
         "book hamlet --seats a --test-card gold",
-        "book hamlet --seats a",
         "cancel b1",
         "redeem b1 a-1",
         "redeem events/hamlet/bookings/b1",

@@ -26,11 +26,14 @@ final class BookingFormHandler {
   private final EventResolver eventResolver;
   private final SeatSelector seatSelector;
   private final ConfirmationPrompt confirmationPrompt;
+  private final OutcomeHandler outcomes;
 
   BookingFormHandler(
       ReplyFormatter formatter,
       EventResolver eventResolver,
-      ConfirmationPrompt confirmationPrompt) {
+      ConfirmationPrompt confirmationPrompt,
+      OutcomeHandler outcomes) {
+    this.outcomes = outcomes;
     this.formatter = formatter;
     this.eventResolver = eventResolver;
     this.seatSelector = new SeatSelector(formatter);
@@ -116,7 +119,23 @@ final class BookingFormHandler {
    */
   DialogueAction proposeSeats(
       Conversation conversation, Form form, String eventId, TurnInput input, String prefix) {
-    return searchSeats(new SeatSearch(conversation, form, input, prefix, 1), eventId);
+    var unfinished = input.purchases().unfinishedFor(eventId);
+    if (unfinished.isPresent()) {
+      return new Respond(
+          conversation.withForm(null), outcomes.unfinished(unfinished.get(), conversation, input));
+    }
+    var next = conversation;
+    var held = input.purchases().liveHold(input.nowMs());
+    if (conversation.isAtCheckout() && held.isPresent()) {
+      var before = conversation.form();
+      if (!held.get().getEventId().equals(eventId)) {
+        next = conversation.withHold(null); // the buyer may still pay for it
+      } else if (before != null && before.slots().equals(form.slots())) {
+        return new Respond(
+            conversation.withBookingSuggested(form), outcomes.atCheckout(held.get(), input));
+      }
+    }
+    return searchSeats(new SeatSearch(next, form, input, prefix, 1), eventId);
   }
 
   private DialogueAction searchSeats(SeatSearch search, String eventId) {
@@ -192,7 +211,7 @@ final class BookingFormHandler {
     String holdId = search.conversation().holdId(eventId, proposal.request().key());
     var holding =
         search.withConversation(
-            search.conversation().withHold(new Conversation.HeldSeats(eventId, holdId)));
+            search.conversation().withHold(new Conversation.HeldSeats(eventId, holdId, false)));
     return new DialogueAction.Hold(
         holdId,
         eventId,
@@ -226,38 +245,23 @@ final class BookingFormHandler {
   private Respond requestCard(SeatSearch search, SeatProposal proposal, HoldRecord hold) {
     var cards = proposal.cards();
     if (cards.isEmpty()) {
-      var reply = describeHold(ReplyId.NO_PAYMENT_METHOD, proposal.event(), hold, "");
+      var reply = outcomes.atCheckout(hold, search.input());
       return new Respond(
-          search.conversation().withBookingSuggested(search.form()),
+          search
+              .conversation()
+              .withBookingSuggested(search.form())
+              .withHoldAtCheckout(formatter.inPage()),
           reply.withPrefix(search.prefix()));
     }
     var lines = cards.stream().map(formatter::cardLine).toList();
     var reply =
-        describeHold(ReplyId.WHICH_CARD, proposal.event(), hold, formatter.numberedList(lines))
+        outcomes
+            .describeHold(ReplyId.WHICH_CARD, hold, search.input(), formatter.numberedList(lines))
             .missing(SlotId.CHOICE)
             .withSuggestions(formatter.choices(lines));
     return new Respond(
         search.conversation().withForm(search.form().withCardChoices(cards, reply.text())),
         reply.withPrefix(search.prefix()));
-  }
-
-  private DialogueReply describeHold(ReplyId reply, Event event, HoldRecord hold, String lines) {
-    return formatter.reply(
-        reply,
-        "event",
-        event.displayName(),
-        "date",
-        formatter.date(event.startTimeMs()),
-        "tickets",
-        formatter.tickets(hold.getSeatIdsCount()),
-        "seats",
-        formatter.join(hold.getSeatIdsList()),
-        "total",
-        formatter.money(hold.getTotalMinor(), hold.getCurrency()),
-        "until",
-        formatter.time(hold.getExpireTimeMillis()),
-        "lines",
-        lines);
   }
 
   private DialogueAction handleHoldFailed(

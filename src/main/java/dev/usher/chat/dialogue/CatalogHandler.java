@@ -98,7 +98,7 @@ final class CatalogHandler {
                               "category",
                               price.category(),
                               "price",
-                              formatter.money(price.priceMinor(), event.currency())))
+                              formatter.price(price.priceMinor(), event.currency())))
                   .toList();
           return new Respond(
               suggestBooking(conversation, form, event),
@@ -213,7 +213,7 @@ final class CatalogHandler {
               "free",
               formatter.freeSeats(counts.getOrDefault(price.category(), 0)),
               "price",
-              formatter.money(price.priceMinor(), event.currency())));
+              formatter.priceEach(price.priceMinor(), event.currency())));
     }
     return String.join("\n", lines);
   }

@@ -9,9 +9,9 @@ import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.NluPipeline;
+import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Refusal;
-import dev.usher.seats.proto.RefusalDetail;
 import java.util.List;
 
 /**
@@ -21,26 +21,17 @@ final class ConfirmationHandler {
   private final ReplyFormatter formatter;
   private final BookingFormHandler bookingHandler;
   private final ConfirmationPrompt confirmationPrompt;
+  private final OutcomeHandler outcomes;
 
   ConfirmationHandler(
       ReplyFormatter formatter,
       BookingFormHandler bookingHandler,
-      ConfirmationPrompt confirmationPrompt) {
+      ConfirmationPrompt confirmationPrompt,
+      OutcomeHandler outcomes) {
+    this.outcomes = outcomes;
     this.formatter = formatter;
     this.bookingHandler = bookingHandler;
     this.confirmationPrompt = confirmationPrompt;
-  }
-
-  /** Answers a yes whose token is for an action that no longer awaits confirmation. */
-  Respond rejectOutdated(Conversation conversation) {
-    var current = conversation.confirmation();
-    var reply = formatter.reply(ReplyId.CONFIRMATION_OUTDATED);
-    return new Respond(
-        conversation,
-        current == null || current.attempted()
-            ? reply
-            : reply.followedBy(
-                formatter.text(ReplyId.RESUME_TASK), confirmationPrompt.promptFor(current)));
   }
 
   /** Books, unless the hold has expired or the user now pays with another card. */
@@ -48,7 +39,7 @@ final class ConfirmationHandler {
     if (confirmation.attempted()) {
       return book(conversation, confirmation, input);
     }
-    if (input.nowMs() >= confirmation.holdExpireTimeMs()) {
+    if (input.isHoldOver()) {
       return bookingHandler.proposeSeats(
           conversation.withoutConfirmation(),
           formOf(conversation, confirmation),
@@ -110,75 +101,57 @@ final class ConfirmationHandler {
       OfBooking confirmation,
       TurnInput input,
       BookingCoordinator.Result result) {
+    var pending =
+        conversation.withConfirmation(
+            formOf(conversation, confirmation), confirmation.markAttempted());
     return switch (result) {
-      case BookingCoordinator.Booked booked -> booked(conversation, confirmation, booked.booking());
+      case BookingCoordinator.Booked booked -> outcomes.booked(pending, booked.booking(), input);
+      // The refusal is that of this order. Another one may have booked the hold, or be paying.
       case BookingCoordinator.Refused refused ->
-          refused(conversation, confirmation, input, refused.refusal());
+          new DialogueAction.ReadPurchases(
+              pending,
+              now -> refused(pending, confirmation, input.withPurchases(now), refused.refusal()));
       case BookingCoordinator.PaymentUnknown unknown ->
-          paymentUnknown(conversation, confirmation, unknown.eventId(), unknown.bookingId());
-      // Only when another client began it with the same request id: the chat can't open a web page.
+          unfinished(pending, confirmation, input, unknown.bookingId(), "");
       case BookingCoordinator.Authorizing begun ->
-          paymentUnknown(conversation, confirmation, begun.eventId(), begun.bookingId());
+          unfinished(pending, confirmation, input, begun.bookingId(), begun.nextActionUri());
       case BookingCoordinator.Unavailable unavailable ->
-          new Respond(
-              outcomePending(conversation, confirmation),
-              formatter.reply(
-                  ReplyId.UNAVAILABLE, "sentence", formatter.refusal(unavailable.reason(), "")));
+          new Respond(pending, formatter.unavailable(unavailable.reason()));
     };
   }
 
-  private static Conversation outcomePending(Conversation conversation, OfBooking confirmation) {
-    return conversation.withConfirmation(
-        formOf(conversation, confirmation), confirmation.markAttempted());
-  }
-
-  private Respond paymentUnknown(
-      Conversation conversation, OfBooking confirmation, String eventId, String bookingId) {
-    String name = DialogueReply.bookingName(eventId, bookingId);
-    return new Respond(
-        outcomePending(conversation, confirmation),
-        formatter.reply(ReplyId.PAYMENT_UNKNOWN, "booking", name).withBookingName(name));
-  }
-
-  private Respond booked(Conversation conversation, OfBooking confirmation, BookingRecord booking) {
-    String name = DialogueReply.bookingName(booking.getEventId(), booking.getBookingId());
-    var replyId =
-        switch (booking.getState()) {
-          case STATE_CONFIRMED -> ReplyId.BOOKED;
-          case STATE_COMMITTED -> ReplyId.BOOKED_COMMITTED;
-          // the result of an earlier request with the same id; the booking has ended since
-          case STATE_CANCELLED,
-              STATE_FENCED,
-              STATE_REJECTED,
-              STATE_RELEASED,
-              STATE_UNSPECIFIED,
-              UNRECOGNIZED ->
-              ReplyId.BOOKING_ENDED;
-        };
-    var reply =
-        formatter.reply(
-            replyId,
-            "event",
-            confirmation.eventName(),
-            "date",
-            formatter.date(confirmation.startTimeMs()),
-            "seats",
-            formatter.join(booking.getSeatIdsList()),
-            "total",
-            formatter.money(booking.getTotalMinor(), booking.getCurrency()),
-            "booking",
-            name);
-    return new Respond(
-        conversation
-            .withHold(null)
-            .withActionCompleted(null, booking.getEventId() + "/" + booking.getBookingId()),
-        reply.withBookingName(name));
+  private Respond unfinished(
+      Conversation pending,
+      OfBooking confirmation,
+      TurnInput input,
+      String bookingId,
+      String address) {
+    var payment =
+        new OutcomeHandler.Unfinished(
+            confirmation.eventId(),
+            bookingId,
+            confirmation.holdId(),
+            confirmation.totalMinor(),
+            confirmation.currency(),
+            address);
+    var reply = outcomes.unfinished(payment, pending, input);
+    // A page would offer the tickets of a booking that it is given.
+    String name = formatter.inPage() ? "" : DialogueReply.bookingName(payment.eventId(), bookingId);
+    return new Respond(pending, reply.withBookingName(name));
   }
 
   private DialogueAction refused(
       Conversation conversation, OfBooking confirmation, TurnInput input, Refusal refusal) {
+    var purchases = input.purchases();
+    if (purchases.paying().isPresent()
+        || (purchases.hold() instanceof HoldStatus.Booked booked
+            && booked.booking().getState() != BookingRecord.State.STATE_RELEASED)) {
+      return outcomes
+          .news(conversation.withActionCompleted(conversation.form()), input)
+          .orElseThrow();
+    }
     var form = formOf(conversation, confirmation);
-    String sentence = formatter.refusal(refusal.getReason(), declineCode(refusal));
+    String sentence = formatter.refusal(refusal.getReason(), "");
     var reply = formatter.reply(ReplyId.REFUSED, "sentence", sentence);
     return switch (RefusalReason.of(refusal.getReason())) {
       case SEAT_UNAVAILABLE, HOLD_EXPIRED ->
@@ -195,11 +168,8 @@ final class ConfirmationHandler {
               confirmation.eventId(),
               input.withCard(confirmation.card()),
               sentence);
-      case PAYMENT_DECLINED -> {
-        var withoutCard = Form.of(IntentId.BOOK_TICKETS, form.slots().withCard(""));
-        yield new Respond(
-            conversation.withActionCompleted(withoutCard).withBookingSuggested(withoutCard), reply);
-      }
+      case PAYMENT_DECLINED, PAYMENT_CANCELLED, PAYMENT_TIMED_OUT ->
+          outcomes.refused(conversation, refusal, input);
       case SESSION_REQUIRED, SESSION_EXPIRED ->
           new Respond(conversation.withActionCompleted(form).withBookingSuggested(form), reply);
       case SEAT_LIMIT_PER_BOOKING, SEAT_LIMIT_PER_USER -> {
@@ -211,14 +181,6 @@ final class ConfirmationHandler {
       }
       default -> new Respond(conversation.withActionCompleted(null), reply);
     };
-  }
-
-  private static String declineCode(Refusal refusal) {
-    return refusal.getDetailsList().stream()
-        .filter(detail -> detail.getKey().equals("declineCode"))
-        .map(RefusalDetail::getValue)
-        .findFirst()
-        .orElse("");
   }
 
   /** Pays with another card. Only while the conversation {@link Conversation#acceptsCard}. */
@@ -243,7 +205,7 @@ final class ConfirmationHandler {
       SavedCard card,
       String remark) {
     var form = formOf(conversation, confirmation);
-    boolean expired = input.nowMs() >= confirmation.holdExpireTimeMs();
+    boolean expired = input.isHoldOver();
     if (expired || !card.exists()) {
       return proposeAgain(
           conversation.withoutConfirmation(),

@@ -1,6 +1,8 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.chat.dialogue.DialogueReply.SuggestedAction;
 import dev.usher.chat.language.ReplyId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,7 +45,7 @@ final class ConfirmationPrompt {
                   "seats",
                   formatter.join(booking.seatIds()),
                   "total",
-                  formatter.money(booking.totalMinor(), booking.currency()),
+                  formatter.total(booking.totalMinor(), booking.currency()),
                   "until",
                   formatter.time(booking.holdExpireTimeMs()))
               .withSuggestions(suggestions);
@@ -55,9 +57,55 @@ final class ConfirmationPrompt {
                   eventName(cancellation),
                   "seats",
                   formatter.join(cancellation.seatIds()),
-                  "total",
-                  formatter.money(cancellation.refundMinor(), cancellation.currency()))
+                  "refund",
+                  cancellation.refundMinor() == 0
+                      ? ""
+                      : formatter.text(
+                          ReplyId.REFUND_WOULD_BE,
+                          "total",
+                          formatter.money(cancellation.refundMinor(), cancellation.currency())))
               .withSuggestions(suggestions);
+    };
+  }
+
+  /** Asks nothing, so that the thanks for it is no yes. */
+  DialogueReply noHurry(ConfirmationRequest confirmation) {
+    return switch (confirmation) {
+      case ConfirmationRequest.OfBooking booking ->
+          formatter.reply(
+              ReplyId.BOOKING_PAUSED,
+              "total",
+              formatter.total(booking.totalMinor(), booking.currency()),
+              "until",
+              formatter.time(booking.holdExpireTimeMs()));
+      case ConfirmationRequest.OfCancellation cancellation ->
+          formatter.reply(ReplyId.CANCELLATION_PAUSED);
+    };
+  }
+
+  /** The suggestions in a page: a button with the sum takes the place of the yes. */
+  List<SuggestedAction> buttons(ConfirmationRequest confirmation) {
+    var buttons = new ArrayList<>(promptFor(confirmation).suggestions());
+    buttons.set(0, SuggestedAction.button(buttonLabel(confirmation), buttons.getFirst().text()));
+    if (confirmation instanceof ConfirmationRequest.OfBooking booking && booking.totalMinor() > 0) {
+      String hold = DialogueReply.holdName(booking.eventId(), booking.holdId());
+      buttons.add(SuggestedAction.link(formatter.text(ReplyId.LINK_OTHER_PAYMENT), hold));
+    }
+    return buttons;
+  }
+
+  private String buttonLabel(ConfirmationRequest confirmation) {
+    return switch (confirmation) {
+      case ConfirmationRequest.OfBooking booking ->
+          formatter.text(
+              booking.totalMinor() == 0 ? ReplyId.BUTTON_BOOK_FREE : ReplyId.BUTTON_PAY,
+              "total",
+              formatter.money(booking.totalMinor(), booking.currency()));
+      case ConfirmationRequest.OfCancellation cancellation ->
+          formatter.text(
+              cancellation.refundMinor() == 0 ? ReplyId.BUTTON_CANCEL_FREE : ReplyId.BUTTON_CANCEL,
+              "total",
+              formatter.money(cancellation.refundMinor(), cancellation.currency()));
     };
   }
 
@@ -90,7 +138,7 @@ final class ConfirmationPrompt {
             formatter.card(confirmation.card()),
             "until",
             formatter.time(confirmation.holdExpireTimeMs()));
-    var hold = "events/" + confirmation.eventId() + "/holds/" + confirmation.holdId();
+    var hold = DialogueReply.holdName(confirmation.eventId(), confirmation.holdId());
     var arguments = Map.of("parent", "events/" + confirmation.eventId(), "hold", hold);
     return reply.withRpc(
         CREATE_BOOKING,
@@ -110,15 +158,14 @@ final class ConfirmationPrompt {
     var counts = new TreeMap<Long, Integer>();
     pricesMinor.forEach(price -> counts.merge(price, 1, Integer::sum));
     if (counts.size() == 1) {
-      return formatter.text(
-          ReplyId.PRICE_EACH, "price", formatter.money(counts.firstKey(), currency));
+      return formatter.priceEach(counts.firstKey(), currency);
     }
     return formatter.join(
         counts.descendingMap().entrySet().stream()
             .map(
                 entry ->
                     formatter.text(
-                        ReplyId.PRICE_OF_SOME,
+                        entry.getKey() == 0 ? ReplyId.PRICE_OF_SOME_FREE : ReplyId.PRICE_OF_SOME,
                         "count",
                         Integer.toString(entry.getValue()),
                         "price",

@@ -3,6 +3,7 @@ package dev.usher.chat.dialogue;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.usher.chat.model.Sha256;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
@@ -166,7 +167,9 @@ public sealed interface ConfirmationRequest {
           event.map(SeatGroupView.Event::displayName).orElse(""),
           event.map(SeatGroupView.Event::startTimeMs).orElse(0L),
           booking.getSeatIdsList(),
-          booking.getTotalMinor() - booking.getRefundedMinor(),
+          booking.getState() == BookingRecord.State.STATE_COMMITTED
+              ? booking.getTotalMinor()
+              : BookingMoney.refundable(booking),
           booking.getCurrency(),
           false);
     }

@@ -93,7 +93,11 @@ public record Conversation(
     }
   }
 
-  public record HeldSeats(String eventId, String holdId) {
+  /**
+   * @param atCheckout whether the buyer may be paying for the hold elsewhere, so that a change of
+   *     subject must not release it
+   */
+  public record HeldSeats(String eventId, String holdId, boolean atCheckout) {
     boolean isFor(@Nullable ConfirmationRequest confirmation) {
       return confirmation instanceof ConfirmationRequest.OfBooking booking
           && booking.holdId().equals(holdId);
@@ -132,7 +136,7 @@ public record Conversation(
     return task.confirmation();
   }
 
-  @Nullable HeldSeats hold() {
+  public @Nullable HeldSeats hold() {
     return task.hold();
   }
 
@@ -146,7 +150,42 @@ public record Conversation(
       return new DialogueContext(SystemAct.OFFER, Set.of(SlotId.CHOICE));
     }
     var slot = requestedSlot();
-    return new DialogueContext(lastAct, slot == null ? Set.<SlotId>of() : Set.of(slot));
+    var act = isPaused() ? SystemAct.CONFIRMATION_REQUEST : lastAct;
+    return new DialogueContext(act, slot == null ? Set.<SlotId>of() : Set.of(slot));
+  }
+
+  /** Whether a read-back is open, but the user has asked for time and no question is pending. */
+  boolean isPaused() {
+    return confirmation() != null && !outcomePending() && lastAct == SystemAct.ANSWER;
+  }
+
+  Conversation pause() {
+    return new Conversation(
+        id,
+        startTimeMs,
+        turnCount,
+        task,
+        fallbackCount,
+        disambiguation,
+        SystemAct.ANSWER,
+        languageChoice);
+  }
+
+  Conversation withHoldAtCheckout(boolean atCheckout) {
+    var hold = hold();
+    return hold == null ? this : withHold(new HeldSeats(hold.eventId(), hold.holdId(), atCheckout));
+  }
+
+  boolean isAtCheckout() {
+    var hold = hold();
+    return hold != null && hold.atCheckout();
+  }
+
+  /** The request id of a booking that was confirmed and whose outcome is not known. */
+  public Optional<String> pendingRequestId() {
+    return confirmation() instanceof ConfirmationRequest.OfBooking booking && booking.attempted()
+        ? Optional.of(requestId(booking))
+        : Optional.empty();
   }
 
   /** The slot that the assistant asked for last. */
@@ -163,7 +202,7 @@ public record Conversation(
 
   /** The hold to release when the conversation ends now. */
   public Optional<HeldSeats> holdToRelease() {
-    return outcomePending() ? Optional.empty() : Optional.ofNullable(hold());
+    return outcomePending() || isAtCheckout() ? Optional.empty() : Optional.ofNullable(hold());
   }
 
   /** The idempotency key of a confirmed action: the same until its outcome is known. */
@@ -184,9 +223,15 @@ public record Conversation(
   }
 
   /** Whether a booking or cancellation was confirmed and its outcome is not known. */
-  boolean outcomePending() {
+  public boolean outcomePending() {
     var confirmation = confirmation();
     return confirmation != null && confirmation.attempted();
+  }
+
+  /** Whether it is about particular events, or waits for an answer. */
+  public boolean hasSubject() {
+    var form = form();
+    return !isIdle() || (form != null && !form.slots().eventIds().isEmpty());
   }
 
   boolean concernsBooking() {
@@ -400,7 +445,7 @@ public record Conversation(
   private static final class SystemActs {
     private static final Set<ReplyId> DONE =
         EnumSet.of(
-            ReplyId.BOOKED, ReplyId.BOOKED_COMMITTED, ReplyId.CANCELLED, ReplyId.CANCELLED_FREE);
+            ReplyId.BOOKED, ReplyId.BOOKED_COMMITTED, ReplyId.BOOKED_FREE, ReplyId.CANCELLED);
     private static final Set<ReplyId> FAILED =
         EnumSet.of(
             ReplyId.REFUSED,
@@ -418,7 +463,11 @@ public record Conversation(
 
     static SystemAct after(Conversation conversation, ReplyId reply) {
       if (conversation.confirmation() != null) {
-        return SystemAct.CONFIRMATION_REQUEST;
+        boolean paused =
+            reply == ReplyId.BOOKING_PAUSED
+                || reply == ReplyId.CANCELLATION_PAUSED
+                || (reply == ReplyId.REPEAT && conversation.isPaused());
+        return paused ? SystemAct.ANSWER : SystemAct.CONFIRMATION_REQUEST;
       }
       if (conversation.bookingSuggested()) {
         return SystemAct.BOOKING_SUGGESTION;

@@ -23,6 +23,10 @@ public sealed interface DialogueAction {
   /** Reads the user's bookings, newest first. */
   record ReadBookings(Function<List<OwnBooking>, DialogueAction> then) implements DialogueAction {}
 
+  /** Reads again what has become of the purchase of a conversation. */
+  record ReadPurchases(Conversation conversation, Function<Purchases, DialogueAction> then)
+      implements DialogueAction {}
+
   /** Reads the user's cards. */
   record ReadCards(Function<List<ConfirmationRequest.SavedCard>, DialogueAction> then)
       implements DialogueAction {}
@@ -72,6 +76,8 @@ public sealed interface DialogueAction {
       case ReadSeats read ->
           new ReadSeats(read.eventId, seats -> read.then.apply(seats).mapResponse(last));
       case ReadBookings read -> new ReadBookings(own -> read.then.apply(own).mapResponse(last));
+      case ReadPurchases read ->
+          new ReadPurchases(read.conversation, now -> read.then.apply(now).mapResponse(last));
       case ReadCards read -> new ReadCards(cards -> read.then.apply(cards).mapResponse(last));
       case Hold hold ->
           new Hold(
@@ -125,7 +131,10 @@ public sealed interface DialogueAction {
    */
   record EventSeats(Optional<SeatGroupView.Event> event, List<SeatGroupView.Seat> seats) {}
 
-  record OwnBooking(BookingRecord booking, Optional<SeatGroupView.Event> event) {}
+  /**
+   * @param tooLate whether the event's deadline for cancellations has passed
+   */
+  record OwnBooking(BookingRecord booking, Optional<SeatGroupView.Event> event, boolean tooLate) {}
 
   /** The seats to hold. */
   sealed interface SeatRequest {

@@ -13,6 +13,7 @@ import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.RequestSplitter;
+import dev.usher.seats.SeatGroupView.HoldStatus;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,6 +31,7 @@ public final class DialogueManager {
   /** Maximum number of requests queued after the current one. */
   private static final int MAX_LATER = 4;
 
+  private final Lexicon lexicon;
   private final Lexicon.Cues cues;
   private final ReplyFormatter formatter;
   private final ConfirmationPrompt confirmationPrompt;
@@ -43,25 +45,35 @@ public final class DialogueManager {
   private final MyBookingsHandler myBookingsHandler;
   private final InterruptionHandler interruptionHandler;
   private final InformHandler informHandler;
+  private final OutcomeHandler outcomes;
+  private final AnswerHandler answers;
+  private final EventResolver eventResolver;
 
   /**
    * @param zone time zone of the venues, for dates and times in messages and replies
+   * @param inPage whether the replies are for the buyers' pages, which have buttons and a checkout
    */
-  public DialogueManager(Language language, ZoneId zone) {
+  public DialogueManager(Language language, ZoneId zone, boolean inPage) {
+    this.lexicon = language.lexicon();
     this.cues = language.lexicon().cues();
-    this.formatter = new ReplyFormatter(language, zone);
+    this.formatter = new ReplyFormatter(language, zone, inPage);
+    this.outcomes = new OutcomeHandler(formatter);
     this.confirmationPrompt = new ConfirmationPrompt(formatter);
     this.eventFilter = new EventResolver.EventFilter(zone);
     this.visitorQuestions = new VisitorQuestionHandler(formatter, language.lexicon());
     this.consentRule = new ConsentRule(language.consent(), eventFilter);
     this.interpreter = new MessageInterpreter(language, eventFilter);
-    var eventResolver = new EventResolver(formatter, eventFilter);
+    this.eventResolver = new EventResolver(formatter, eventFilter);
     this.catalogHandler = new CatalogHandler(formatter, eventFilter, eventResolver);
-    this.bookingHandler = new BookingFormHandler(formatter, eventResolver, confirmationPrompt);
+    this.bookingHandler =
+        new BookingFormHandler(formatter, eventResolver, confirmationPrompt, outcomes);
     this.confirmationHandler =
-        new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt);
+        new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt, outcomes);
     this.myBookingsHandler = new MyBookingsHandler(formatter, eventFilter, confirmationPrompt);
     this.interruptionHandler = new InterruptionHandler(formatter, confirmationPrompt);
+    this.answers =
+        new AnswerHandler(
+            formatter, confirmationPrompt, interruptionHandler, outcomes, myBookingsHandler);
     this.informHandler =
         new InformHandler(
             formatter,
@@ -93,17 +105,100 @@ public final class DialogueManager {
     return finishTurn(handleRequest(next, input.withNluResult(message), true), input);
   }
 
+  /** The first action of a turn that names an event which is not on sale. */
+  public DialogueAction handleUnknownEvent(
+      Conversation conversation, TurnInput input, String name) {
+    var intent = input.nluResult().intent();
+    boolean order = intent == IntentId.BOOK_TICKETS || input.nluResult().has(SlotId.QUANTITY);
+    if (conversation.outcomePending()
+        || intent == IntentId.CANCEL_BOOKING
+        || !(order || intent == IntentId.ASK_PRICE || intent == IntentId.CHECK_AVAILABILITY)) {
+      return handle(conversation, input);
+    }
+    var remark = formatter.reply(ReplyId.EVENT_NOT_FOUND, "name", name);
+    var next = conversation.nextTurn().withFallbackCount(0);
+    if (conversation.confirmation() != null) {
+      return finishTurn(interruptionHandler.remind(next, input, remark), input);
+    }
+    var form = Form.of(order ? IntentId.BOOK_TICKETS : intent, slotsOf(input.nluResult()));
+    return finishTurn(
+        prefixReply(remark, eventResolver.offerAll(next, form, input.catalog())), input);
+  }
+
+  /**
+   * The first action of a turn, if the conversation's hold was booked, is being paid for, or its
+   * payment has failed. The user hears that before anything else, and a message that was meant for
+   * the offer has no effect.
+   */
+  public Optional<DialogueAction> reportOutcome(Conversation before, TurnInput input) {
+    var conversation = before.nextTurn().withFallbackCount(0);
+    return outcomes
+        .news(conversation, input)
+        .map(news -> finishTurn(afterNews(news, input), input));
+  }
+
+  private DialogueAction afterNews(Respond news, TurnInput input) {
+    var conversation = news.conversation().afterReply(news.reply().id());
+    var message = interpreter.interpret(conversation, input.nluResult(), input);
+    var request = input.withNluResult(message);
+    var intent = message.intent();
+    boolean asks =
+        InterruptionHandler.isQuestion(intent)
+            && message.decision() == NluResult.Decision.ACCEPT
+            && intent != IntentId.PAY
+            && intent != IntentId.PAYMENT_ISSUE;
+    boolean ends = intent == IntentId.ABORT || intent == IntentId.CANCEL_BOOKING;
+    var hold = conversation.hold();
+    if (hold != null && input.purchases().paying().isPresent()) {
+      var events = slotsOf(message).eventIds();
+      if (ends
+          && message.decision() == NluResult.Decision.ACCEPT
+          && (events.isEmpty() || events.contains(hold.eventId()))) {
+        return outcomes.stop(conversation, hold, input);
+      }
+      return asks
+          ? dispatch(conversation, request)
+              .mapResponse(
+                  answer -> new Respond(conversation, answer.reply().followedBy("", news.reply())))
+          : news;
+    }
+    boolean failed = conversation.bookingSuggested();
+    // Whoever repeats an order that has just been booked may not have known that.
+    boolean otherEvent =
+        message.has(SlotId.EVENT)
+            && slotsOf(message).eventIds().stream()
+                .noneMatch(id -> conversation.task().recentBooking().startsWith(id + "/"));
+    boolean orders =
+        intent == IntentId.BOOK_TICKETS && (otherEvent || (failed && !conversation.isAtCheckout()));
+    return asks || ends || orders
+        ? prefixReply(news.reply(), dispatch(conversation, request))
+        : news;
+  }
+
   /**
    * @param last whether no other request of the message follows in this turn
    */
-  private DialogueAction handleRequest(Conversation conversation, TurnInput input, boolean last) {
+  private DialogueAction handleRequest(Conversation before, TurnInput input, boolean last) {
     var message = input.nluResult();
+    boolean asksForTime = asksForTime(before, input);
+    var conversation = asksForTime ? before.pause() : before;
     var place = visitorQuestions.answerAboutSeats(conversation, input.wording(), message.wishes());
     var resolved =
         input.withNluResult(
             place.isPresent()
                 ? message.withIntent(IntentId.EVENT_INFO)
                 : interpreter.interpret(conversation, message, input));
+    var intent = resolved.nluResult().intent();
+    boolean alsoAsks =
+        InterruptionHandler.isQuestion(intent)
+            && input.wording().isQuestion(lexicon)
+            && !input.wording().has(cues.hold());
+    var confirmation = conversation.confirmation();
+    if (confirmation != null
+        && !confirmation.attempted()
+        && (intent == IntentId.UNSURE || (asksForTime && !alsoAsks))) {
+      return answers.askAgain(conversation.pause().withFallbackCount(0), confirmation, input);
+    }
     return place
         .or(() -> queueAddition(conversation, resolved))
         .orElseGet(
@@ -113,6 +208,20 @@ public final class DialogueManager {
         .mapResponse(
             response ->
                 last ? interruptionHandler.resume(conversation, resolved, response) : response);
+  }
+
+  private boolean asksForTime(Conversation conversation, TurnInput input) {
+    var confirmation = conversation.confirmation();
+    var message = input.nluResult();
+    boolean until = input.wording().has(lexicon.dates().untilWords());
+    return confirmation != null
+        && !confirmation.attempted()
+        && !message.wishes().exist()
+        && interpreter.withChangedNumber(conversation, message, input.text()).isEmpty()
+        && consentRule.asksForTime(
+            input.text(),
+            (until ? message.without(SlotId.DATE) : message).entities(),
+            confirmation);
   }
 
   /** "Yes, and also two for King Lear" neither confirms nor replaces what was read back. */
@@ -127,7 +236,7 @@ public final class DialogueManager {
       return Optional.empty();
     }
     if (later.size() >= MAX_LATER) {
-      return Optional.of(askAgain(conversation, booking));
+      return Optional.of(answers.askAgain(conversation, booking, input));
     }
     later.add(
         Conversation.Request.of(
@@ -137,7 +246,7 @@ public final class DialogueManager {
     return Optional.of(
         prefixReply(
             formatter.reply(ReplyId.REQUEST_QUEUED),
-            askAgain(conversation.withLater(later), booking)));
+            answers.askAgain(conversation.withLater(later), booking, input)));
   }
 
   /** Before a read-back, mentions requests in the message that the assistant cannot fulfill. */
@@ -170,17 +279,24 @@ public final class DialogueManager {
     var confirmation = conversation.confirmation();
     return confirmation != null
         && conversation.disambiguation() == null
-        && consentRule.isConsent(message, entities, confirmation);
+        && consentRule.isConsent(message, entities, confirmation, conversation.isPaused());
   }
 
-  /** The first action of a turn that {@link #isConsent}. */
-  public DialogueAction confirm(Conversation before, TurnInput input) {
+  /**
+   * The first action of a turn that {@link #isConsent}, or in which the user pressed the button. In
+   * a page, only the button books or cancels.
+   */
+  public DialogueAction confirm(Conversation before, TurnInput input, boolean button) {
     var conversation = before.nextTurn().withFallbackCount(0);
     if (isOutdated(conversation, input)) {
-      return finishTurn(confirmationHandler.rejectOutdated(conversation), input);
+      return finishTurn(answers.rejectOutdated(conversation, input), input);
+    }
+    var readBack = requireNonNull(conversation.confirmation());
+    if (formatter.inPage() && !button && !readBack.attempted()) {
+      return finishTurn(answers.askAgain(conversation, readBack, input), input);
     }
     return finishTurn(
-        switch (requireNonNull(conversation.confirmation())) {
+        switch (readBack) {
           case ConfirmationRequest.OfBooking confirmation ->
               confirmationHandler.confirm(conversation, confirmation, input);
           case ConfirmationRequest.OfCancellation confirmation ->
@@ -270,14 +386,12 @@ public final class DialogueManager {
 
   private DialogueAction repeatInNewLanguage(Conversation conversation, TurnInput input) {
     var reply = formatter.reply(ReplyId.LANGUAGE_CHANGED);
-    var confirmation = conversation.confirmation();
-    if (confirmation != null) {
-      return new Respond(
-          conversation,
-          confirmation.attempted()
-              ? reply
-              : reply.followedBy(
-                  formatter.text(ReplyId.RESUME_TASK), confirmationPrompt.promptFor(confirmation)));
+    var news = outcomes.news(conversation, input);
+    if (news.isPresent()) {
+      return prefixReply(reply, news.get());
+    }
+    if (conversation.confirmation() != null) {
+      return interruptionHandler.remind(conversation, input, reply);
     }
     var form = conversation.form();
     if (form != null && form.requestedSlot() != null) {
@@ -300,7 +414,12 @@ public final class DialogueManager {
     return action.mapResponse(
         response -> {
           var conversation = response.conversation().afterReply(response.reply().id());
-          return releaseUnusedHold(conversation, response.reply())
+          var confirmation = conversation.confirmation();
+          var reply =
+              formatter.inPage() && confirmation != null && !confirmation.attempted()
+                  ? response.reply().withSuggestions(confirmationPrompt.buttons(confirmation))
+                  : response.reply();
+          return releaseUnusedHold(forgetEndedHold(conversation, input), reply)
               .mapResponse(last -> continueWithLater(last, input));
         });
   }
@@ -324,11 +443,21 @@ public final class DialogueManager {
                         .followedBy(formatter.text(ReplyId.NEXT_REQUEST), more.reply())));
   }
 
+  private static Conversation forgetEndedHold(Conversation conversation, TurnInput input) {
+    var hold = conversation.hold();
+    return hold != null
+            && hold.atCheckout()
+            && input.purchases().hold() instanceof HoldStatus.Ended ended
+            && ended.hold().getHoldId().equals(hold.holdId())
+        ? conversation.withHold(null)
+        : conversation;
+  }
+
   private static DialogueAction releaseUnusedHold(Conversation conversation, DialogueReply reply) {
     var hold = conversation.hold();
     var form = conversation.form();
     boolean needed = conversation.bookingSuggested() || (form != null && form.asksForCard());
-    return hold == null || needed || hold.isFor(conversation.confirmation())
+    return hold == null || needed || hold.atCheckout() || hold.isFor(conversation.confirmation())
         ? new Respond(conversation, reply)
         : new DialogueAction.Release(hold, () -> new Respond(conversation.withHold(null), reply));
   }
@@ -341,23 +470,32 @@ public final class DialogueManager {
       return askWhichIntent(conversation, message);
     }
     return switch (message.intent()) {
-      case GREET -> respondPolitely(conversation, ReplyId.GREETING);
-      case THANK -> respondPolitely(conversation, ReplyId.THANKS);
-      case GOODBYE -> respondPolitely(conversation, ReplyId.GOODBYE);
+      case GREET -> answers.respondPolitely(conversation, ReplyId.GREETING, input);
+      case THANK -> answers.respondPolitely(conversation, ReplyId.THANKS, input);
+      case GOODBYE -> answers.respondPolitely(conversation, ReplyId.GOODBYE, input);
       case HELP -> respond(conversation, ReplyId.HELP);
       case SMALLTALK -> respond(conversation, ReplyId.SMALLTALK);
       case UNSURE -> respond(conversation, ReplyId.UNSURE);
       case HUMAN_AGENT -> respond(conversation, ReplyId.HUMAN_AGENT);
-      case REFUND_POLICY -> respond(conversation, ReplyId.REFUND_POLICY);
-      case CANCELLATION_POLICY -> respond(conversation, ReplyId.CANCELLATION_POLICY);
+      case REFUND_POLICY -> withDeadline(conversation, ReplyId.REFUND_POLICY, input);
+      case CANCELLATION_POLICY -> withDeadline(conversation, ReplyId.CANCELLATION_POLICY, input);
       case CHANGE_BOOKING -> respond(conversation, ReplyId.CHANGE_BOOKING);
       case TRANSFER_OR_SELL -> respond(conversation, ReplyId.TRANSFER_OR_SELL);
-      case PAY -> respond(conversation, ReplyId.PAY);
+      case PAY ->
+          outcomes
+              .openPayment(conversation, input)
+              .orElseGet(() -> respond(conversation, ReplyId.PAY));
       case PAYMENT_METHODS -> respond(conversation, ReplyId.PAYMENT_METHODS);
-      case PAYMENT_ISSUE -> respond(conversation, ReplyId.PAYMENT_ISSUE);
+      case PAYMENT_ISSUE ->
+          outcomes
+              .openPayment(conversation, input)
+              .orElseGet(() -> myBookingsHandler.describeNewest(conversation));
       case DELIVERY -> respond(conversation, ReplyId.DELIVERY);
       case PRIVACY_POLICY -> respond(conversation, ReplyId.PRIVACY_POLICY);
-      case REPEAT -> repeat(conversation, input.lastReplyText());
+      case REPEAT ->
+          interruptionHandler
+              .expired(conversation, input)
+              .orElseGet(() -> repeat(conversation, input.lastReplyText()));
       case FIND_EVENTS ->
           catalogHandler.listEvents(conversation, slotsOf(message), input.catalog());
       case EVENT_INFO -> answerAboutEvent(conversation, input);
@@ -367,7 +505,7 @@ public final class DialogueManager {
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
               : book(conversation, input);
-      case MY_BOOKINGS, REFUND_STATUS -> myBookingsHandler.list(conversation);
+      case MY_BOOKINGS, REFUND_STATUS -> myBookingsHandler.list(conversation, input);
       case CANCEL_BOOKING, REFUND_REQUEST ->
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
@@ -376,14 +514,31 @@ public final class DialogueManager {
       case DENY ->
           changesForm(conversation, message)
               ? informHandler.handle(conversation, input)
-              : deny(conversation);
-      case ABORT -> abort(conversation);
+              : answers.deny(conversation, input);
+      case ABORT -> answers.abort(conversation, input);
       case INFORM ->
           message.hasValues()
               ? informHandler.handle(conversation, input)
               : informHandler.fallBack(before, message);
       case OUT_OF_SCOPE -> informHandler.fallBack(conversation, message);
     };
+  }
+
+  /** Adds the deadline for cancellations, if it is clear which event is meant. */
+  private Respond withDeadline(Conversation conversation, ReplyId policy, TurnInput input) {
+    var slots = slotsWithKnownEvent(conversation, input.nluResult());
+    var events = eventFilter.matching(slots, input.catalog());
+    var reply = formatter.reply(policy);
+    if (slots.eventIds().isEmpty() || events.size() != 1) {
+      return new Respond(conversation, reply);
+    }
+    var event = events.getFirst();
+    String date = formatter.date(event.refundEndMs());
+    return new Respond(
+        conversation,
+        reply.withSuffix(
+            formatter.text(
+                ReplyId.CANCELLATION_DEADLINE, "event", event.displayName(), "date", date)));
   }
 
   private DialogueAction cancel(Conversation conversation, TurnInput input) {
@@ -414,7 +569,7 @@ public final class DialogueManager {
             .withSuggestions(formatter.choices(List.of(first, second))));
   }
 
-  private DialogueAction repeat(Conversation conversation, String lastReplyText) {
+  private Respond repeat(Conversation conversation, String lastReplyText) {
     return lastReplyText.isEmpty()
         ? respond(conversation, ReplyId.HELP)
         : new Respond(conversation, formatter.reply(ReplyId.REPEAT, "text", lastReplyText));
@@ -432,7 +587,7 @@ public final class DialogueManager {
         : catalogHandler.listEvents(conversation, slotsOf(input.nluResult()), input.catalog());
   }
 
-  private DialogueAction respond(Conversation conversation, ReplyId reply) {
+  private Respond respond(Conversation conversation, ReplyId reply) {
     return new Respond(conversation, formatter.reply(reply));
   }
 
@@ -503,7 +658,7 @@ public final class DialogueManager {
     }
     var action =
         slots.equals(before)
-            ? askAgain(conversation, booking)
+            ? answers.askAgain(conversation, booking, input)
             : bookingHandler.continueForm(conversation, slots, input);
     return action.mapResponse(
         response ->
@@ -524,10 +679,10 @@ public final class DialogueManager {
           : informHandler.handle(conversation, input);
     }
     if (isOutdated(conversation, input)) {
-      return confirmationHandler.rejectOutdated(conversation);
+      return answers.rejectOutdated(conversation, input);
     }
     if (conversation.confirmation() != null) {
-      return askAgain(conversation, conversation.confirmation());
+      return answers.askAgain(conversation, conversation.confirmation(), input);
     }
     return conversation.bookingSuggested() || conversation.concernsBooking()
         ? bookingHandler.continueForm(conversation, reusableSlots(conversation), input)
@@ -538,55 +693,5 @@ public final class DialogueManager {
   private static boolean isOutdated(Conversation conversation, TurnInput input) {
     var token = input.confirmationToken();
     return !token.isEmpty() && !token.equals(conversation.confirmationToken());
-  }
-
-  /** Answers a message that is neither a clear yes nor a question. */
-  private DialogueAction askAgain(Conversation conversation, ConfirmationRequest confirmation) {
-    return confirmation.attempted()
-        ? respond(conversation, ReplyId.OUTCOME_PENDING)
-        : new Respond(conversation, confirmationPrompt.askAgain(confirmation));
-  }
-
-  /** Replies politely, unless a read-back is pending: a following yes must not be ambiguous. */
-  private DialogueAction respondPolitely(Conversation conversation, ReplyId reply) {
-    var confirmation = conversation.confirmation();
-    return confirmation == null || confirmation.attempted()
-        ? respond(conversation, reply)
-        : askAgain(conversation, confirmation);
-  }
-
-  private DialogueAction deny(Conversation conversation) {
-    return switch (conversation.confirmation()) {
-      case null -> respond(conversation.withForm(conversation.form()), ReplyId.NOTHING_TO_DENY);
-      case ConfirmationRequest confirmation when confirmation.attempted() ->
-          abandonAttempt(conversation);
-      case ConfirmationRequest.OfBooking confirmation ->
-          respond(conversation.withoutConfirmation(), ReplyId.OFFER_DECLINED);
-      case ConfirmationRequest.OfCancellation confirmation ->
-          respond(conversation.withoutConfirmation().withForm(null), ReplyId.BOOKING_KEPT);
-    };
-  }
-
-  private DialogueAction abandonAttempt(Conversation conversation) {
-    return respond(conversation.withActionCompleted(null), ReplyId.ATTEMPT_ABANDONED);
-  }
-
-  private DialogueAction abort(Conversation conversation) {
-    if (conversation.outcomePending()) {
-      return abandonAttempt(conversation);
-    }
-    var form = conversation.form();
-    boolean busy =
-        form != null
-            && (form.intent() == IntentId.BOOK_TICKETS
-                || form.intent() == IntentId.CANCEL_BOOKING
-                || form.requestedSlot() != null);
-    String recent = conversation.task().recentBooking();
-    if (!busy && !recent.isEmpty()) {
-      return myBookingsHandler.cancelChosen(conversation, recent); // "undo" right after a booking
-    }
-    return respond(
-        conversation.withoutConfirmation().withForm(null).withLater(List.of()),
-        busy ? ReplyId.ABORTED : ReplyId.NOTHING_TO_ABORT);
   }
 }

@@ -5,6 +5,7 @@ import dev.usher.chat.language.SlotId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reply of the assistant.
@@ -25,9 +26,16 @@ public record DialogueReply(
    * @param text to send as the next message
    * @param rpc {@code package.Service/Method} that does the same without the assistant, or empty
    * @param arguments the fields of its request, by path
+   * @param confirms whether it books or cancels what was read back; its label then has the sum
+   * @param page the path of a page to open instead of sending the text; null for none
    */
   public record SuggestedAction(
-      String label, String text, String rpc, Map<String, String> arguments) {
+      String label,
+      String text,
+      String rpc,
+      Map<String, String> arguments,
+      boolean confirms,
+      @Nullable String page) {
     public SuggestedAction {
       arguments = Map.copyOf(arguments);
     }
@@ -37,11 +45,22 @@ public record DialogueReply(
     }
 
     static SuggestedAction ofText(String label, String text) {
-      return new SuggestedAction(label, text, "", Map.of());
+      return new SuggestedAction(label, text, "", Map.of(), false, null);
+    }
+
+    static SuggestedAction button(String label, String text) {
+      return new SuggestedAction(label, text, "", Map.of(), true, null);
+    }
+
+    /**
+     * @param resourceName of a hold or a booking, which is also the path of its page
+     */
+    static SuggestedAction link(String label, String resourceName) {
+      return new SuggestedAction(label, "", "", Map.of(), false, "/" + resourceName);
     }
 
     SuggestedAction withRpc(String method, Map<String, String> fields) {
-      return new SuggestedAction(label, text, method, fields);
+      return new SuggestedAction(label, text, method, fields, confirms, page);
     }
   }
 
@@ -52,6 +71,20 @@ public record DialogueReply(
 
   static String bookingName(String eventId, String bookingId) {
     return "events/" + eventId + "/bookings/" + bookingId;
+  }
+
+  static String holdName(String eventId, String holdId) {
+    return "events/" + eventId + "/holds/" + holdId;
+  }
+
+  DialogueReply withSuffix(String sentence) {
+    return new DialogueReply(id, text + " " + sentence, missing, suggestions, bookingName);
+  }
+
+  DialogueReply withFirstSuggestion(SuggestedAction first) {
+    var all = new ArrayList<>(suggestions);
+    all.addFirst(first);
+    return withSuggestions(all);
   }
 
   DialogueReply withPrefix(String sentence) {

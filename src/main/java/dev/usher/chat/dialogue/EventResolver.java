@@ -52,6 +52,14 @@ final class EventResolver {
             ReplyId.OTHER_DAYS);
   }
 
+  /** Lets the user choose, even if only one event matches the form. */
+  DialogueAction offerAll(Conversation conversation, Form form, EventCatalog catalog) {
+    var events = eventFilter.matching(form.slots(), catalog);
+    return events.isEmpty()
+        ? respondNoMatch(conversation, form, catalog)
+        : askWhich(conversation, form, events, ReplyId.WHICH_EVENT);
+  }
+
   /** After an event was chosen, "on Saturday" may mean another date of the same show. */
   private static Form.SlotValues withOtherDates(Form.SlotValues slots, EventCatalog catalog) {
     var eventIds = catalog.performances(slots.eventIds()).stream().map(Event::eventId).toList();

@@ -1,10 +1,13 @@
 package dev.usher.chat.dialogue;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.NluResult;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,23 +36,56 @@ final class InterruptionHandler {
     if (before.outcomePending()) {
       return new Respond(restore(before, response), response.reply());
     }
-    var confirmation = before.confirmation();
-    if (confirmation instanceof ConfirmationRequest.OfBooking booking
-        && input.nowMs() >= booking.holdExpireTimeMs()) {
-      var form = before.form();
-      var reply = formatter.reply(ReplyId.HOLD_EXPIRED_MEANWHILE);
-      var next = restore(before, response);
+    var restored = restore(before, response);
+    var expired = expired(restored, input);
+    if (expired.isPresent()) {
       return new Respond(
-          form == null ? next.withoutConfirmation() : next.withBookingSuggested(form),
-          response.reply().followedBy("", reply));
+          expired.get().conversation(), response.reply().followedBy("", expired.get().reply()));
     }
-    var question =
-        confirmation == null ? question(before) : confirmationPrompt.promptFor(confirmation);
+    if (before.confirmation() != null) {
+      return new Respond(restored, withReadBack(response.reply(), before));
+    }
+    var question = question(before);
     return question == null
         ? response
         : new Respond(
-            restore(before, response),
-            response.reply().followedBy(formatter.text(ReplyId.RESUME_TASK), question));
+            restored, response.reply().followedBy(formatter.text(ReplyId.RESUME_TASK), question));
+  }
+
+  /** Follows a reply with the read-back, or with the time left if the user has asked for time. */
+  private DialogueReply withReadBack(DialogueReply reply, Conversation conversation) {
+    var confirmation = requireNonNull(conversation.confirmation());
+    return conversation.isPaused()
+        ? reply.followedBy("", confirmationPrompt.noHurry(confirmation))
+        : reply.followedBy(
+            formatter.text(ReplyId.RESUME_TASK), confirmationPrompt.promptFor(confirmation));
+  }
+
+  /** Follows a reply with the read-back that waits for a yes, if there is one. */
+  Respond remind(Conversation conversation, TurnInput input, DialogueReply reply) {
+    if (conversation.confirmation() == null || conversation.outcomePending()) {
+      return new Respond(conversation, reply);
+    }
+    return expired(conversation, input)
+        .map(over -> new Respond(over.conversation(), reply.followedBy("", over.reply())))
+        .orElseGet(() -> new Respond(conversation, withReadBack(reply, conversation)));
+  }
+
+  /** Withdraws an offer whose hold has ended, so that no reply says that the seats are held. */
+  Optional<Respond> expired(Conversation conversation, TurnInput input) {
+    var form = conversation.form();
+    boolean offered =
+        conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking
+            ? !booking.attempted()
+            : conversation.hold() != null && form != null && form.asksForCard();
+    if (!offered || !input.isHoldOver()) {
+      return Optional.empty();
+    }
+    var next =
+        form == null
+            ? conversation.withoutConfirmation()
+            : conversation.withBookingSuggested(Form.of(form.intent(), form.slots()));
+    return Optional.of(new Respond(next, formatter.reply(ReplyId.HOLD_EXPIRED_MEANWHILE)));
   }
 
   private static Conversation restore(Conversation before, Respond response) {

@@ -14,6 +14,7 @@ import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.seats.SeatGroupView.Event;
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
@@ -49,6 +50,12 @@ final class MessageInterpreter {
     var wording = input.wording();
     var read = withChosenEvent(conversation, message);
     read = withDaysOfEvent(conversation, read, input.text(), input.catalog());
+    if (asksForOutcome(message, wording)) {
+      return message.asRequest(IntentId.PAYMENT_ISSUE, List.of(), SeatPreferences.NONE);
+    }
+    if (wording.has(lexicon.cues().codes())) {
+      return read.withIntent(IntentId.DELIVERY);
+    }
     if (undoesBooking(conversation, wording)) {
       return read.withIntent(IntentId.ABORT);
     }
@@ -61,6 +68,9 @@ final class MessageInterpreter {
         return read.withIntent(IntentId.AFFIRM);
       }
     }
+    if (repeatsAnAmount(conversation, read, input)) {
+      return read.asRequest(IntentId.AFFIRM, List.of(), SeatPreferences.NONE);
+    }
     var changed = withChangedNumber(conversation, read, input.text());
     if (changed.isPresent()) {
       return changed.get();
@@ -70,6 +80,37 @@ final class MessageInterpreter {
     read = withRecentEvent(conversation, read, input);
     read = withTotalBudget(conversation, read, input);
     return readInContext(conversation, read, wording.isQuestion(lexicon));
+  }
+
+  /** "Has the payment worked?", but not "I have paid and want to cancel". */
+  private boolean asksForOutcome(NluResult message, PhraseMatcher wording) {
+    boolean otherRequest =
+        message.decision() == NluResult.Decision.ACCEPT
+            && switch (message.intent()) {
+              case CANCEL_BOOKING, REFUND_REQUEST, CHANGE_BOOKING, TRANSFER_OR_SELL, HUMAN_AGENT ->
+                  !wording.isQuestion(lexicon);
+              case BOOK_TICKETS -> message.has(SlotId.QUANTITY) && !wording.isQuestion(lexicon);
+              default -> false;
+            };
+    return !otherRequest && wording.has(lexicon.cues().outcome());
+  }
+
+  /** "That comes to 90": more than can be booked, and the total or a price of the read-back. */
+  private boolean repeatsAnAmount(Conversation conversation, NluResult message, TurnInput input) {
+    if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)
+        || message.entities().size() != 1
+        || !message.has(SlotId.QUANTITY)
+        || message.wishes().exist()) {
+      return false;
+    }
+    var number = new BigDecimal(message.entities().getFirst().value());
+    long minor = ReplyFormatter.minorUnits(number, booking.currency());
+    return (minor == booking.totalMinor() || booking.pricesMinor().contains(minor))
+        && input
+            .catalog()
+            .event(booking.eventId())
+            .filter(event -> number.intValue() > event.seatLimitPerBooking())
+            .isPresent();
   }
 
   /** An unclear message that consists mostly of values supplies those values: "the Friday one". */
@@ -205,8 +246,7 @@ final class MessageInterpreter {
   }
 
   /** "One less" and "two more tickets" change the number of tickets of the current booking. */
-  private Optional<NluResult> withChangedNumber(
-      Conversation conversation, NluResult message, String text) {
+  Optional<NluResult> withChangedNumber(Conversation conversation, NluResult message, String text) {
     var form = conversation.form();
     int before =
         form == null || form.intent() != IntentId.BOOK_TICKETS ? 0 : form.slots().quantity();

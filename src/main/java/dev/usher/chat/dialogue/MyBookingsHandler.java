@@ -8,10 +8,15 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.ReversalRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Lists the user's bookings, and cancels one after a yes. */
 final class MyBookingsHandler {
@@ -28,12 +33,52 @@ final class MyBookingsHandler {
     this.confirmationPrompt = confirmationPrompt;
   }
 
-  DialogueAction list(Conversation conversation) {
-    return new ReadBookings(bookings -> list(conversation, bookings));
+  DialogueAction list(Conversation conversation, TurnInput input) {
+    return new ReadBookings(bookings -> list(conversation, bookings, input));
   }
 
-  private DialogueAction list(Conversation conversation, List<OwnBooking> bookings) {
-    if (bookings.isEmpty()) {
+  /** Answers "has the payment worked?" when no payment is unfinished. */
+  DialogueAction describeNewest(Conversation conversation) {
+    return new ReadBookings(
+        bookings ->
+            new Respond(
+                conversation,
+                bookings.isEmpty()
+                    ? formatter.reply(ReplyId.PAYMENT_STATUS_NONE)
+                    : describeNewest(bookings.getFirst())));
+  }
+
+  private DialogueReply describeNewest(OwnBooking own) {
+    var booking = own.booking();
+    String captured = formatter.money(booking.getCapturedMinor(), booking.getCurrency());
+    return formatter.reply(
+        ReplyId.PAYMENT_STATUS,
+        "created",
+        formatter.date(booking.getCreateTimeMillis()),
+        "line",
+        line(own),
+        "charged",
+        booking.getCapturedMinor() == 0
+            ? ""
+            : formatter.text(ReplyId.CHARGED, "total", captured) + " ");
+  }
+
+  /** Unfinished payments come last: "cancel the first" counts bookings. */
+  private DialogueAction list(
+      Conversation conversation, List<OwnBooking> bookings, TurnInput input) {
+    var unfinished =
+        input.purchases().unfinished().reversed().stream()
+            .filter(
+                attempt ->
+                    bookings.stream()
+                        .noneMatch(
+                            own ->
+                                own.booking()
+                                    .getBookingId()
+                                    .equals(attempt.getOrder().getBookingId())))
+            .limit(EventResolver.MAX_LINES)
+            .toList();
+    if (bookings.isEmpty() && unfinished.isEmpty()) {
       return new Respond(conversation, formatter.reply(ReplyId.NO_BOOKINGS));
     }
     var lines = new ArrayList<String>();
@@ -42,6 +87,7 @@ final class MyBookingsHandler {
       String count = Integer.toString(bookings.size() - EventResolver.MAX_LINES);
       lines.add(formatter.text(ReplyId.MORE_BOOKINGS, "count", count));
     }
+    unfinished.forEach(attempt -> lines.add(line(attempt, input)));
     var reply = formatter.reply(ReplyId.BOOKINGS, "lines", String.join("\n", lines));
     return new Respond(conversation, reply);
   }
@@ -100,12 +146,20 @@ final class MyBookingsHandler {
     return new Respond(conversation.withoutConfirmation().withForm(form), reply);
   }
 
-  /** Refuses a redeemed ticket before asking. The seat state machine checks it again. */
+  /** Refuses a redeemed ticket or a passed deadline before asking. The log checks both again. */
   private Respond requestConfirmation(Conversation conversation, OwnBooking own) {
-    if (own.booking().getRedemptionsCount() > 0) {
+    if (own.booking().getRedemptionsCount() > 0 || own.tooLate()) {
+      var reason =
+          own.booking().getRedemptionsCount() > 0
+              ? RefusalReason.TICKET_ALREADY_REDEEMED
+              : RefusalReason.REFUND_WINDOW_CLOSED;
+      return new Respond(conversation.withoutConfirmation().withForm(null), refused(reason.name()));
+    }
+    // No refund can be promised while a dispute is open.
+    if (BookingMoney.has(own.booking(), ReversalRecord.State.STATE_DISPUTE_OPEN)) {
       return new Respond(
           conversation.withoutConfirmation().withForm(null),
-          refused(RefusalReason.TICKET_ALREADY_REDEEMED.name()));
+          formatter.reply(ReplyId.REFUND_DISPUTED));
     }
     var form = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY);
     var confirmation = ConfirmationRequest.OfCancellation.of(own.booking(), own.event());
@@ -160,15 +214,15 @@ final class MyBookingsHandler {
         String name = DialogueReply.bookingName(booking.getEventId(), booking.getBookingId());
         var reply =
             formatter.reply(
-                confirmation.refundMinor() == 0 ? ReplyId.CANCELLED_FREE : ReplyId.CANCELLED,
+                ReplyId.CANCELLED,
                 "event",
                 confirmation.eventName().isEmpty()
                     ? formatter.text(ReplyId.UNKNOWN_EVENT)
                     : confirmation.eventName(),
                 "seats",
                 formatter.join(confirmation.seatIds()),
-                "total",
-                formatter.money(confirmation.refundMinor(), confirmation.currency()));
+                "refund",
+                refund(booking));
         yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
       }
       case BookingCoordinator.Refused refused ->
@@ -183,13 +237,39 @@ final class MyBookingsHandler {
     };
   }
 
+  /** What has become of the money of a booking that was just cancelled. */
+  private String refund(BookingRecord booking) {
+    if (booking.getCapturedMinor() == 0) {
+      // Its capture may be under way.
+      return booking.getTotalMinor() == 0 ? "" : formatter.text(ReplyId.REFUND_UNKNOWN);
+    }
+    String due = formatter.money(BookingMoney.due(booking), booking.getCurrency());
+    String refunded = formatter.money(booking.getRefundedMinor(), booking.getCurrency());
+    return switch (cancelledState(booking)) {
+      case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
+      case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, "total", due);
+      case STATE_REFUNDED -> formatter.text(ReplyId.REFUND_MADE, "total", refunded);
+      case STATE_DISPUTED -> formatter.text(ReplyId.REFUND_DISPUTED);
+      default -> "";
+    };
+  }
+
+  /** The sentences of the other reasons are about a purchase. */
   private DialogueReply refused(String reason) {
-    return formatter.reply(ReplyId.REFUSED, "sentence", formatter.refusal(reason, ""));
+    return switch (RefusalReason.of(reason)) {
+      case REFUND_WINDOW_CLOSED,
+          TICKET_ALREADY_REDEEMED,
+          RESOURCE_NOT_FOUND,
+          SESSION_REQUIRED,
+          SESSION_REVOKED ->
+          formatter.reply(ReplyId.REFUSED, "sentence", formatter.refusal(reason, ""));
+      default -> formatter.reply(ReplyId.CANCELLATION_REFUSED, "reason", reason);
+    };
   }
 
   private Respond respondOutcomePending(
       Conversation conversation, ConfirmationRequest.OfCancellation confirmation, String reason) {
-    var reply = formatter.reply(ReplyId.UNAVAILABLE, "sentence", formatter.refusal(reason, ""));
+    var reply = formatter.unavailable(reason);
     var form = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY);
     return new Respond(conversation.withConfirmation(form, confirmation.markAttempted()), reply);
   }
@@ -210,39 +290,80 @@ final class MyBookingsHandler {
     return own.booking().getEventId() + "/" + own.booking().getBookingId();
   }
 
-  private String title(OwnBooking own) {
-    return own.event()
-        .map(Event::displayName)
-        .orElseGet(() -> formatter.text(ReplyId.UNKNOWN_EVENT));
-  }
-
   private String line(OwnBooking own) {
-    return formatter.text(ReplyId.BOOKING_LINE, describe(own.booking(), own));
+    var booking = own.booking();
+    return line(
+        own.event(),
+        booking.getSeatIdsList(),
+        formatter.price(booking.getTotalMinor(), booking.getCurrency()),
+        state(booking));
   }
 
-  private static ReplyId refund(BookingRecord booking) {
-    if (booking.getRefundPending()) {
+  private String line(PaymentAttempt attempt, TurnInput input) {
+    var order = attempt.getOrder();
+    return line(
+        input.catalog().event(order.getEventId()),
+        attempt.getSeatIdsList(),
+        formatter.price(order.getTotalMinor(), order.getCurrency()),
+        formatter.text(
+            attempt.getNextActionUri().isEmpty()
+                ? ReplyId.STATE_PAYMENT_UNKNOWN
+                : ReplyId.STATE_AUTHORIZING));
+  }
+
+  private String line(Optional<Event> event, List<String> seatIds, String total, String state) {
+    return formatter.text(
+        ReplyId.BOOKING_LINE,
+        "event",
+        formatter.eventName(event),
+        "date",
+        event.map(found -> formatter.date(found.startTimeMs())).orElse(""),
+        "seats",
+        formatter.join(seatIds),
+        "total",
+        total,
+        "state",
+        state);
+  }
+
+  private String state(BookingRecord booking) {
+    return switch (booking.getState()) {
+      case STATE_COMMITTED -> formatter.text(ReplyId.STATE_COMMITTED);
+      case STATE_CONFIRMED -> confirmedState(booking);
+      case STATE_CANCELLED -> formatter.text(cancelledState(booking));
+      case STATE_RELEASED, STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
+          formatter.text(ReplyId.STATE_PAYMENT_FAILED);
+    };
+  }
+
+  private String confirmedState(BookingRecord booking) {
+    var block = BookingMoney.ticketBlock(booking);
+    if (block.equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
+      return formatter.text(ReplyId.STATE_DISPUTED);
+    }
+    String state = formatter.text(block.isPresent() ? ReplyId.STATE_VOID : ReplyId.STATE_CONFIRMED);
+    if (booking.getRefundedMinor() > 0) {
+      String refunded = formatter.money(booking.getRefundedMinor(), booking.getCurrency());
+      state = formatter.text(ReplyId.STATE_PARTLY_REFUNDED, "state", state, "amount", refunded);
+    }
+    if (BookingMoney.hasFailedRefund(booking)) {
+      return state + ". " + formatter.text(ReplyId.REFUND_FAILED);
+    }
+    return BookingMoney.due(booking) > 0
+        ? formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, "state", state)
+        : state;
+  }
+
+  private static ReplyId cancelledState(BookingRecord booking) {
+    if (BookingMoney.ticketBlock(booking).equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
+      return ReplyId.STATE_DISPUTED;
+    }
+    if (BookingMoney.hasFailedRefund(booking) || booking.getWrittenOffMinor() > 0) {
+      return ReplyId.STATE_REFUND_FAILED;
+    }
+    if (BookingMoney.due(booking) > 0) {
       return ReplyId.STATE_REFUND_PENDING;
     }
     return booking.getRefundedMinor() > 0 ? ReplyId.STATE_REFUNDED : ReplyId.STATE_CANCELLED;
-  }
-
-  private String[] describe(BookingRecord booking, OwnBooking own) {
-    var state =
-        switch (booking.getState()) {
-          case STATE_COMMITTED -> ReplyId.STATE_COMMITTED;
-          case STATE_CONFIRMED -> ReplyId.STATE_CONFIRMED;
-          case STATE_CANCELLED -> refund(booking);
-          case STATE_RELEASED -> ReplyId.STATE_PAYMENT_FAILED;
-          case STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
-              ReplyId.STATE_CANCELLED;
-        };
-    return new String[] {
-      "event", title(own),
-      "date", own.event().map(event -> formatter.date(event.startTimeMs())).orElse(""),
-      "seats", formatter.join(booking.getSeatIdsList()),
-      "total", formatter.money(booking.getTotalMinor(), booking.getCurrency()),
-      "state", formatter.text(state)
-    };
   }
 }

@@ -13,6 +13,8 @@ import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -22,15 +24,31 @@ import java.util.stream.IntStream;
 final class ReplyFormatter {
   private static final int DIGIT_GROUP = 3;
 
+  private static final Set<RefusalReason> WITHOUT_OUTCOME =
+      Set.of(
+          RefusalReason.NO_LEADER,
+          RefusalReason.OVERLOADED,
+          RefusalReason.DISK_FULL,
+          RefusalReason.NOT_READY,
+          RefusalReason.DRAINING,
+          RefusalReason.PROVIDER_UNAVAILABLE);
+
   private final Language language;
   private final ZoneId zone;
+  private final boolean inPage;
 
   /**
    * @param zone time zone of the venues
    */
-  ReplyFormatter(Language language, ZoneId zone) {
+  ReplyFormatter(Language language, ZoneId zone, boolean inPage) {
     this.language = language;
     this.zone = zone;
+    this.inPage = inPage;
+  }
+
+  /** Whether the replies are for the buyers' pages, which have buttons and a checkout. */
+  boolean inPage() {
+    return inPage;
   }
 
   /** A reply of one sentence; {@code variables} are names, each followed by its value. */
@@ -46,7 +64,9 @@ final class ReplyFormatter {
   }
 
   String text(ReplyId reply, String... variables) {
-    return Language.Placeholders.fill(language.replies().getOrDefault(reply, ""), map(variables));
+    String usual = language.replies().getOrDefault(reply, "");
+    String sentence = inPage ? language.pageReplies().getOrDefault(reply, usual) : usual;
+    return Language.Placeholders.fill(sentence, map(variables)).strip();
   }
 
   String describe(IntentId intent) {
@@ -75,7 +95,16 @@ final class ReplyFormatter {
         map("reason", reason, "decline", decline(declineCode)));
   }
 
-  private String decline(String code) {
+  /** Why an action has no outcome yet. Never says that nothing was charged. */
+  DialogueReply unavailable(String reason) {
+    var known =
+        WITHOUT_OUTCOME.contains(RefusalReason.of(reason))
+            ? reason
+            : RefusalReason.OUTCOME_UNKNOWN.name();
+    return reply(ReplyId.UNAVAILABLE, "sentence", refusal(known, ""));
+  }
+
+  String decline(String code) {
     var sentences = language.declines();
     return sentences.getOrDefault(code, sentences.getOrDefault(RefusalReason.OTHER.name(), ""));
   }
@@ -91,11 +120,39 @@ final class ReplyFormatter {
   String money(long minor, String currency) {
     String figures = groupDigits(BigDecimal.valueOf(minor, digits(currency)).toPlainString());
     var form = language.formats().money().get(currency);
-    String amount =
-        form == null
-            ? figures + " " + currency
-            : Language.Placeholders.fill(form, Map.of("amount", figures));
-    return minor == 0 ? text(ReplyId.FREE_OF_CHARGE, "amount", amount) : amount;
+    return form == null
+        ? figures + " " + currency
+        : Language.Placeholders.fill(form, Map.of("amount", figures));
+  }
+
+  /** "£45.00", or "free". */
+  String price(long minor, String currency) {
+    return minor == 0 ? text(ReplyId.FREE_OF_CHARGE) : money(minor, currency);
+  }
+
+  /** "£45.00 each", or "free". */
+  String priceEach(long minor, String currency) {
+    return minor == 0
+        ? text(ReplyId.FREE_OF_CHARGE)
+        : text(ReplyId.PRICE_EACH, "price", money(minor, currency));
+  }
+
+  /** "total £90.00", or "free". */
+  String total(long minor, String currency) {
+    return minor == 0
+        ? text(ReplyId.FREE_OF_CHARGE)
+        : text(ReplyId.TOTAL, "total", money(minor, currency));
+  }
+
+  /** A few free seats, such as those of companions, do not make an event free. */
+  private String lowestPrice(SeatGroupView.Event event) {
+    var prices = event.prices().stream().map(SeatGroupView.Price::priceMinor).toList();
+    var reply = prices.contains(0L) ? ReplyId.PRICE_SOME_FREE : ReplyId.PRICE_FROM;
+    return prices.stream()
+        .filter(minor -> minor > 0)
+        .min(Long::compare)
+        .map(minor -> text(reply, "price", money(minor, event.currency())))
+        .orElseGet(() -> text(ReplyId.FREE_OF_CHARGE));
   }
 
   /** "1.234,50" for 1234.50, in German. */
@@ -185,6 +242,11 @@ final class ReplyFormatter {
     return text(ReplyId.LIST_AND, "first", first, "last", items.getLast());
   }
 
+  /** The name of an event that may no longer be listed. */
+  String eventName(Optional<SeatGroupView.Event> event) {
+    return event.map(SeatGroupView.Event::displayName).orElseGet(() -> text(ReplyId.UNKNOWN_EVENT));
+  }
+
   String freeSeats(long count) {
     return count == 1
         ? text(ReplyId.ONE_FREE)
@@ -199,8 +261,6 @@ final class ReplyFormatter {
 
   /** Name, date, venue and lowest price. */
   String eventLine(SeatGroupView.Event event) {
-    long lowest =
-        event.prices().stream().mapToLong(SeatGroupView.Price::priceMinor).min().orElse(0);
     var line = event.city().isEmpty() ? ReplyId.EVENT_LINE : ReplyId.EVENT_LINE_CITY;
     return text(
         line,
@@ -213,7 +273,7 @@ final class ReplyFormatter {
         "city",
         event.city(),
         "price",
-        money(lowest, event.currency()));
+        lowestPrice(event));
   }
 
   String numberedList(List<String> lines) {
@@ -226,10 +286,13 @@ final class ReplyFormatter {
     return numbered.toString();
   }
 
-  /** Suggestions to choose a line by its number. */
+  /** Suggestions to choose a line by its number. A page shows the lines in the reply already. */
   List<DialogueReply.SuggestedAction> choices(List<String> lines) {
     return IntStream.range(0, lines.size())
-        .mapToObj(i -> DialogueReply.SuggestedAction.ofText(lines.get(i), Integer.toString(i + 1)))
+        .mapToObj(
+            i ->
+                DialogueReply.SuggestedAction.ofText(
+                    inPage ? Integer.toString(i + 1) : lines.get(i), Integer.toString(i + 1)))
         .toList();
   }
 }

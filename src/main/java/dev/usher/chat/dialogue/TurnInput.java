@@ -20,6 +20,7 @@ public record TurnInput(
     String text,
     NluResult nluResult,
     EventCatalog catalog,
+    Purchases purchases,
     List<String> paymentMethodIds,
     String confirmationToken,
     String lastReplyText,
@@ -58,12 +59,23 @@ public record TurnInput(
   }
 
   private TurnInput withCard(List<String> ids) {
-    return new TurnInput(text, nluResult, catalog, ids, confirmationToken, lastReplyText, nowMs);
+    return new TurnInput(
+        text, nluResult, catalog, purchases, ids, confirmationToken, lastReplyText, nowMs);
   }
 
-  TurnInput withNluResult(NluResult other) {
+  public TurnInput withNluResult(NluResult other) {
     return new TurnInput(
-        text, other, catalog, paymentMethodIds, confirmationToken, lastReplyText, nowMs);
+        text, other, catalog, purchases, paymentMethodIds, confirmationToken, lastReplyText, nowMs);
+  }
+
+  TurnInput withPurchases(Purchases newer) {
+    return new TurnInput(
+        text, nluResult, catalog, newer, paymentMethodIds, confirmationToken, lastReplyText, nowMs);
+  }
+
+  /** Whether the hold with which the conversation began this turn has ended. */
+  boolean isHoldOver() {
+    return purchases.liveHold(nowMs).isEmpty();
   }
 
   TurnInput withPart(RequestSplitter.Part part) {
@@ -71,6 +83,7 @@ public record TurnInput(
         part.text(),
         part.message(),
         catalog,
+        purchases,
         paymentMethodIds,
         confirmationToken,
         lastReplyText,

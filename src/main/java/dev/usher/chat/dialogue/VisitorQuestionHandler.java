@@ -74,7 +74,10 @@ final class VisitorQuestionHandler {
             .limit(EventResolver.MAX_LINES)
             .map(event -> answer(topics, event))
             .distinct()
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (answers.size() > 1) {
+      answers.remove(formatter.text(ReplyId.VISITOR_UNKNOWN)); // the others name their event
+    }
     return Optional.of(
         formatter.reply(ReplyId.VISITOR_ANSWER, "lines", String.join("\n", answers)));
   }

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  * @param templates in file order
  * @param weights how frequent an intent is after each act of the assistant, relative to the others;
  *     an intent without a weight doesn't occur there
+ * @param pageReplies take the place of some replies in the buyers' pages
  * @param refusals a sentence for each {@link RefusalReason}, and for others
  * @param declines a sentence for each decline code of a card
  * @param suggestions messages that the user may send after a reply
@@ -37,6 +38,7 @@ public record Language(
     List<Template> templates,
     Map<IntentId, Map<SystemAct, Integer>> weights,
     Map<ReplyId, String> replies,
+    Map<ReplyId, String> pageReplies,
     Map<String, String> refusals,
     Map<String, String> declines,
     Map<ReplyId, List<String>> suggestions,
@@ -85,37 +87,6 @@ public record Language(
    * @param languageRequests messages, in any language, that ask to continue in this one
    */
   public record DetectionHints(Set<String> words, Set<List<String>> languageRequests) {}
-
-  /**
-   * The phrases of a yes that books or cancels, word for word. A message is a yes when it consists
-   * of them alone.
-   *
-   * @param yes to anything that was read back
-   * @param booking a yes to a booking only: "book it"
-   * @param cancellation a yes to a cancellation only: "cancel it"
-   * @param besides may accompany a yes but is not one: "please", "{quantity} tickets"
-   * @param longest number of words of the longest phrase
-   */
-  public record ConsentPhrases(
-      Set<List<String>> yes,
-      Set<List<String>> booking,
-      Set<List<String>> cancellation,
-      Set<List<String>> besides,
-      int longest) {
-    static ConsentPhrases of(
-        Set<List<String>> yes,
-        Set<List<String>> booking,
-        Set<List<String>> cancellation,
-        Set<List<String>> besides) {
-      int longest =
-          Stream.of(yes, booking, cancellation, besides)
-              .flatMap(Set::stream)
-              .mapToInt(List::size)
-              .max()
-              .orElse(0);
-      return new ConsentPhrases(yes, booking, cancellation, besides, longest);
-    }
-  }
 
   /** Every word of the language files. */
   public Set<String> vocabulary() {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -141,17 +142,25 @@ public final class LanguageReader {
         templates.templates(),
         templates.weights(),
         sentences(replies.replies(), ReplyId::variables),
+        sentences(replies.inPage(), ReplyId::variables),
         sentences(replies.refusals(), reason -> REFUSAL_VARIABLES),
         sentences(replies.declines(), code -> REFUSAL_VARIABLES),
         suggestions(replies.suggestions()),
         formats(main.formats()),
         detectionHints(main.detectionHints()),
         sentences(main.cardSentences()),
-        Language.ConsentPhrases.of(
-            sentences(main.consent().yes()),
-            sentences(main.consent().booking()),
-            sentences(main.consent().cancellation()),
-            sentences(main.consent().besides())));
+        consent(file, main.consent()));
+  }
+
+  private ConsentPhrases consent(String file, Map<ConsentPhrases.Kind, List<Text>> templates) {
+    requireAll(
+        file,
+        ConsentPhrases.Kind.values(),
+        templates,
+        kind -> "consent '" + kind.name().toLowerCase(Locale.ROOT) + "'");
+    var phrases = new EnumMap<ConsentPhrases.Kind, Set<List<String>>>(ConsentPhrases.Kind.class);
+    templates.forEach((kind, texts) -> phrases.put(kind, sentences(texts)));
+    return new ConsentPhrases(phrases);
   }
 
   private <K> void requireAll(

@@ -30,7 +30,7 @@ record LanguageYamlSchema(
     Formats formats,
     DetectionHints detectionHints,
     List<Text> cardSentences,
-    Consent consent) {
+    Map<ConsentPhrases.Kind, List<Text>> consent) {
   static final ObjectMapper MAPPER =
       YAMLMapper.builder()
           .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -60,13 +60,12 @@ record LanguageYamlSchema(
 
   record DetectionHints(List<String> words, List<Text> languageRequests) {}
 
-  record Consent(List<Text> yes, List<Text> booking, List<Text> cancellation, List<Text> besides) {}
-
   record Words(
       Map<String, List<Text>> synonyms, List<Text> fillers, Map<String, List<Text>> phrases) {}
 
   record Replies(
       Map<ReplyId, Text> replies,
+      Map<ReplyId, Text> inPage,
       Map<String, Text> refusals,
       Map<String, Text> declines,
       Map<ReplyId, List<Text>> suggestions) {}

@@ -278,7 +278,10 @@ public record Lexicon(
       Set<String> past,
       Set<String> trade,
       Set<String> pause,
-      Set<String> elsewhere) {}
+      Set<String> elsewhere,
+      Set<String> outcome,
+      Set<String> titles,
+      Set<String> codes) {}
 
   /** Reads a lexicon file. Spells the phrases and collects their words. */
   static ObjectReader reader() {

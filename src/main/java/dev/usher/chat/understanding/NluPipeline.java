@@ -9,6 +9,7 @@ import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.model.Featurizer;
 import dev.usher.chat.model.IntentModel;
 import dev.usher.chat.understanding.NluResult.Decision;
+import dev.usher.seats.SeatGroupView;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,10 +33,16 @@ public final class NluPipeline {
   /** Above this, a value that was asked for is an accidental match: "set an alarm for 7". */
   private static final double MAX_OUT_OF_SCOPE_OF_ANSWER = 0.8;
 
+  /** The candidates are stored with the conversation. */
+  private static final int MAX_OTHER_EVENTS = 200;
+
+  private static final int MAX_NAME_LENGTH = 40;
+
   private final Language language;
   private final IntentModel model;
   private final SynonymNormalizer normalizer;
   private final SpellingCorrector spelling;
+  private final Set<String> domainWords;
   private final EntityExtractor extractor;
   private final SeatPreferenceGrammar wishGrammar;
   private final IntentClassifier classifier;
@@ -49,9 +56,8 @@ public final class NluPipeline {
     this.normalizer = language.normalizer();
     var vocabulary = language.vocabulary();
     this.spelling = new SpellingCorrector(vocabulary);
-    this.extractor =
-        new EntityExtractor(
-            language.lexicon(), Set.copyOf(language.domainWords()), Set.copyOf(vocabulary));
+    this.domainWords = Set.copyOf(language.domainWords());
+    this.extractor = new EntityExtractor(language.lexicon(), domainWords, Set.copyOf(vocabulary));
     this.wishGrammar = new SeatPreferenceGrammar(language.lexicon());
     this.classifier = new IntentClassifier(model, language.thresholds().temperature());
   }
@@ -70,10 +76,65 @@ public final class NluPipeline {
     var found = extractor.extract(words, names, today, context.requestedSlots());
     var items = items(words, found);
     int template = template(items, context.lastAct());
-    var wanted = extractor.withoutRejected(words, found);
+    var wanted = withOtherEvents(words, extractor.withoutRejected(words, found), catalog);
     var result =
-        template >= 0 ? fromTemplate(template, wanted) : fromClassifier(items, wanted, context);
+        template >= 0
+            ? fromTemplate(template, wanted)
+            : fromClassifier(words, items, wanted, context);
     return result.withWishes(wishGrammar.wishes(words, found));
+  }
+
+  /** "Anything but Hamlet" names all other events. */
+  private List<Entity> withOtherEvents(
+      TokenizedMessage words, List<Entity> found, EventCatalog catalog) {
+    var named = found.stream().filter(entity -> entity.slot() == SlotId.EVENT).toList();
+    if (named.isEmpty() || !words.isRejected(named.getFirst().firstToken(), language.lexicon())) {
+      return found;
+    }
+    var first = named.getFirst();
+    if (first.firstToken() == 2 && words.in(0, language.lexicon().cues().questions())) {
+      return found; // "why not Hamlet?"
+    }
+    var others =
+        catalog.events().stream()
+            .map(SeatGroupView.Event::eventId)
+            .filter(id -> named.stream().noneMatch(entity -> entity.values().contains(id)))
+            .limit(MAX_OTHER_EVENTS)
+            .toList();
+    var instead =
+        new Entity(
+            SlotId.EVENT,
+            others.isEmpty() ? List.of("-") : others,
+            first.firstToken(),
+            first.tokenCount(),
+            first.begin(),
+            first.end());
+    return found.stream()
+        .filter(entity -> entity.slot() != SlotId.EVENT || entity.equals(first))
+        .map(entity -> entity.equals(first) ? instead : entity)
+        .toList();
+  }
+
+  /** A word where the name of an event stands, if it is neither such a name nor a known word. */
+  public Optional<String> findUnknownEvent(String message, NluResult parsed, EventCatalog catalog) {
+    if (parsed.has(SlotId.EVENT)) {
+      return Optional.empty();
+    }
+    var words =
+        new TokenizedMessage(
+            message, spelling.correct(Tokenizer.tokens(message), names(catalog)::contains));
+    for (int at = 1; at < words.size(); at++) {
+      var token = words.tokens().get(at);
+      if (words.follows(at, language.lexicon().cues().titles())
+          && !spelling.isKnown(token.text())
+          && Character.isLetter(token.text().codePointAt(0))
+          && token.end() - token.begin() <= MAX_NAME_LENGTH
+          && parsed.entities().stream()
+              .noneMatch(value -> value.begin() < token.end() && token.begin() < value.end())) {
+        return Optional.of(message.substring(token.begin(), token.end()));
+      }
+    }
+    return Optional.empty();
   }
 
   /** The requests of a message, each parsed by itself; one when it is a single request. */
@@ -134,7 +195,7 @@ public final class NluPipeline {
   }
 
   private NluResult fromClassifier(
-      List<String> items, List<Entity> found, DialogueContext context) {
+      TokenizedMessage words, List<String> items, List<Entity> found, DialogueContext context) {
     var prediction = classifier.classify(items, context);
     var topIntent = prediction.mostLikelyExcept(IntentId.OUT_OF_SCOPE);
     var second = prediction.mostLikelyExcept(topIntent);
@@ -142,7 +203,11 @@ public final class NluPipeline {
     boolean answer =
         decision != Decision.ACCEPT
             && prediction.probability(IntentId.OUT_OF_SCOPE) < MAX_OUT_OF_SCOPE_OF_ANSWER
-            && found.stream().anyMatch(entity -> context.requestedSlots().contains(entity.slot()));
+            && found.stream()
+                .anyMatch(
+                    entity ->
+                        context.requestedSlots().contains(entity.slot())
+                            && !countsSomethingElse(words, entity));
     if (answer || items.isEmpty()) {
       topIntent = answer ? IntentId.INFORM : topIntent;
       decision = answer ? Decision.ACCEPT : Decision.FALL_BACK;
@@ -162,6 +227,16 @@ public final class NluPipeline {
         prediction.reasons(meant, meant == topIntent ? second : topIntent),
         model.hash(),
         SeatPreferences.NONE);
+  }
+
+  /** "3 pizzas" */
+  private boolean countsSomethingElse(TokenizedMessage words, Entity entity) {
+    int next = entity.endToken();
+    return entity.slot() == SlotId.QUANTITY
+        && next < words.size()
+        && words.gapBefore(next).isBlank()
+        && (!domainWords.contains(words.at(next))
+            || words.in(next, language.lexicon().cues().elsewhere()));
   }
 
   private static List<Entity> relevantEntities(List<Entity> found, IntentId intent) {

@@ -169,6 +169,11 @@ public final class CallFailedException extends RuntimeException {
     return metadata;
   }
 
+  /** Whether this is the outcome of an order: no call with its request id books or charges. */
+  public boolean isFinal() {
+    return "true".equals(metadata.get("final"));
+  }
+
   public List<Violation> violations() {
     return violations;
   }

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import dev.usher.retry.Backoff;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.Context;
 import io.grpc.Metadata;
@@ -12,12 +13,17 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 /**
  * Calls the cluster and fails over between nodes. A call first goes to the node that answered last.
@@ -62,6 +68,9 @@ public final class UsherClient {
 
   private static final Metadata.Key<String> AUTHORIZATION =
       Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+  private static final Metadata.Key<String> DATE =
+      Metadata.Key.of("date", Metadata.ASCII_STRING_MARSHALLER);
 
   /** After this time a node that accepted a call without answering is considered failed. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
@@ -147,9 +156,33 @@ public final class UsherClient {
    *     deadline. The outcome is then unknown: repeat the call with the same request_id.
    */
   public <Q extends Message, A extends Message> A call(MethodDescriptor<Q, A> rpc, Q request) {
+    return call(rpc, request, List.of());
+  }
+
+  /**
+   * Calls a unary method, and reports the time of the node that answered, in whole seconds. Reports
+   * nothing if the response has no {@code Date} header.
+   */
+  public <Q extends Message, A extends Message> A call(
+      MethodDescriptor<Q, A> rpc, Q request, Consumer<Instant> nodeTime) {
+    var headers = new AtomicReference<Metadata>();
+    A response =
+        call(
+            rpc,
+            request,
+            List.of(MetadataUtils.newCaptureMetadataInterceptor(headers, new AtomicReference<>())));
+    Optional.ofNullable(headers.get())
+        .map(received -> received.get(DATE))
+        .map(date -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(date, Instant::from))
+        .ifPresent(nodeTime);
+    return response;
+  }
+
+  private <Q extends Message, A extends Message> A call(
+      MethodDescriptor<Q, A> rpc, Q request, List<ClientInterceptor> interceptors) {
     return withFailover(
         (node, end) -> {
-          Channel channel = channel(node);
+          Channel channel = ClientInterceptors.intercept(channel(node), interceptors);
           // Read the clock last: the first connection of a JVM loads about a thousand classes.
           long nanos = Math.clamp(end.get() - clock.nanoTime(), 1, attemptTimeout.toNanos());
           var options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);

@@ -26,11 +26,30 @@ public record ErrorExplanation(
           Map.entry("SOLD_OUT", "Choose another event: usher events"),
           Map.entry(
               "NOT_ENOUGH_ADJACENT_SEATS", "Try fewer seats, another section, or add --split"),
-          Map.entry("HOLD_EXPIRED", "Hold the seats again: usher hold EVENT --best N"),
+          Map.entry(
+              "HOLD_EXPIRED",
+              "Check that the hold was not booked: usher bookings. Then hold seats again: usher"
+                  + " hold EVENT --best N"),
           Map.entry("HOLD_MAX_TTL", "Try a shorter time: --minutes N"),
           Map.entry("PRICE_CHANGED", "Check the new price: usher seats EVENT --list"),
           Map.entry(
-              "PAYMENT_DECLINED", "Try another card. Held seats stay held until the hold expires"),
+              "PAYMENT_DECLINED",
+              "Try another card. To see which seats are still held: usher holds"),
+          Map.entry(
+              "PAYMENT_REJECTED",
+              "Ask the box office: the seller's payment set-up is the cause, not your card"),
+          Map.entry(
+              "PAYMENT_CANCELLED",
+              "To pay after all, book again without --request-id. To see which seats are still"
+                  + " held: usher holds"),
+          Map.entry(
+              "PAYMENT_TIMED_OUT",
+              "Book again without --request-id. To see which seats are still held: usher holds"),
+          Map.entry("PAYMENT_METHOD_REQUIRED", "Add --card or --payment-method NAME"),
+          Map.entry(
+              "OUTCOME_UNKNOWN",
+              "Repeat the command with the same --request-id. Do not buy again before you know the"
+                  + " outcome"),
           Map.entry("PAYMENT_THROTTLED", "Wait, or ask the box office"),
           Map.entry(
               "PAYMENT_METHOD_LIMIT",
@@ -64,7 +83,9 @@ public record ErrorExplanation(
               "RESOURCE_NOT_FOUND",
               "Check the name with usher events, bookings or payment-methods"),
           Map.entry(
-              "REQUEST_ID_REUSED", "Omit --request-id, or repeat the original request unchanged"),
+              "REQUEST_ID_REUSED",
+              "Repeat the original request unchanged, or check it with usher bookings and then omit"
+                  + " --request-id"),
           Map.entry("OVERLOADED", "Try again in a moment"),
           Map.entry("RATE_LIMITED", "Wait, or ask the operator to raise usher.limits"),
           Map.entry("MEMBER_NOT_YET", "Repeat the command; it continues where it stopped"),
@@ -86,25 +107,27 @@ public record ErrorExplanation(
             v ->
                 details.add(
                     v.field().isEmpty() ? v.description() : v.field() + ": " + v.description()));
-    receipt(e.metadata()).ifPresent(details::add);
+    receipt(e).ifPresent(details::add);
     return new ErrorExplanation(
         exitCode(e), e.reason(), String.valueOf(e.getMessage()), List.copyOf(details), nextStep(e));
   }
 
   /** Describes when another buyer took the seat; empty for other errors. */
-  private static Optional<String> receipt(Map<String, String> metadata) {
+  private static Optional<String> receipt(CallFailedException e) {
+    var metadata = e.metadata();
     var later = metadata.getOrDefault("laterMillis", "");
     if (!later.matches("[0-9]{1,18}")) {
       return Optional.empty();
     }
     var seats = metadata.getOrDefault("seats", "").replace(",", ", ");
     return Optional.of(
-        "%s %s was taken %s before your request%s. Nothing was charged."
+        "%s %s was taken %s before your request%s.%s"
             .formatted(
                 seats.contains(",") ? "The first of the seats" : "Seat",
                 seats,
                 duration(Long.parseLong(later)),
-                metadata.containsKey("preflight") ? "" : " reached the log"));
+                metadata.containsKey("preflight") ? "" : " reached the log",
+                e.isFinal() ? " Nothing was charged." : ""));
   }
 
   private static String duration(long ms) {

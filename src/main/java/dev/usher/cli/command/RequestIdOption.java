@@ -18,12 +18,19 @@ public final class RequestIdOption {
       order = 30)
   private Optional<String> requestId = Optional.empty();
 
+  private String generated = "";
+
+  /** Whether the command may repeat an earlier request. */
+  public boolean isGiven() {
+    return requestId.isPresent();
+  }
+
   /** The given id, or a generated one that stays the same for this command. */
   public String id() {
-    if (requestId.isEmpty()) {
-      requestId = Optional.of(ApiCommand.newRequestId());
+    if (requestId.isEmpty() && generated.isEmpty()) {
+      generated = ApiCommand.newRequestId();
     }
-    return requestId.get();
+    return requestId.orElse(generated);
   }
 
   /** Makes a call. If its outcome stays unknown, prints how to retry it safely. */

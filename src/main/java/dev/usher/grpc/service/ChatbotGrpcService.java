@@ -80,6 +80,13 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
             : ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
     var token =
         violations.limited("confirmation_token", in.getConfirmationToken(), MAX_TOKEN_LENGTH);
+    var event =
+        in.getEvent().isEmpty()
+            ? ""
+            : ResourceNames.parse(in.getEvent(), "events", "event", violations);
+    if (in.getConfirmed() && token.isEmpty()) {
+      violations.add("confirmation_token", "is required with confirmed");
+    }
     var language = languageCode(in.getLanguageCode(), violations);
     violations.check();
     limits
@@ -91,7 +98,16 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
     return chats
         .send(
             new ChatClient.Turn(
-                call.principal(), conversation, text, paymentMethod, token, requestId, language),
+                call.principal(),
+                conversation,
+                text,
+                paymentMethod,
+                token,
+                requestId,
+                language,
+                in.getInPage(),
+                in.getConfirmed(),
+                event),
             call.timeout())
         .thenApply(reply -> ChatMessages.response(conversation, reply));
   }
@@ -204,11 +220,17 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
       return message.build();
     }
 
-    /** Every action names a method; the default is SendMessage. */
+    /** Every action but a link names a method; the default is SendMessage. */
     private static SuggestedAction action(
         String conversation, ChatClient.Reply reply, DialogueReply.SuggestedAction suggestion) {
       var action =
           SuggestedAction.newBuilder().setLabel(suggestion.label()).setText(suggestion.text());
+      if (suggestion.page() != null) {
+        return action.setPage(suggestion.page()).build();
+      }
+      if (suggestion.confirms()) {
+        action.setConfirmationToken(reply.confirmationToken()).putArguments("confirmed", "true");
+      }
       if (!suggestion.rpc().isEmpty()) {
         return action.setRpc(suggestion.rpc()).putAllArguments(suggestion.arguments()).build();
       }

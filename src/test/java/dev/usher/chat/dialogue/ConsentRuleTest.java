@@ -58,7 +58,7 @@ class ConsentRuleTest {
       var loaded = LanguageReader.loadBundled(language);
       return new Assistant(
           new NluPipeline(loaded, IntentModel.loadBundled(language)),
-          new DialogueManager(loaded, LONDON));
+          new DialogueManager(loaded, LONDON, false));
     }
 
     boolean takesForYes(String message, ConfirmationRequest readBack) {

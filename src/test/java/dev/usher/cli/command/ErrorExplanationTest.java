@@ -59,7 +59,9 @@ class ErrorExplanationTest {
             + " charged.",
       })
   void aLostSeatComesWithItsReceipt(String laterMillis, String sentence) {
-    assertThat(seatUnavailable(Map.of("seats", "F-12", "laterMillis", laterMillis)).text())
+    assertThat(
+            seatUnavailable(Map.of("seats", "F-12", "laterMillis", laterMillis, "final", "true"))
+                .text())
         .contains("\n  " + sentence + "\n→ Choose another seat");
   }
 
@@ -68,9 +70,7 @@ class ErrorExplanationTest {
     assertThat(
             seatUnavailable(Map.of("seats", "F-1,F-2", "laterMillis", "1523", "preflight", "true"))
                 .details())
-        .containsExactly(
-            "The first of the seats F-1, F-2 was taken 1.5 s before your request."
-                + " Nothing was charged.");
+        .containsExactly("The first of the seats F-1, F-2 was taken 1.5 s before your request.");
     assertThat(seatUnavailable(Map.of("seats", "F-12")).details()).isEmpty();
   }
 

@@ -428,12 +428,15 @@ public final class EdgeFixture implements AutoCloseable {
                     List.of("count"),
                     "echo-1",
                     List.of(
-                        new DialogueReply.SuggestedAction("Two seats", "two", "", Map.of()),
+                        new DialogueReply.SuggestedAction(
+                            "Two seats", "two", "", Map.of(), false, null),
                         new DialogueReply.SuggestedAction(
                             "Look",
                             "look",
                             "usher.x.v1.S/Look",
-                            Map.of("parent", "events/hamlet"))),
+                            Map.of("parent", "events/hamlet"),
+                            false,
+                            null)),
                     "",
                     turn.confirmationToken() + "!",
                     "model-1",

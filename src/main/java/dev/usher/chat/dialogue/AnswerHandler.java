@@ -1,0 +1,103 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.ReplyId;
+import java.util.List;
+
+/** Handles the answers that are no consent: a no, a stop, courtesy, and an unclear or late yes. */
+final class AnswerHandler {
+  private final ReplyFormatter formatter;
+  private final ConfirmationPrompt confirmationPrompt;
+  private final InterruptionHandler interruptionHandler;
+  private final OutcomeHandler outcomes;
+  private final MyBookingsHandler myBookingsHandler;
+
+  AnswerHandler(
+      ReplyFormatter formatter,
+      ConfirmationPrompt confirmationPrompt,
+      InterruptionHandler interruptionHandler,
+      OutcomeHandler outcomes,
+      MyBookingsHandler myBookingsHandler) {
+    this.formatter = formatter;
+    this.confirmationPrompt = confirmationPrompt;
+    this.interruptionHandler = interruptionHandler;
+    this.outcomes = outcomes;
+    this.myBookingsHandler = myBookingsHandler;
+  }
+
+  Respond rejectOutdated(Conversation conversation, TurnInput input) {
+    return interruptionHandler.remind(
+        conversation, input, formatter.reply(ReplyId.CONFIRMATION_OUTDATED));
+  }
+
+  /** Answers a message that is neither a clear yes nor a question. */
+  Respond askAgain(Conversation conversation, ConfirmationRequest confirmation, TurnInput input) {
+    if (confirmation.attempted()) {
+      return respond(conversation, ReplyId.OUTCOME_PENDING);
+    }
+    return interruptionHandler
+        .expired(conversation, input)
+        .orElseGet(
+            () ->
+                new Respond(
+                    conversation,
+                    conversation.isPaused()
+                        ? confirmationPrompt.noHurry(confirmation)
+                        : confirmationPrompt.askAgain(confirmation)));
+  }
+
+  /** Replies politely, unless a read-back is pending: a following yes must not be ambiguous. */
+  DialogueAction respondPolitely(Conversation conversation, ReplyId reply, TurnInput input) {
+    var confirmation = conversation.confirmation();
+    return confirmation == null
+        ? respond(conversation, reply)
+        : askAgain(conversation, confirmation, input);
+  }
+
+  DialogueAction deny(Conversation conversation, TurnInput input) {
+    return switch (conversation.confirmation()) {
+      case null -> respond(conversation.withForm(conversation.form()), ReplyId.NOTHING_TO_DENY);
+      case ConfirmationRequest confirmation when confirmation.attempted() ->
+          abandonAttempt(conversation, input);
+      case ConfirmationRequest.OfBooking confirmation ->
+          respond(conversation.withoutConfirmation(), ReplyId.OFFER_DECLINED);
+      case ConfirmationRequest.OfCancellation confirmation ->
+          respond(conversation.withoutConfirmation().withForm(null), ReplyId.BOOKING_KEPT);
+    };
+  }
+
+  private DialogueAction abandonAttempt(Conversation conversation, TurnInput input) {
+    var hold = conversation.hold();
+    return hold != null && hold.isFor(conversation.confirmation())
+        ? outcomes.stop(conversation, hold, input)
+        : respond(conversation.withActionCompleted(null), ReplyId.ATTEMPT_ABANDONED);
+  }
+
+  DialogueAction abort(Conversation conversation, TurnInput input) {
+    if (conversation.outcomePending()) {
+      return abandonAttempt(conversation, input);
+    }
+    var hold = conversation.hold();
+    if (hold != null && hold.atCheckout() && conversation.confirmation() == null) {
+      return outcomes.stop(conversation, hold, input);
+    }
+    var form = conversation.form();
+    boolean busy =
+        form != null
+            && (form.intent() == IntentId.BOOK_TICKETS
+                || form.intent() == IntentId.CANCEL_BOOKING
+                || form.requestedSlot() != null);
+    String recent = conversation.task().recentBooking();
+    if (!busy && !recent.isEmpty()) {
+      return myBookingsHandler.cancelChosen(conversation, recent); // "undo" right after a booking
+    }
+    return respond(
+        conversation.withoutConfirmation().withForm(null).withLater(List.of()),
+        busy ? ReplyId.ABORTED : ReplyId.NOTHING_TO_ABORT);
+  }
+
+  private Respond respond(Conversation conversation, ReplyId reply) {
+    return new Respond(conversation, formatter.reply(reply));
+  }
+}

@@ -1,0 +1,283 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.dialogue.DialogueReply.SuggestedAction;
+import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.RefusalReason;
+import dev.usher.chat.language.ReplyId;
+import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.RefusalDetail;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Says what has become of a hold and its payment, whether it was paid for in the conversation or at
+ * the checkout. States only what the log or the saga says.
+ */
+final class OutcomeHandler {
+  private final ReplyFormatter formatter;
+
+  OutcomeHandler(ReplyFormatter formatter) {
+    this.formatter = formatter;
+  }
+
+  /**
+   * Empty unless the conversation's hold is booked or being paid for, or its payment has failed.
+   */
+  Optional<Respond> news(Conversation conversation, TurnInput input) {
+    var purchases = input.purchases();
+    if (purchases.hold() instanceof HoldStatus.Booked booked) {
+      return Optional.of(booked(conversation, booked.booking(), input));
+    }
+    if (purchases.paying().isPresent()) {
+      var next =
+          conversation.outcomePending()
+              ? conversation
+              : conversation.withoutConfirmation().withHoldAtCheckout(true);
+      return Optional.of(
+          new Respond(next, unfinished(purchases.paying().get(), conversation, input)));
+    }
+    if (conversation.pendingRequestId().isEmpty()) {
+      return Optional.empty();
+    }
+    var refusal = purchases.refusal();
+    if (refusal != null) {
+      return Optional.of(refused(conversation, refusal, input));
+    }
+    return purchases.hold() instanceof HoldStatus.Ended
+        ? Optional.of(new Respond(beginAgain(conversation), formatter.reply(ReplyId.PAYMENT_ENDED)))
+        : Optional.empty();
+  }
+
+  /**
+   * A payment without an outcome, or seats that wait at the checkout; empty if there is neither.
+   */
+  Optional<DialogueAction> openPayment(Conversation conversation, TurnInput input) {
+    var purchases = input.purchases();
+    if (!purchases.unfinished().isEmpty()) {
+      var reply = unfinished(purchases.unfinished().getLast(), conversation, input);
+      return Optional.of(new Respond(conversation, reply));
+    }
+    if (conversation.outcomePending()) {
+      return Optional.of(new Respond(conversation, formatter.reply(ReplyId.OUTCOME_PENDING)));
+    }
+    return purchases
+        .liveHold(input.nowMs())
+        .filter(hold -> conversation.isAtCheckout())
+        .map(
+            hold ->
+                new Respond(
+                    conversation,
+                    atCheckout(hold, input)
+                        .withPrefix(hold.hasLastRefusal() ? why(hold.getLastRefusal()) : "")));
+  }
+
+  /** Gives the hold back, which ends its payments, and says whether that was in time. */
+  DialogueAction stop(Conversation conversation, Conversation.HeldSeats hold, TurnInput input) {
+    return new DialogueAction.Release(
+        hold,
+        () ->
+            new DialogueAction.ReadPurchases(
+                conversation, now -> stopped(conversation, input.withPurchases(now))));
+  }
+
+  private Respond stopped(Conversation conversation, TurnInput input) {
+    var next = conversation.withActionCompleted(null).withHold(null).withLater(List.of());
+    return switch (input.purchases().hold()) {
+      case HoldStatus.Ended ended -> new Respond(next, formatter.reply(ReplyId.PAYMENT_STOPPED));
+      case HoldStatus.Booked booked -> {
+        var response = booked(conversation, booked.booking(), input);
+        yield new Respond(
+            response.conversation(),
+            response.reply().withPrefix(formatter.text(ReplyId.BOOKED_MEANWHILE)));
+      }
+      case HoldStatus.Live live ->
+          news(conversation, input)
+              .orElseGet(() -> new Respond(conversation, formatter.reply(ReplyId.OUTCOME_PENDING)));
+      case null -> new Respond(next, formatter.reply(ReplyId.ATTEMPT_ABANDONED));
+    };
+  }
+
+  Respond booked(Conversation conversation, BookingRecord booking, TurnInput input) {
+    String name = DialogueReply.bookingName(booking.getEventId(), booking.getBookingId());
+    var replyId =
+        switch (booking.getState()) {
+          case STATE_CONFIRMED ->
+              booking.getTotalMinor() == 0 ? ReplyId.BOOKED_FREE : ReplyId.BOOKED;
+          case STATE_COMMITTED ->
+              booking.getTotalMinor() == 0 ? ReplyId.BOOKED_FREE : ReplyId.BOOKED_COMMITTED;
+          case STATE_CANCELLED,
+              STATE_FENCED,
+              STATE_REJECTED,
+              STATE_RELEASED,
+              STATE_UNSPECIFIED,
+              UNRECOGNIZED ->
+              ReplyId.BOOKING_ENDED;
+        };
+    var event = input.catalog().event(booking.getEventId());
+    var readBack =
+        conversation.confirmation() instanceof ConfirmationRequest.OfBooking of ? of : null;
+    var reply =
+        formatter.reply(
+            replyId,
+            "event",
+            readBack == null ? formatter.eventName(event) : readBack.eventName(),
+            "date",
+            readBack == null
+                ? event.map(found -> formatter.date(found.startTimeMs())).orElse("")
+                : formatter.date(readBack.startTimeMs()),
+            "seats",
+            formatter.join(booking.getSeatIdsList()),
+            "total",
+            formatter.money(booking.getTotalMinor(), booking.getCurrency()),
+            "booking",
+            name);
+    var done = conversation.withHold(null);
+    String key = booking.getEventId() + "/" + booking.getBookingId();
+    // A cancellation that waits for its outcome must keep its request id.
+    boolean cancelling = conversation.outcomePending() && readBack == null;
+    return new Respond(
+        cancelling ? done : done.withActionCompleted(null, key), reply.withBookingName(name));
+  }
+
+  /**
+   * A final refusal after which the buyer may try again. In a page, that is done at the checkout.
+   */
+  Respond refused(Conversation conversation, Refusal refusal, TurnInput input) {
+    var hold = input.purchases().liveHold(input.nowMs());
+    var next = beginAgain(hold.isPresent() ? conversation : conversation.withHold(null));
+    if (formatter.inPage() && hold.isPresent() && isDecline(refusal)) {
+      return new Respond(
+          next.withHoldAtCheckout(true), atCheckout(hold.get(), input).withPrefix(why(refusal)));
+    }
+    String sentence = formatter.refusal(refusal.getReason(), declineCode(refusal));
+    return new Respond(next, formatter.reply(ReplyId.REFUSED, "sentence", sentence));
+  }
+
+  /** Keeps the wishes, but asks for the card again. */
+  private static Conversation beginAgain(Conversation conversation) {
+    var form = conversation.form();
+    if (form == null || form.intent() != IntentId.BOOK_TICKETS) {
+      return conversation.withActionCompleted(null);
+    }
+    var withoutCard = Form.of(IntentId.BOOK_TICKETS, form.slots().withCard(""));
+    return conversation.withActionCompleted(withoutCard).withBookingSuggested(withoutCard);
+  }
+
+  private static boolean isDecline(Refusal refusal) {
+    return RefusalReason.of(refusal.getReason()) == RefusalReason.PAYMENT_DECLINED;
+  }
+
+  /** Why a payment at the checkout has failed. */
+  private String why(Refusal refusal) {
+    return isDecline(refusal)
+        ? formatter.text(ReplyId.DECLINED, "decline", formatter.decline(declineCode(refusal)))
+        : formatter.refusal(refusal.getReason(), "");
+  }
+
+  private static String declineCode(Refusal refusal) {
+    return refusal.getDetailsList().stream()
+        .filter(detail -> detail.getKey().equals("declineCode"))
+        .map(RefusalDetail::getValue)
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Seats that are held, and how to pay for them without a saved card. */
+  DialogueReply atCheckout(HoldRecord hold, TurnInput input) {
+    var reply = describeHold(ReplyId.NO_PAYMENT_METHOD, hold, input, "");
+    if (!formatter.inPage()) {
+      return reply;
+    }
+    String name = DialogueReply.holdName(hold.getEventId(), hold.getHoldId());
+    return reply.withSuggestions(
+        List.of(
+            SuggestedAction.link(formatter.text(ReplyId.LINK_CHECKOUT), name),
+            reply.suggestions().getLast()));
+  }
+
+  DialogueReply describeHold(ReplyId reply, HoldRecord hold, TurnInput input, String lines) {
+    var event = input.catalog().event(hold.getEventId());
+    return formatter.reply(
+        reply,
+        "event",
+        formatter.eventName(event),
+        "date",
+        event.map(found -> formatter.date(found.startTimeMs())).orElse(""),
+        "tickets",
+        formatter.tickets(hold.getSeatIdsCount()),
+        "seats",
+        formatter.join(hold.getSeatIdsList()),
+        "total",
+        formatter.money(hold.getTotalMinor(), hold.getCurrency()),
+        "until",
+        formatter.time(hold.getExpireTimeMillis()),
+        "event_id",
+        hold.getEventId(),
+        "hold",
+        hold.getHoldId(),
+        "lines",
+        lines);
+  }
+
+  /**
+   * A payment that may still go through.
+   *
+   * @param address of the bank's page; empty unless the bank waits for the buyer
+   * @param holdId empty for a payment without a hold
+   */
+  record Unfinished(
+      String eventId,
+      String bookingId,
+      String holdId,
+      long totalMinor,
+      String currency,
+      String address) {}
+
+  DialogueReply unfinished(PaymentAttempt attempt, Conversation conversation, TurnInput input) {
+    var order = attempt.getOrder();
+    return unfinished(
+        new Unfinished(
+            order.getEventId(),
+            order.getBookingId(),
+            order.getHoldId(),
+            order.getTotalMinor(),
+            order.getCurrency(),
+            attempt.getNextActionUri()),
+        conversation,
+        input);
+  }
+
+  DialogueReply unfinished(Unfinished payment, Conversation conversation, TurnInput input) {
+    boolean authorizing = !payment.address().isEmpty();
+    String booking = DialogueReply.bookingName(payment.eventId(), payment.bookingId());
+    var hold = conversation.hold();
+    var reply =
+        formatter
+            .reply(
+                authorizing ? ReplyId.PAYMENT_AUTHORIZING : ReplyId.PAYMENT_UNKNOWN,
+                "event",
+                formatter.eventName(input.catalog().event(payment.eventId())),
+                "total",
+                formatter.money(payment.totalMinor(), payment.currency()),
+                "address",
+                payment.address())
+            .withSuffix(
+                hold != null && hold.holdId().equals(payment.holdId())
+                    ? formatter.text(ReplyId.PAYMENT_STOP_HINT)
+                    : formatter.text(ReplyId.PAYMENT_CANCEL_HINT, "booking", booking));
+    if (!formatter.inPage()) {
+      return reply;
+    }
+    return reply.withFirstSuggestion(
+        SuggestedAction.link(
+            formatter.text(authorizing ? ReplyId.LINK_CHECKOUT : ReplyId.LINK_PAYMENT),
+            payment.holdId().isEmpty()
+                ? booking
+                : DialogueReply.holdName(payment.eventId(), payment.holdId())));
+  }
+}

@@ -1,0 +1,42 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.Refusal;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the log says about a buyer's purchases. Read in every turn, because a hold can be paid for
+ * or given back outside its conversation.
+ *
+ * @param unfinished the buyer's unfinished payments, oldest first
+ * @param hold of the conversation; null if it has none, or the log no longer knows it
+ * @param refusal the final refusal of the booking whose outcome the conversation waits for
+ */
+public record Purchases(
+    List<PaymentAttempt> unfinished, @Nullable HoldStatus hold, @Nullable Refusal refusal) {
+  public Purchases {
+    unfinished = List.copyOf(unfinished);
+  }
+
+  /** The conversation's hold, unless it has ended. */
+  Optional<HoldRecord> liveHold(long nowMs) {
+    return hold instanceof HoldStatus.Live live && nowMs < live.hold().getExpireTimeMillis()
+        ? Optional.of(live.hold())
+        : Optional.empty();
+  }
+
+  /** The unfinished payment of the conversation's hold. */
+  Optional<PaymentAttempt> paying() {
+    return hold instanceof HoldStatus.Live live ? live.attempt() : Optional.empty();
+  }
+
+  Optional<PaymentAttempt> unfinishedFor(String eventId) {
+    return unfinished.reversed().stream()
+        .filter(attempt -> attempt.getOrder().getEventId().equals(eventId))
+        .findFirst();
+  }
+}

@@ -1,0 +1,247 @@
+package dev.usher.cli;
+
+import static dev.usher.cli.BookingCommands.isFree;
+import static dev.usher.cli.BookingCommands.price;
+import static dev.usher.cli.BookingCommands.seatIds;
+import static dev.usher.cli.BookingCommands.seatNames;
+
+import com.google.protobuf.Duration;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.DeleteHoldRequest;
+import dev.usher.api.booking.v1.GetHoldRequest;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ListHoldsRequest;
+import dev.usher.api.booking.v1.ListHoldsResponse;
+import dev.usher.cli.BookingCommands.BestSeatsOptions;
+import dev.usher.cli.client.CallFailedException;
+import dev.usher.cli.client.PageFetcher;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import io.grpc.Status;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher hold}, {@code holds} and {@code release}. */
+final class HoldCommands {
+  private HoldCommands() {}
+
+  @Command(
+      name = "hold",
+      header = "Hold seats for a while and pay later.",
+      footer = {
+        "",
+        "Examples:",
+        "  usher hold hamlet --seats stalls-a-1,stalls-a-2 --minutes 5",
+        "  usher hold hamlet --best 2 --section Balcony",
+        "  usher book hamlet --hold HOLD --test-card ok"
+      })
+  static final class PlaceHold extends ApiCommand {
+    @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
+    String event = "";
+
+    @ArgGroup(exclusive = true, multiplicity = "1")
+    SeatSelection selection = new SeatSelection();
+
+    static final class SeatSelection {
+      @Option(
+          names = "--seats",
+          split = ",",
+          hideParamSyntax = true,
+          paramLabel = "SEAT,…",
+          description = "Seats to hold. `usher seats EVENT --list` shows their names.",
+          order = 1)
+      List<String> seats = List.of();
+
+      @ArgGroup(exclusive = false)
+      @Nullable BestSeatsOptions best;
+    }
+
+    @Option(
+        names = "--minutes",
+        paramLabel = "N",
+        description = "Duration of the hold (default: 15, maximum: 120).",
+        order = 20)
+    Optional<Integer> minutes = Optional.empty();
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    PlaceHold(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      String parent = ShortNames.expand("events", event);
+      var request = CreateHoldRequest.newBuilder().setParent(parent).setRequestId(requestId.id());
+      if (selection.best != null) {
+        request.setBestAvailable(selection.best.toProto());
+      } else {
+        request.getHoldBuilder().addAllSeats(seatNames(parent, selection.seats));
+      }
+      minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
+      Hold hold =
+          requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request.build());
+      return print(
+          hold,
+          () ->
+              "Held %s%s for %s until %s%n→ Book them: usher book %s --hold %s%s"
+                  .formatted(
+                      seatIds(hold.getSeatsList(), ", "),
+                      hold.getAdjacent() ? "" : " (not adjacent)",
+                      price(hold.getTotal()),
+                      Times.text(hold.getExpireTime()),
+                      ShortNames.id(parent),
+                      ShortNames.id(hold.getName()),
+                      isFree(hold.getTotal()) ? "" : " --card"));
+    }
+  }
+
+  @Command(
+      name = "holds",
+      header = "List your holds, with their unfinished payments.",
+      footer = {"", "To give one back: usher release HOLD"})
+  static final class ListHolds extends ApiCommand {
+    @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only holds of this event.")
+    Optional<String> event = Optional.empty();
+
+    ListHolds(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          ListHoldsRequest.newBuilder().setParent(ShortNames.expand("events", event.orElse("-")));
+      var nodeTime = new AtomicReference<Instant>();
+      List<Hold> holds =
+          PageFetcher.all(
+              page ->
+                  client.call(
+                      BookingServiceGrpc.getListHoldsMethod(),
+                      request.setPageToken(page).build(),
+                      nodeTime::set),
+              ListHoldsResponse::getHoldsList,
+              ListHoldsResponse::getNextPageToken);
+      return print(holds, () -> text(holds, nodeTime.get()));
+    }
+
+    private static String text(List<Hold> holds, @Nullable Instant nodeTime) {
+      if (holds.isEmpty()) {
+        return "No holds.";
+      }
+      var table = Table.of("HOLD", "SEATS", "TOTAL", "UNTIL", "LEFT", "PAYMENT");
+      var nextSteps = new StringBuilder();
+      for (Hold hold : holds) {
+        table.row(
+            hold.getName(),
+            seatIds(hold.getSeatsList(), ","),
+            price(hold.getTotal()),
+            Times.text(hold.getExpireTime()),
+            nodeTime == null ? "-" : timeLeft(hold, nodeTime),
+            payment(hold));
+        if (hold.getState() == Hold.State.STATE_PAYING) {
+          nextSteps.append(BookingText.unfinished(hold.getBooking())).append('\n');
+        }
+      }
+      return table.render().stripTrailing() + "\n" + nextSteps;
+    }
+
+    /** By the node's clock, because this machine's may be wrong. */
+    private static String timeLeft(Hold hold, Instant nodeTime) {
+      long seconds = Math.max(0, hold.getExpireTime().getSeconds() - nodeTime.getEpochSecond());
+      return seconds < 60 ? seconds + " s" : seconds / 60 + " min";
+    }
+
+    private static String payment(Hold hold) {
+      if (hold.getState() == Hold.State.STATE_PAYING) {
+        return ShortNames.label(hold.getBooking().getState());
+      }
+      return hold.hasLastRefusal() ? "failed (" + hold.getLastRefusal().getReason() + ")" : "-";
+    }
+  }
+
+  @Command(
+      name = "release",
+      header = "Give held seats back, and end their unfinished payments.",
+      footer = {
+        "",
+        "Exit code 3: the hold was booked.",
+        "",
+        "Example:",
+        "  usher release events/hamlet/holds/h3f…"
+      })
+  static final class Release extends ApiCommand {
+    @Parameters(
+        paramLabel = "HOLD",
+        description = "Full name, events/EVENT/holds/ID. `usher holds` shows it.")
+    String name = "";
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    Release(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      if (!name.matches("events/[^/]+/holds/[^/]+")) {
+        throw CliException.usage(
+            "invalid hold '" + name + "'; expected events/EVENT/holds/ID, as shown by usher holds");
+      }
+      var request = DeleteHoldRequest.newBuilder().setName(name).setRequestId(requestId.id());
+      requestId.call(cli, client, BookingServiceGrpc.getDeleteHoldMethod(), request.build());
+      Hold hold =
+          find(client, name)
+              .orElseThrow(
+                  () ->
+                      new CliException(
+                          ExitCode.REFUSED,
+                          name
+                              + " holds no seats of yours. Whether it was booked is not known; see"
+                              + " usher bookings"));
+      if (hold.getState() == Hold.State.STATE_BOOKED) {
+        throw new CliException(ExitCode.REFUSED, wasBooked(hold));
+      }
+      return print(
+          hold,
+          () ->
+              "Released %s. Nothing is charged for this hold."
+                  .formatted(seatIds(hold.getSeatsList(), ", ")));
+    }
+  }
+
+  /** What has become of a hold; empty if the cluster does not know. */
+  static Optional<Hold> find(UsherClient client, String name) {
+    var request = GetHoldRequest.newBuilder().setName(name).setShowEnded(true).build();
+    try {
+      return Optional.of(client.call(BookingServiceGrpc.getGetHoldMethod(), request));
+    } catch (CallFailedException e) {
+      if (e.code() == Status.Code.NOT_FOUND) {
+        return Optional.empty();
+      }
+      throw e;
+    }
+  }
+
+  static String wasBooked(Hold hold) {
+    return "%s was booked as %s (%s); see usher bookings"
+        .formatted(
+            hold.getName(), hold.getBooking().getName(), BookingText.state(hold.getBooking()));
+  }
+}

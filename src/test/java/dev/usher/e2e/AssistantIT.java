@@ -1,0 +1,87 @@
+package dev.usher.e2e;
+
+import static dev.usher.e2e.BrowserBuyer.click;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Page;
+import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
+import dev.usher.cli.client.TestCard;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Buyers use the assistant in a real browser. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class AssistantIT {
+  private static @Nullable Chromium browser;
+  private static String event = "";
+
+  @BeforeAll
+  static void findBrowser(EndToEndFixture fixture) throws IOException {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    browser = found.get();
+    event = DemoPageIT.saleOfTheatre(fixture, "assistant").event().getName();
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    Optional.ofNullable(browser).ifPresent(Chromium::close);
+  }
+
+  @Test
+  void aNewBuyerPaysTheAssistantsHoldAtTheCheckout(EndToEndFixture fixture) throws IOException {
+    try (var buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser))) {
+      var tab = askForTickets(buyer);
+      tab.getByText("Go to the checkout").click();
+      BrowserBuyer.pay(tab, BrowserBuyer.GOOD_CARD);
+      tab.locator(".ticket").first().waitFor();
+
+      click(tab, "Assistant");
+      say(tab, "has the payment worked?");
+      tab.locator(".assistant").getByText("was charged for it").waitFor();
+      assertThat(buyer.charges()).hasSize(1);
+      assertThat(buyer.scriptErrors).isEmpty();
+    }
+  }
+
+  @Test
+  void theButtonPaysWithASavedCardThatNeedsAuthentication(EndToEndFixture fixture)
+      throws IOException {
+    try (var buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser))) {
+      buyer.client.call(
+          PaymentServiceGrpc.getCreatePaymentMethodMethod(),
+          CreatePaymentMethodRequest.newBuilder().setCard(TestCard.THREE_D_SECURE.card()).build());
+      var tab = askForTickets(buyer);
+      tab.getByText("Shall I book this?").waitFor();
+      say(tab, "yes");
+      tab.getByText("please press the button").waitFor();
+
+      click(tab, "Pay €");
+      tab.getByText("Go to the checkout").click();
+      tab.frameLocator(".bank").getByText("Approve").click();
+      tab.locator(".ticket").first().waitFor();
+      assertThat(buyer.charges()).hasSize(1);
+      assertThat(buyer.scriptErrors).isEmpty();
+    }
+  }
+
+  private static Page askForTickets(BrowserBuyer buyer) {
+    var tab = buyer.openTab(event);
+    click(tab, "Assistant");
+    say(tab, "two tickets for this show");
+    return tab;
+  }
+
+  private static void say(Page tab, String text) {
+    tab.locator(".assistant input").fill(text);
+    tab.locator(".assistant input").press("Enter");
+  }
+}
