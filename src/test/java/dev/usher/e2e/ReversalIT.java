@@ -17,6 +17,7 @@ import dev.usher.api.payment.v1.ListPendingSettlementsRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
+import dev.usher.cli.TestCli;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
@@ -24,6 +25,8 @@ import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Poll;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Refunds and disputes at the provider reach buyer, gate and finance through its webhook. */
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
@@ -166,5 +170,51 @@ class ReversalIT {
     provider.finishRefund(payment, "succeeded");
     assertThat(await(found -> !found.hasRefundPending()).getRefunded())
         .isEqualTo(cancelled.getTotal());
+  }
+
+  @Test
+  void theCommandLineShowsALostDisputeUntilFinanceWritesItOff(@TempDir Path home) throws Exception {
+    var payment = book(TestCard.OK);
+    var name = booking.getName();
+    var user =
+        User.newBuilder()
+            .setEmail("reversal-finance@example.org")
+            .setDisplayName("Finance")
+            .addRoles(Role.ROLE_FINANCE)
+            .addRoles(Role.ROLE_GATE);
+    var password = UUID.randomUUID().toString();
+    fixture
+        .sale()
+        .operator()
+        .call(
+            AuthServiceGrpc.getCreateUserMethod(),
+            CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
+    var cli =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", fixture.node("node-1").clientAddress().toString());
+    cli.run(
+        "",
+        "login",
+        "--email",
+        user.getEmail(),
+        "--password-file",
+        Files.writeString(home.resolve("password"), password).toString());
+
+    provider.dispute(payment, "open");
+    provider.dispute(payment, "lost");
+    await(found -> found.getDispute() == Booking.Dispute.DISPUTE_LOST);
+
+    assertThat(cli.run("", "tickets", name).out()).contains("charged back", "tickets not valid");
+    assertThat(cli.run("", "redeem", booking.getTickets(0).getCode()).toString())
+        .contains("disputed");
+    assertThat(cli.run("", "settlement", "list").out()).contains(name, "dispute lost");
+    assertThat(cli.run("", "reconcile").out()).contains(name, "a dispute was lost");
+
+    cli.run("", "settlement", "write-off", name, "--reason", "seen");
+    cli.run("", "cancel", name, "--reason", "charged back");
+    assertThat(listed()).isEmpty();
+    var cancelled = await(found -> found.getState() == Booking.State.STATE_CANCELLED);
+    assertThat(cancelled.getCancelReason()).isEqualTo("charged back");
+    assertThat(cancelled.hasRefundPending()).isFalse();
   }
 }
