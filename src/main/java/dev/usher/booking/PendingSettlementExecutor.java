@@ -8,18 +8,20 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,7 +55,8 @@ public final class PendingSettlementExecutor {
     if (booking.getVoidPending()) {
       return voidAuthorization(booking);
     }
-    return seats.groupOf(booking.getEventId()).clusterVersion() < ClusterVersion.V5
+    return booking.getRefundsCount() == 0
+            && booking.getRefundPending()
             && !booking.getRefundFailed()
         ? refundAsSum(booking)
         : refund(booking, true);
@@ -95,60 +98,84 @@ public final class PendingSettlementExecutor {
   }
 
   /**
-   * Refunds what is left for a cancelled booking, and records the refunds that the provider has
-   * then. The provider refuses more than is left, so an amount from a stale log does no harm.
+   * Sends each refund that is due, and records the refunds that the provider has then. Number and
+   * amount of a refund never change, so one from a stale log does no harm.
    *
-   * @param mayRepeat whether to try once more if the refusal has brought news
+   * @param mayRepeat whether to try once more if the provider's answer has brought news
    */
   private CompletionStage<Optional<BookingRecord>> refund(
       BookingRecord booking, boolean mayRepeat) {
     if (!booking.getRefundPending()) {
       return CompletableFuture.completedFuture(Optional.of(booking));
     }
-    if (booking.getRefundFailed()) {
+    if (due(booking).isEmpty()) {
       return pending(booking, "the refund has failed; pay another way, then write it off");
     }
     if (BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
       return pending(booking, "the payment is disputed; the refund waits for the decision");
     }
-    return sendRefund(booking)
+    return sendDue(booking)
         .thenCompose(
-            outcome ->
-                outcome instanceof OutcomeUnknown(var message)
-                    ? pending(booking, message)
+            outcomes ->
+                outcomes.stream().allMatch(OutcomeUnknown.class::isInstance)
+                    ? pending(booking, describe(outcomes.getFirst()))
                     : reversals
-                        .record(booking, outcome instanceof RequestRejected)
+                        .record(
+                            booking, outcomes.stream().anyMatch(RequestRejected.class::isInstance))
                         .thenCompose(
-                            recorded -> afterRefund(booking, recorded, outcome, mayRepeat)))
+                            recorded ->
+                                afterRefund(booking, recorded, outcomes.getFirst(), mayRepeat)))
         .exceptionallyCompose(failure -> pending(booking, String.valueOf(failure.getMessage())));
   }
 
+  private static List<RefundRecord> due(BookingRecord booking) {
+    return booking.getRefundsList().stream()
+        .filter(refund -> refund.getState() == RefundRecord.State.STATE_DUE)
+        .toList();
+  }
+
+  /** One after the other. One that gets no answer does not hold up the next. */
+  private CompletionStage<List<SettlementOutcome>> sendDue(BookingRecord booking) {
+    CompletionStage<List<SettlementOutcome>> sent = CompletableFuture.completedFuture(List.of());
+    for (var refund : due(booking)) {
+      sent =
+          sent.thenCompose(
+              earlier ->
+                  send(booking, refund.getAmountMinor(), refund.getNumber())
+                      .thenApply(
+                          outcome -> Stream.concat(earlier.stream(), Stream.of(outcome)).toList()));
+    }
+    return sent;
+  }
+
+  private CompletionStage<SettlementOutcome> send(BookingRecord booking, long minor, int number) {
+    return payments.refund(booking.getPaymentId(), booking.getBookingId(), minor, number);
+  }
+
   private CompletionStage<Optional<BookingRecord>> afterRefund(
-      BookingRecord before, BookingRecord recorded, SettlementOutcome outcome, boolean mayRepeat) {
-    if (BookingMoney.nextRefundNumber(recorded) == BookingMoney.nextRefundNumber(before)) {
-      return pending(
-          before,
-          "refund not made: "
-              + (outcome instanceof RequestRejected(var code, var message) ? code : "not listed"));
+      BookingRecord before, BookingRecord recorded, SettlementOutcome first, boolean mayRepeat) {
+    if (due(recorded).equals(due(before))
+        && recorded.getReversalsList().equals(before.getReversalsList())) {
+      return pending(before, describe(first));
     }
     return mayRepeat
         ? refund(recorded, false).thenApply(settled -> settled.or(() -> Optional.of(recorded)))
         : CompletableFuture.completedFuture(Optional.of(recorded));
   }
 
-  private CompletionStage<SettlementOutcome> sendRefund(BookingRecord booking) {
-    return payments.refund(
-        booking.getPaymentId(),
-        booking.getBookingId(),
-        BookingMoney.refundable(booking),
-        BookingMoney.nextRefundNumber(booking));
+  private static String describe(SettlementOutcome unrecorded) {
+    return switch (unrecorded) {
+      case OutcomeUnknown(var message) -> message;
+      case RequestRejected(var code, var message) -> "refund not made: " + code;
+      case Settled settled -> "refund not made: not listed";
+    };
   }
 
   /** Before cluster version 5 the log has only the sum of the refunds. */
   private CompletionStage<Optional<BookingRecord>> refundAsSum(BookingRecord booking) {
     return afterAttempt(
         booking,
-        sendRefund(booking),
+        send(booking, BookingMoney.refundable(booking), BookingMoney.numberOfOldRefund(booking)),
         (payment, rejection) ->
             payment.refundedMinor() > booking.getRefundedMinor()
                 ? recordRefund(booking, payment)

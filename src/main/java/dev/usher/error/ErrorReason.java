@@ -65,6 +65,10 @@ public enum ErrorReason {
   TICKET_REFUNDED(Code.FAILED_PRECONDITION),
   /** The payment of the ticket's booking has an open or lost dispute; name. */
   TICKET_DISPUTED(Code.FAILED_PRECONDITION),
+  /** Metadata: {@code name}, {@code left} in minor units, {@code currency}. */
+  CREDIT_EXCEEDS_PRICE(Code.FAILED_PRECONDITION),
+  /** Metadata: {@code name}, {@code limit}. */
+  REFUND_LIMIT(Code.FAILED_PRECONDITION),
   TICKET_FORGED(Code.FAILED_PRECONDITION),
   TICKET_OF_OTHER_EVENT(Code.FAILED_PRECONDITION),
   /** The booking id was fenced, so it can never be committed; name. */

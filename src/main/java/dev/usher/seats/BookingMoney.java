@@ -1,16 +1,18 @@
 package dev.usher.seats;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.ReversalRecord.State;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * What follows from a booking's reversals: its refunds and disputes at the payment provider.
- * Amounts are in minor units.
+ * What follows from a booking's lines, its refunds, and its reversals: the refunds and disputes
+ * that the payment provider has. Amounts are in minor units.
  */
 public final class BookingMoney {
   private BookingMoney() {}
@@ -27,19 +29,61 @@ public final class BookingMoney {
     return booking.getReversalsList().stream().anyMatch(reversal -> reversal.getState() == state);
   }
 
+  /** What the seller keeps once all refunds are made: the prices less what was credited. */
+  public static long value(BookingRecordOrBuilder booking) {
+    if (booking.getLinesCount() > 0) {
+      return TicketLines.left(booking.getLinesList());
+    }
+    return booking.getState() == BookingRecord.State.STATE_CONFIRMED
+            || booking.getState() == BookingRecord.State.STATE_COMMITTED
+        ? booking.getTotalMinor()
+        : 0;
+  }
+
   /** Refunds that the provider has completed or accepted. */
   public static long refundedOrPending(BookingRecordOrBuilder booking) {
     return booking.getRefundedMinor() + sum(booking, State.STATE_REFUND_PENDING);
   }
 
-  /** What the buyer has paid and has not got back in any way: a cancellation refunds this. */
+  /** What the provider can still refund. */
+  public static long leftAtProvider(BookingRecordOrBuilder booking) {
+    return booking.getCapturedMinor()
+        - refundedOrPending(booking)
+        - sum(booking, State.STATE_DISPUTE_LOST);
+  }
+
+  /** What the buyer has paid and has not got back in any way. */
   public static long refundable(BookingRecordOrBuilder booking) {
-    return Math.max(
-        0,
-        booking.getCapturedMinor()
-            - refundedOrPending(booking)
-            - booking.getWrittenOffMinor()
-            - sum(booking, State.STATE_DISPUTE_LOST));
+    return Math.max(0, leftAtProvider(booking) - booking.getWrittenOffMinor());
+  }
+
+  /**
+   * What the seller has beyond the booking's {@link #value} once the {@link #outstanding} refunds
+   * are made. Never positive in the log (G9); negative if more went back at the provider than was
+   * credited.
+   */
+  public static long surplus(BookingRecordOrBuilder booking) {
+    return leftAtProvider(booking)
+        - booking.getWrittenOffMinor()
+        - outstandingMinor(booking)
+        - Math.min(value(booking), booking.getCapturedMinor());
+  }
+
+  /** The refunds that are still to be sent, or have failed. */
+  public static List<RefundRecord> outstanding(BookingRecordOrBuilder booking) {
+    return booking.getRefundsList().stream()
+        .filter(
+            refund ->
+                refund.getState() == RefundRecord.State.STATE_DUE
+                    || refund.getState() == RefundRecord.State.STATE_FAILED)
+        .toList();
+  }
+
+  private static long outstandingMinor(BookingRecordOrBuilder booking) {
+    // Before cluster version 5 a pending refund is all that is left.
+    return booking.getRefundsCount() == 0 && booking.getRefundPending()
+        ? refundable(booking)
+        : outstanding(booking).stream().mapToLong(RefundRecord::getAmountMinor).sum();
   }
 
   /** What is due to the buyer and has not arrived: still to be refunded, pending, or failed. */
@@ -49,20 +93,22 @@ public final class BookingMoney {
 
   /** The part of {@link #due} that no refund at the provider covers. */
   public static long owed(BookingRecordOrBuilder booking) {
-    if (booking.getRefundPending()) {
-      return refundable(booking);
-    }
+    return Math.min(outstandingMinor(booking), refundable(booking)) + owedByStaff(booking);
+  }
+
+  /** The part of {@link #owed} that staff refunded at the provider, where the refund failed. */
+  public static long owedByStaff(BookingRecordOrBuilder booking) {
     long failed =
         open(booking).stream()
             .filter(reversal -> reversal.getState() == State.STATE_REFUND_FAILED)
             .mapToLong(ReversalRecord::getAmountMinor)
             .sum();
-    return Math.min(failed, refundable(booking));
+    return Math.clamp(refundable(booking) - outstandingMinor(booking), 0, failed);
   }
 
   /** Whether a refund has failed, so that staff have to pay the buyer another way. */
   public static boolean hasFailedRefund(BookingRecordOrBuilder booking) {
-    return booking.getRefundPending() ? booking.getRefundFailed() : owed(booking) > 0;
+    return (booking.getRefundPending() && booking.getRefundFailed()) || owedByStaff(booking) > 0;
   }
 
   /** Why the tickets of a confirmed booking do not admit; empty if they do. */
@@ -70,40 +116,49 @@ public final class BookingMoney {
     if (has(booking, State.STATE_DISPUTE_OPEN) || has(booking, State.STATE_DISPUTE_LOST)) {
       return Optional.of(ErrorReason.TICKET_DISPUTED);
     }
-    return booking.getReversalsCount() > 0 && refundable(booking) == 0
+    // Tickets that were credited in full stay valid.
+    return booking.getReversalsCount() > 0 && refundable(booking) == 0 && value(booking) > 0
         ? Optional.of(ErrorReason.TICKET_REFUNDED)
         : Optional.empty();
   }
 
   /**
    * The reversals that finance has to see: undecided ones, and until they are written off, lost
-   * disputes and the refunds of a booking that keeps its seats. The failed refund of a cancelled
-   * booking is a pending settlement instead.
+   * disputes and the refunds that staff made at the provider for a booking that keeps its seats,
+   * unless credits cover them. A failed refund of Usher's own is a pending settlement instead.
    */
   public static List<ReversalRecord> open(BookingRecordOrBuilder booking) {
-    boolean keepsSeats = booking.getState() == BookingRecord.State.STATE_CONFIRMED;
     return booking.getReversalsList().stream()
         .filter(
             reversal ->
                 switch (reversal.getState()) {
                   case STATE_REFUND_PENDING, STATE_DISPUTE_OPEN -> true;
-                  case STATE_REFUND_SUCCEEDED, STATE_REFUND_FAILED ->
-                      keepsSeats && !reversal.getReviewed();
+                  case STATE_REFUND_SUCCEEDED ->
+                      needsReview(booking, reversal) && surplus(booking) < 0;
+                  case STATE_REFUND_FAILED -> needsReview(booking, reversal);
                   case STATE_DISPUTE_LOST -> !reversal.getReviewed();
                   case STATE_DISPUTE_WON, STATE_UNSPECIFIED, UNRECOGNIZED -> false;
                 })
         .toList();
   }
 
-  /**
-   * The number of the next refund, which is part of its idempotency key. It grows with every change
-   * of a reversal, so one number never stands for two amounts, and a refusal that the provider
-   * repeats for an earlier key does not hold up the next attempt.
-   */
-  public static int nextRefundNumber(BookingRecordOrBuilder booking) {
-    if (booking.getReversalsCount() == 0 && booking.getRefundedMinor() == 0) {
-      return 1;
-    }
-    return 2 + booking.getReversalsList().stream().mapToInt(ReversalRecord::getStateValue).sum();
+  private static boolean needsReview(BookingRecordOrBuilder booking, ReversalRecord refund) {
+    return booking.getState() == BookingRecord.State.STATE_CONFIRMED
+        && !refund.getReviewed()
+        && !isOwn(booking, refund);
+  }
+
+  /** Whether a refund at the provider is one of the booking's, by number and amount. */
+  public static boolean isOwn(BookingRecordOrBuilder booking, ReversalRecord refund) {
+    return booking.getRefundsList().stream()
+        .anyMatch(
+            own ->
+                own.getNumber() == refund.getNumber()
+                    && own.getAmountMinor() == refund.getAmountMinor());
+  }
+
+  /** The number under which a pending refund is sent before cluster version 5. */
+  public static int numberOfOldRefund(BookingRecordOrBuilder booking) {
+    return booking.getRefundedMinor() == 0 ? 1 : 2;
   }
 }

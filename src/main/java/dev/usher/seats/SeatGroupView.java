@@ -8,6 +8,8 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +81,13 @@ public interface SeatGroupView {
    * fields of the command are ignored.
    */
   Quote quote(CommitBooking commit);
+
+  /**
+   * What a {@code ReturnTickets} or {@code CreditTickets} would answer, with the booking as it is.
+   *
+   * @param nowMs this node's clock, since log time stands still between entries
+   */
+  SeatResult previewCredit(SeatCommand command, long nowMs);
 
   /** A page of a user's bookings in this group. */
   List<BookingRecord> bookingsOf(UserBookingsQuery query);

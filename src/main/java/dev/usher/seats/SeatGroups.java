@@ -153,6 +153,8 @@ public final class SeatGroups {
           EXTEND_HOLD,
           DELETE_HOLD,
           REDEEM_TICKET,
+          RETURN_TICKETS,
+          CREDIT_TICKETS,
           COMMAND_NOT_SET ->
           false;
     };
@@ -171,6 +173,8 @@ public final class SeatGroups {
       case RECORD_CAPTURE -> command.getRecordCapture().getEventId();
       case RECORD_VOID -> command.getRecordVoid().getEventId();
       case CANCEL_BOOKING -> command.getCancelBooking().getEventId();
+      case RETURN_TICKETS -> command.getReturnTickets().getEventId();
+      case CREDIT_TICKETS -> command.getCreditTickets().getEventId();
       case RECORD_REFUND -> command.getRecordRefund().getEventId();
       case RECORD_FAILED_REFUND -> command.getRecordFailedRefund().getEventId();
       case RECORD_REVERSALS -> command.getRecordReversals().getEventId();

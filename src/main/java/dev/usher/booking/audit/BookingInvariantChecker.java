@@ -9,6 +9,7 @@ import dev.usher.seats.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -317,7 +318,7 @@ public final class BookingInvariantChecker {
     long refunded = payment.map(Payment::refundedMinor).orElse(0L);
     boolean open = payment.filter(p -> p.state() == PaymentState.AUTHORIZED).isPresent();
     if (open
-        || BookingMoney.refundable(booking) > 0
+        || BookingMoney.refundable(booking) > BookingMoney.value(booking)
         || refunded + booking.getWrittenOffMinor() > booking.getCapturedMinor()
         || BookingMoney.refundedOrPending(booking) != refunded) {
       add(
@@ -398,7 +399,13 @@ public final class BookingInvariantChecker {
         return List.of();
       }
       var problems = new ArrayList<String>();
-      if (booking.getState() != State.STATE_CONFIRMED) {
+      // Staff can return a redeemed ticket with a reason, and so does a cancelled event.
+      var returned =
+          booking.getLinesList().stream()
+              .filter(line -> line.getReturned() && booking.getInLedger())
+              .map(TicketLine::getSeatId)
+              .toList();
+      if (booking.getState() != State.STATE_CONFIRMED && returned.isEmpty()) {
         problems.add("redeemed, but its booking is " + booking.getState());
       }
       long refunded =
@@ -411,12 +418,15 @@ public final class BookingInvariantChecker {
                           && each.getState() == ReversalRecord.State.STATE_REFUND_SUCCEEDED)
               .mapToLong(ReversalRecord::getAmountMinor)
               .sum();
-      if (refunded > reviewed) {
+      long credited =
+          booking.getInLedger() ? booking.getTotalMinor() - BookingMoney.value(booking) : 0;
+      if (refunded > reviewed + credited) {
         problems.add("redeemed, but " + refunded + " were refunded");
       }
       var seen = new HashSet<String>();
       for (var redemption : booking.getRedemptionsList()) {
-        if (!booking.getSeatIdsList().contains(redemption.getSeatId())) {
+        if (!booking.getSeatIdsList().contains(redemption.getSeatId())
+            && !returned.contains(redemption.getSeatId())) {
           problems.add(
               "redeemed: seat " + redemption.getSeatId() + ", which the booking does not have");
         }

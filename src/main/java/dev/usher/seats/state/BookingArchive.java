@@ -5,12 +5,13 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.ArchivedBooking;
 import dev.usher.seats.proto.ArchivedBookings;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.HashIndex;
@@ -102,7 +103,7 @@ final class BookingArchive {
   /** Adds a block of settled bookings of one event. */
   void add(EventTable.LiveEvent event, List<Sold> settled) {
     var block = ArchivedBookings.newBuilder().setEventId(event.id());
-    settled.forEach(sold -> block.addBookings(Codec.encode(event.plan(), sold)));
+    settled.forEach(sold -> block.addBookings(Codec.encode(event, sold)));
     var piece = SeatSnapshotPiece.newBuilder().setArchivedBookings(block).build();
     addPiece(Bytes.wrap(piece.toByteArray()), piece.getArchivedBookings());
     flush();
@@ -323,7 +324,7 @@ final class BookingArchive {
 
     private Codec() {}
 
-    static ArchivedBooking encode(SeatPlan plan, Sold sold) {
+    static ArchivedBooking encode(EventTable.LiveEvent event, Sold sold) {
       var booking = sold.booking();
       var archived =
           ArchivedBooking.newBuilder()
@@ -339,6 +340,11 @@ final class BookingArchive {
               .setWrittenOffMinor(booking.getWrittenOffMinor())
               .addAllStaffActions(booking.getStaffActionsList())
               .addAllReversals(booking.getReversalsList())
+              .setPriceList(booking.getPriceList())
+              .addAllKindIds(booking.getKindIdsList())
+              .addAllRefunds(booking.getRefundsList())
+              .addAllReceipts(booking.getReceiptsList())
+              .setInLedger(booking.getInLedger())
               .setSoldRevision(sold.soldRevision())
               .setRevision(booking.getRevision());
       switch (booking.getState()) {
@@ -349,7 +355,10 @@ final class BookingArchive {
             throw new IllegalStateException(
                 SeatResourceName.booking(sold.key()) + " cannot be archived: " + booking);
       }
-      booking.getSeatIdsList().forEach(id -> archived.addSeats(plan.requirePosition(id)));
+      booking.getSeatIdsList().forEach(id -> archived.addSeats(event.plan().requirePosition(id)));
+      if (!hasLinesAsSold(event, booking)) {
+        archived.addAllLines(booking.getLinesList());
+      }
       if (!booking.getHoldId().isEmpty()) {
         archived.setHoldId(encodeId(booking.getHoldId()));
       }
@@ -359,10 +368,25 @@ final class BookingArchive {
       return archived.build();
     }
 
+    /** One with reversals keeps its lines: a restore reads it before the price lists. */
+    private static boolean hasLinesAsSold(EventTable.LiveEvent event, BookingRecord booking) {
+      return booking.getInLedger()
+          && booking.getReversalsCount() == 0
+          && booking.getLinesCount() == booking.getSeatIdsCount()
+          && booking.getLinesList().equals(Bookkeeper.linesAsSold(event, booking));
+    }
+
+    /** With the seats of returned tickets. */
+    private static List<String> soldSeats(BookingRecordOrBuilder booking) {
+      return booking.getLinesCount() == 0
+          ? booking.getSeatIdsList()
+          : booking.getLinesList().stream().map(TicketLine::getSeatId).toList();
+    }
+
     private static void encodeRedemptions(BookingRecord booking, ArchivedBooking.Builder archived) {
       boolean hasIds =
           booking.getRedemptionsList().stream().anyMatch(each -> !each.getRedemptionId().isEmpty());
-      for (var seatId : booking.getSeatIdsList()) {
+      for (var seatId : soldSeats(booking)) {
         var redemption =
             booking.getRedemptionsList().stream()
                 .filter(each -> each.getSeatId().equals(seatId))
@@ -397,6 +421,12 @@ final class BookingArchive {
               .addAllStaffActions(archived.getStaffActionsList())
               .setCreateTimeMillis(archived.getCreateTimeMillis())
               .addAllReversals(archived.getReversalsList())
+              .setPriceList(archived.getPriceList())
+              .addAllKindIds(archived.getKindIdsList())
+              .addAllLines(archived.getLinesList())
+              .addAllRefunds(archived.getRefundsList())
+              .addAllReceipts(archived.getReceiptsList())
+              .setInLedger(archived.getInLedger())
               .setRevision(archived.getRevision());
       if (!archived.getHoldId().isEmpty()) {
         booking.setHoldId(decodeId(archived.getHoldId()));
@@ -404,12 +434,16 @@ final class BookingArchive {
       for (int position : archived.getSeatsList()) {
         booking.addSeatIds(event.plan().seat(position).getSeatId());
       }
+      if (archived.getInLedger() && archived.getLinesCount() == 0) {
+        booking.addAllLines(Bookkeeper.linesAsSold(event, booking));
+      }
+      var soldSeats = soldSeats(booking);
       IntStream.range(0, archived.getRedeemTimesMillisCount())
           .filter(i -> archived.getRedeemRevisions(i) > 0)
           .mapToObj(
               i ->
                   TicketRedemption.newBuilder()
-                      .setSeatId(booking.getSeatIds(i))
+                      .setSeatId(soldSeats.get(i))
                       .setRedemptionId(
                           archived.getRedemptionIdsCount() == 0
                               ? ""

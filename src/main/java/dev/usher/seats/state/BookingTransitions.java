@@ -2,17 +2,22 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
-import dev.usher.seats.proto.CancelBooking;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.Fence;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RecordCapture;
 import dev.usher.seats.proto.RecordCaptures;
 import dev.usher.seats.proto.RecordFailedRefund;
 import dev.usher.seats.proto.RecordRefund;
 import dev.usher.seats.proto.RecordVoid;
 import dev.usher.seats.proto.RedeemTicket;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReleaseUnpaid;
 import dev.usher.seats.proto.SeatResult;
@@ -27,12 +32,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Transitions of a booking after {@link CommitBookingHandler}: settlement, cancellation, redemption
- * of its tickets.
+ * Transitions of a booking after {@link CommitBookingHandler}: settlement, and redemption of its
+ * tickets. {@link CreditHandler} cancels it.
  *
  * <pre>
  *   COMMITTED             capture → CONFIRMED, release → RELEASED
- *   COMMITTED, CONFIRMED  cancel  → CANCELLED, unless a ticket was redeemed
+ *   COMMITTED, CONFIRMED  cancel  → CANCELLED
  *   no booking            fence   → FENCED
  * </pre>
  *
@@ -42,12 +47,14 @@ import java.util.stream.IntStream;
 final class BookingTransitions {
   private final EventTable events;
   private final BookingTable bookings;
+  private final Bookkeeper books;
   private final ReversalHandler reversals;
 
-  BookingTransitions(EventTable events, BookingTable bookings) {
+  BookingTransitions(EventTable events, BookingTable bookings, Bookkeeper books) {
     this.events = events;
     this.bookings = bookings;
-    this.reversals = new ReversalHandler(bookings);
+    this.books = books;
+    this.reversals = new ReversalHandler(books);
   }
 
   ReversalHandler reversals() {
@@ -89,15 +96,32 @@ final class BookingTransitions {
             .setCapturedMinor(capturedMinor)
             .setCapturePending(false)
             .setVoidPending(false);
-    switch (booking.getState()) {
-      case STATE_COMMITTED -> captured.setState(State.STATE_CONFIRMED);
-      // The capture was made before the cancellation, release or refusal was known: refund it (G9).
-      case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED ->
-          captured.setRefundPending(true);
-      case STATE_CONFIRMED, STATE_UNSPECIFIED, UNRECOGNIZED ->
-          throw new IllegalStateException(nameOf(booking) + " is confirmed without a capture");
+    var record =
+        switch (booking.getState()) {
+          case STATE_COMMITTED -> {
+            captured.setState(State.STATE_CONFIRMED);
+            yield books.sale(booking);
+          }
+          // It was made before the cancellation, release or refusal was known: refund it (G9).
+          case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED -> {
+            balance(captured.setRefundPending(true), timeMs, 0);
+            yield Bookkeeper.addMoney(
+                Bookkeeper.record(Type.TYPE_LATE_PAYMENT),
+                Method.METHOD_CARD,
+                capturedMinor,
+                booking.getPaymentId());
+          }
+          case STATE_CONFIRMED, STATE_UNSPECIFIED, UNRECOGNIZED ->
+              throw new IllegalStateException(nameOf(booking) + " is confirmed without a capture");
+        };
+    return SeatResults.done(books.put(index, timeMs, booking, captured, List.of(record)));
+  }
+
+  /** Before cluster version 5 a booking has only the flags. */
+  private void balance(BookingRecord.Builder booking, long timeMs, long failedMinor) {
+    if (books.hasLedger()) {
+      RefundRules.balance(booking, timeMs, failedMinor);
     }
-    return put(index, timeMs, captured);
   }
 
   /** Applies them in the order of their keys, by which {@link BookingTable} is restored. */
@@ -166,12 +190,18 @@ final class BookingTransitions {
           nameOf(booking),
           "No refund is pending for " + nameOf(booking) + "; cancel it first.");
     }
-    return put(
-        index,
-        timeMs,
+    long made = refundedMinor - booking.getRefundedMinor();
+    var refunded =
         booking.toBuilder()
             .setRefundedMinor(refundedMinor)
-            .setRefundPending(refundedMinor < booking.getCapturedMinor()));
+            .setRefundPending(refundedMinor < booking.getCapturedMinor());
+    int number =
+        RefundRules.moveByAmount(
+            refunded, made, RefundRecord.State.STATE_DUE, RefundRecord.State.STATE_MADE);
+    balance(refunded, timeMs, 0);
+    var record = Bookkeeper.record(Type.TYPE_REFUND_MADE, number, made);
+    Bookkeeper.addMoney(record, Method.METHOD_CARD, -made, "");
+    return SeatResults.done(books.put(index, timeMs, booking, refunded, List.of(record)));
   }
 
   static Refusal refundExceedsCapture(BookingRecord booking, long refundedMinor) {
@@ -199,13 +229,24 @@ final class BookingTransitions {
                     || booking.getReversalsCount() > 0
                     || command.getRefundedMinor() >= booking.getRefundedMinor()
                 ? SeatResults.done(booking)
-                : put(
-                    index,
-                    timeMs,
-                    booking.toBuilder()
-                        .setRefundedMinor(command.getRefundedMinor())
-                        .setRefundPending(true)
-                        .setRefundFailed(true)));
+                : recordFailedRefund(index, timeMs, booking, command.getRefundedMinor()));
+  }
+
+  private SeatResult recordFailedRefund(
+      long index, long timeMs, BookingRecord booking, long refundedMinor) {
+    long failed = booking.getRefundedMinor() - refundedMinor;
+    var owing =
+        booking.toBuilder()
+            .setRefundedMinor(refundedMinor)
+            .setRefundPending(true)
+            .setRefundFailed(true);
+    int number =
+        RefundRules.moveByAmount(
+            owing, failed, RefundRecord.State.STATE_MADE, RefundRecord.State.STATE_FAILED);
+    balance(owing, timeMs, failed);
+    var record = Bookkeeper.record(Type.TYPE_REFUND_FAILED, number, failed);
+    Bookkeeper.addMoney(record, Method.METHOD_CARD, failed, "");
+    return SeatResults.done(books.put(index, timeMs, booking, owing, List.of(record)));
   }
 
   /** Ends a pending void or refund that cannot be made. */
@@ -213,8 +254,8 @@ final class BookingTransitions {
     return change(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
-          if (booking.getReversalsCount() > 0) {
-            var reviewed = reversals.writeOff(index, timeMs, booking, command.getStaff());
+          if (books.hasLedger()) {
+            var reviewed = reversals.writeOff(index, timeMs, booking, command);
             if (reviewed.isPresent()) {
               return reviewed.get();
             }
@@ -253,68 +294,6 @@ final class BookingTransitions {
                     && before.getReason().equals(action.getReason()));
   }
 
-  /**
-   * Frees the seats and records the pending void or refund in one entry. Refused once a ticket was
-   * redeemed (docs/booking.md §2, row 22), and to customers when it is too late for a refund.
-   *
-   * <p>While the capture is pending, the provider may already have made it. So a void becomes
-   * pending, and if the capture is reported later, {@link #recordCapture} turns it into a refund.
-   */
-  SeatResult cancel(long index, long timeMs, CancelBooking command) {
-    var key = new ResourceKey(command.getEventId(), command.getBookingId());
-    return change(
-        key,
-        booking -> {
-          if (!command.hasStaff() && !booking.getUserId().equals(command.getUserId())) {
-            return notFound(key);
-          }
-          return switch (booking.getState()) {
-            case STATE_COMMITTED, STATE_CONFIRMED ->
-                checkCancellable(timeMs, booking, command)
-                    .map(SeatResults::refused)
-                    .orElseGet(() -> end(index, timeMs, cancelled(timeMs, booking, command)));
-            case STATE_CANCELLED, STATE_RELEASED -> SeatResults.done(booking);
-            case STATE_REJECTED, STATE_FENCED -> notFound(key);
-            case STATE_UNSPECIFIED, UNRECOGNIZED -> throw BookingTable.missingState(key);
-          };
-        });
-  }
-
-  private Optional<Refusal> checkCancellable(
-      long timeMs, BookingRecord booking, CancelBooking command) {
-    if (booking.getRedemptionsCount() > 0) {
-      return Optional.of(SeatResults.ticketsRedeemed(booking));
-    }
-    var event = events.get(booking.getEventId());
-    if (!command.hasStaff()) {
-      return event.checkRefundable(timeMs);
-    }
-    return !event.isArchived()
-        ? Optional.empty()
-        : Optional.of(
-            SeatResults.refusal(
-                ErrorReason.REFUND_WINDOW_CLOSED,
-                nameOf(booking)
-                    + " can no longer be cancelled: its event is archived. Refund the payment at"
-                    + " the payment provider.",
-                "name",
-                nameOf(booking)));
-  }
-
-  private static BookingRecord.Builder cancelled(
-      long timeMs, BookingRecord booking, CancelBooking command) {
-    var cancelled =
-        booking.toBuilder()
-            .setState(State.STATE_CANCELLED)
-            .setCapturePending(false)
-            .setVoidPending(booking.getCapturePending())
-            .setRefundPending(BookingMoney.refundable(booking) > 0);
-    if (command.hasStaff()) {
-      cancelled.addStaffActions(command.getStaff().toBuilder().setTimeMillis(timeMs));
-    }
-    return cancelled;
-  }
-
   /** The capture failed permanently: frees the seats. */
   SeatResult release(long index, long timeMs, ReleaseUnpaid command) {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
@@ -322,11 +301,7 @@ final class BookingTransitions {
         key,
         booking ->
             switch (booking.getState()) {
-              case STATE_COMMITTED ->
-                  end(
-                      index,
-                      timeMs,
-                      booking.toBuilder().setState(State.STATE_RELEASED).setCapturePending(false));
+              case STATE_COMMITTED -> release(index, timeMs, booking);
               case STATE_CONFIRMED ->
                   SeatResults.refused(
                       ErrorReason.BOOKING_PAID,
@@ -348,6 +323,7 @@ final class BookingTransitions {
     }
     return bookings
         .find(new ResourceKey(command.getEventId(), command.getBookingId()))
+        .map(books::upgraded)
         .map(SeatResults::done)
         .orElseGet(
             () ->
@@ -373,11 +349,13 @@ final class BookingTransitions {
     }
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     var ticket = SeatResourceName.ticket(key, command.getSeatId());
-    var found = bookings.find(key).filter(b -> b.getSeatIdsList().contains(command.getSeatId()));
-    if (found.isEmpty()) {
-      return SeatResults.refused(SeatResults.notFound(ticket));
+    var booking = bookings.find(key).map(books::upgraded).orElse(null);
+    if (booking == null || !booking.getSeatIdsList().contains(command.getSeatId())) {
+      return booking != null && hasLine(booking, command.getSeatId())
+          ? SeatResults.refused(
+              ErrorReason.TICKET_CANCELLED, ticket, ticket + " is not valid: it was returned.")
+          : SeatResults.refused(SeatResults.notFound(ticket));
     }
-    var booking = found.get();
     return switch (booking.getState()) {
       case STATE_CONFIRMED -> redeemConfirmed(index, timeMs, booking, command);
       case STATE_COMMITTED ->
@@ -395,6 +373,10 @@ final class BookingTransitions {
           SeatResults.refused(SeatResults.notFound(ticket));
       case STATE_UNSPECIFIED, UNRECOGNIZED -> throw BookingTable.missingState(key);
     };
+  }
+
+  private static boolean hasLine(BookingRecord booking, String seatId) {
+    return booking.getLinesList().stream().anyMatch(line -> line.getSeatId().equals(seatId));
   }
 
   private SeatResult redeemConfirmed(
@@ -425,7 +407,12 @@ final class BookingTransitions {
             .setTimeMillis(timeMs)
             .setRevision(index)
             .build();
-    put(index, timeMs, booking.toBuilder().addRedemptions(redemption));
+    var record =
+        Bookkeeper.record(Type.TYPE_REDEMPTION)
+            .setActor(LedgerRecord.Actor.ACTOR_STAFF)
+            .addLines(LedgerLine.newBuilder().setSeatId(command.getSeatId()));
+    books.put(
+        index, timeMs, booking, booking.toBuilder().addRedemptions(redemption), List.of(record));
     return SeatResults.done(redemption);
   }
 
@@ -436,25 +423,22 @@ final class BookingTransitions {
   }
 
   private SeatResult change(ResourceKey key, Function<BookingRecord, SeatResult> change) {
-    return bookings.find(key).map(change).orElseGet(() -> notFound(key));
+    return books.withBooking(key, change);
   }
 
-  private static SeatResult notFound(ResourceKey key) {
-    return SeatResults.refused(SeatResults.notFound(SeatResourceName.booking(key)));
-  }
-
-  private SeatResult end(long index, long timeMs, BookingRecord.Builder ended) {
+  private SeatResult release(long index, long timeMs, BookingRecord booking) {
     events
-        .get(ended.getEventId())
+        .get(booking.getEventId())
         .seats()
-        .free(ended.getSeatIdsList(), ended.getBookingId(), index);
-    return put(index, timeMs, ended);
+        .free(booking.getSeatIdsList(), booking.getBookingId(), index);
+    var released =
+        booking.toBuilder().setState(State.STATE_RELEASED).setCapturePending(false).clearLines();
+    booking.getLinesList().forEach(line -> released.addLines(TicketLines.returned(line, false)));
+    return put(index, timeMs, released);
   }
 
   private SeatResult put(long index, long timeMs, BookingRecord.Builder changed) {
-    var booking = changed.setRevision(index).build();
-    bookings.put(booking, timeMs);
-    return SeatResults.done(booking);
+    return SeatResults.done(books.put(index, timeMs, changed));
   }
 
   private static String nameOf(BookingRecord booking) {

@@ -33,13 +33,16 @@ final class CommitBookingHandler {
   private final BookingTable bookings;
   private final AttemptTable attempts;
   private final BookingRejections rejections;
+  private final Bookkeeper books;
 
   CommitBookingHandler(
       EventTable events,
       HoldTable holds,
       BookingTable bookings,
       AttemptTable attempts,
-      BookingRejections rejections) {
+      BookingRejections rejections,
+      Bookkeeper books) {
+    this.books = books;
     this.attempts = attempts;
     this.rejections = rejections;
     this.events = events;
@@ -227,14 +230,14 @@ final class CommitBookingHandler {
       holds.end(new ResourceKey(command.getEventId(), command.getHoldId()));
     }
     boolean free = command.getTotalMinor() == 0;
-    var booking =
+    var committed =
         BookingTable.newRecord(index, timeMs, command)
             .setHoldId(holds.endsForGood() ? command.getHoldId() : "")
             .addAllSeatIds(accepted.seatIds())
             .setState(free ? State.STATE_CONFIRMED : State.STATE_COMMITTED)
             .setCapturePending(!free)
             .build();
-    bookings.put(booking, timeMs);
+    var booking = books.commit(index, timeMs, committed);
     attempts.remove(AttemptTable.keyOf(command));
     for (var rival : attempts.ofHold(AttemptTable.holdOf(command), command.getUserId())) {
       rejections.end(index, timeMs, rival, SeatResults.holdBooked(booking, index));

@@ -4,13 +4,20 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RecordReversals;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.ReversalRecord.State;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.WriteOffSettlement;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,27 +29,32 @@ import java.util.Optional;
  *   dispute   OPEN → LOST → WON
  * </pre>
  *
- * The booking keeps its state and its seats. What is refunded and owed follows from the reversals.
+ * The booking keeps its state and its seats. What is refunded follows from the reversals, and what
+ * is owed from {@link RefundRules}.
  */
 final class ReversalHandler {
   /** Far above any payment, and low enough that no sum overflows. */
   private static final long MAX_AMOUNT = Long.MAX_VALUE / (4 * SeatLimits.MAX_REVERSALS);
 
-  private final BookingTable bookings;
+  /** Far above any number that Usher gives, and low enough that the next one does not overflow. */
+  private static final int MAX_NUMBER = 1_000_000;
 
-  ReversalHandler(BookingTable bookings) {
-    this.bookings = bookings;
+  private final Bookkeeper books;
+
+  ReversalHandler(Bookkeeper books) {
+    this.books = books;
   }
 
   SeatResult record(long index, long timeMs, RecordReversals command) {
-    var key = new ResourceKey(command.getEventId(), command.getBookingId());
-    var booking = bookings.find(key).orElse(null);
-    if (booking == null) {
-      return SeatResults.refused(SeatResults.notFound(SeatResourceName.booking(key)));
+    if (!books.hasLedger()) {
+      return Bookkeeper.noLedger();
     }
-    return check(booking, command)
-        .map(SeatResults::refused)
-        .orElseGet(() -> record(index, timeMs, booking, command));
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking ->
+            check(booking, command)
+                .map(SeatResults::refused)
+                .orElseGet(() -> record(index, timeMs, booking, command)));
   }
 
   private static Optional<Refusal> check(BookingRecord booking, RecordReversals command) {
@@ -94,7 +106,62 @@ final class ReversalHandler {
     if (accepted > booking.getCapturedMinor()) {
       return SeatResults.refused(BookingTransitions.refundExceedsCapture(booking, accepted));
     }
-    return put(index, timeMs, merged.setRefundedMinor(refunded));
+    merged.setRefundedMinor(refunded);
+    var records = follow(booking, merged);
+    RefundRules.balance(merged, timeMs, 0);
+    return SeatResults.done(books.put(index, timeMs, booking, merged, records));
+  }
+
+  /** Passes each reversal that has changed on to the refunds, and returns its ledger record. */
+  private static List<LedgerRecord.Builder> follow(
+      BookingRecord before, BookingRecord.Builder merged) {
+    var records = new ArrayList<LedgerRecord.Builder>();
+    // The ledger already has the refunds that were recorded as a sum.
+    long asSum = before.getReversalsCount() == 0 ? before.getRefundedMinor() : 0;
+    for (int i = 0; i < merged.getReversalsCount(); i++) {
+      var reversal = merged.getReversals(i);
+      var known =
+          i < before.getReversalsCount()
+              ? before.getReversals(i)
+              : ReversalRecord.getDefaultInstance();
+      if (known.getState() == reversal.getState()) {
+        continue;
+      }
+      RefundRules.follow(merged, reversal);
+      long recorded = isRefund(reversal) ? Math.min(asSum, reversal.getAmountMinor()) : 0;
+      asSum -= recorded;
+      long money = recorded + paidBack(known) - paidBack(reversal);
+      if (recorded == 0 || money != 0) {
+        var record =
+            Bookkeeper.record(
+                typeOf(reversal.getState()), reversal.getNumber(), reversal.getAmountMinor());
+        records.add(Bookkeeper.addMoney(record, Method.METHOD_CARD, money, reversal.getId()));
+      }
+    }
+    return records;
+  }
+
+  private static boolean isRefund(ReversalRecord reversal) {
+    return reversal.getStateValue() <= State.STATE_REFUND_FAILED_VALUE;
+  }
+
+  private static long paidBack(ReversalRecord reversal) {
+    return reversal.getState() == State.STATE_REFUND_SUCCEEDED
+            || reversal.getState() == State.STATE_DISPUTE_LOST
+        ? reversal.getAmountMinor()
+        : 0;
+  }
+
+  private static Type typeOf(State state) {
+    return switch (state) {
+      case STATE_REFUND_PENDING -> Type.TYPE_REFUND_PENDING;
+      case STATE_REFUND_SUCCEEDED -> Type.TYPE_REFUND_MADE;
+      case STATE_REFUND_FAILED -> Type.TYPE_REFUND_FAILED;
+      case STATE_DISPUTE_OPEN -> Type.TYPE_DISPUTE_OPENED;
+      case STATE_DISPUTE_LOST -> Type.TYPE_DISPUTE_LOST;
+      case STATE_DISPUTE_WON -> Type.TYPE_DISPUTE_WON;
+      case STATE_UNSPECIFIED, UNRECOGNIZED -> throw new IllegalArgumentException("no state");
+    };
   }
 
   private static void merge(BookingRecord.Builder booking, ReversalRecord read) {
@@ -115,51 +182,76 @@ final class ReversalHandler {
           .findFirst()
           .ifPresent(known -> known.setReviewed(true));
     }
-    booking.addReversals(read.toBuilder().clearReviewed());
+    // The number is read from metadata, which staff can edit at the provider.
+    boolean isNumber = read.getNumber() > 0 && read.getNumber() <= MAX_NUMBER;
+    booking.addReversals(
+        read.toBuilder().clearReviewed().setNumber(isNumber ? read.getNumber() : 0));
   }
 
   /**
-   * Writes off what a booking with reversals owes, and marks its decided reversals as reviewed.
+   * Writes off one refund; or all that the booking owes, and marks its decided reversals as
+   * reviewed.
    *
-   * @return empty if there is nothing to write off
+   * @return empty if the command names no refund, and there is nothing to write off
    */
-  Optional<SeatResult> writeOff(long index, long timeMs, BookingRecord booking, StaffAction staff) {
-    if (!booking.getRefundPending()
+  Optional<SeatResult> writeOff(
+      long index, long timeMs, BookingRecord booking, WriteOffSettlement command) {
+    int number = command.getRefundNumber();
+    var refunds =
+        BookingMoney.outstanding(booking).stream()
+            .filter(refund -> number == 0 || refund.getNumber() == number)
+            .toList();
+    if (refunds.isEmpty() && number != 0) {
+      return Optional.of(notOutstanding(booking, number));
+    }
+    if (refunds.isEmpty()
         && BookingMoney.open(booking).stream().noneMatch(ReversalHandler::isDecided)) {
       return Optional.empty();
     }
-    var reviewed =
-        booking.toBuilder()
-            .setWrittenOffMinor(booking.getWrittenOffMinor() + BookingMoney.owed(booking))
-            .addStaffActions(staff.toBuilder().setTimeMillis(timeMs).setWriteOff(true));
-    reviewed.getReversalsBuilderList().forEach(each -> each.setReviewed(isDecided(each.build())));
-    return Optional.of(put(index, timeMs, reviewed));
+    var staff = command.getStaff().toBuilder().setTimeMillis(timeMs).setWriteOff(true).build();
+    var changed = booking.toBuilder().addStaffActions(staff);
+    var records = new ArrayList<LedgerRecord.Builder>();
+    for (var refund : refunds) {
+      RefundRules.find(changed, refund.getNumber())
+          .orElseThrow()
+          .setState(RefundRecord.State.STATE_WRITTEN_OFF);
+      long minor = Math.min(refund.getAmountMinor(), BookingMoney.refundable(changed));
+      records.add(writeOff(changed, refund.getNumber(), minor, staff));
+    }
+    if (number == 0) {
+      long byStaff = BookingMoney.owedByStaff(booking);
+      if (byStaff > 0) {
+        records.add(writeOff(changed, 0, byStaff, staff));
+      }
+      changed.getReversalsBuilderList().forEach(each -> each.setReviewed(isDecided(each.build())));
+    }
+    RefundRules.balance(changed, timeMs, 0);
+    return Optional.of(SeatResults.done(books.put(index, timeMs, booking, changed, records)));
+  }
+
+  private static LedgerRecord.Builder writeOff(
+      BookingRecord.Builder booking, int number, long minor, StaffAction staff) {
+    booking.setWrittenOffMinor(booking.getWrittenOffMinor() + minor);
+    var record = Bookkeeper.record(Type.TYPE_REFUND_WRITTEN_OFF, number, minor);
+    return Bookkeeper.addMoney(Bookkeeper.byStaff(record, staff), Method.METHOD_OTHER, -minor, "");
+  }
+
+  private static SeatResult notOutstanding(BookingRecord booking, int number) {
+    var name = SeatResourceName.booking(BookingTable.keyOf(booking));
+    boolean isRepeated =
+        RefundRules.find(booking.toBuilder(), number)
+            .filter(refund -> refund.getState() == RefundRecord.State.STATE_WRITTEN_OFF)
+            .isPresent();
+    return isRepeated
+        ? SeatResults.done(booking)
+        : SeatResults.refused(
+            ErrorReason.SETTLEMENT_NOT_PENDING,
+            name,
+            name + " has no refund " + number + " that is still to be made or has failed.");
   }
 
   private static boolean isDecided(ReversalRecord reversal) {
     return reversal.getState() != State.STATE_REFUND_PENDING
         && reversal.getState() != State.STATE_DISPUTE_OPEN;
-  }
-
-  private SeatResult put(long index, long timeMs, BookingRecord.Builder changed) {
-    boolean isOwed =
-        changed.getState() != BookingRecord.State.STATE_CONFIRMED
-            && BookingMoney.refundable(changed) > 0;
-    // A refund of Usher's own that failed would fail again. One that staff made says nothing.
-    boolean hasFailed =
-        changed.getReversalsList().stream()
-            .anyMatch(
-                each ->
-                    each.getState() == State.STATE_REFUND_FAILED
-                        && each.getNumber() > 0
-                        && !each.getReviewed());
-    var booking =
-        changed
-            .setRefundPending(isOwed)
-            .setRefundFailed(isOwed && hasFailed)
-            .setRevision(index)
-            .build();
-    bookings.put(booking, timeMs);
-    return SeatResults.done(booking);
   }
 }

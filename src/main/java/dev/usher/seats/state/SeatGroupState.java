@@ -66,6 +66,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final CommitBookingHandler commit;
   private final AttemptHandler unfinished;
   private final BookingTransitions transitions;
+  private final Bookkeeper books;
+  private final CreditHandler credits;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
 
@@ -101,11 +103,13 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private SeatGroupState(int group, ScratchFile.Factory files, int maxSettledBookings) {
     this.ledger = new Ledger(files, ReceiptNumbers.firstSeries(group));
     this.bookings = new BookingTable(events, files);
+    this.books = new Bookkeeper(events, bookings, ledger);
+    this.credits = new CreditHandler(events, books);
     this.holds = new HoldTable(events, bookings);
     this.rejections = new BookingRejections(holds, bookings, attempts);
-    this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections);
+    this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections, books);
     this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
-    this.transitions = new BookingTransitions(events, bookings);
+    this.transitions = new BookingTransitions(events, bookings, books);
     this.maxSettledBookings = maxSettledBookings;
   }
 
@@ -204,7 +208,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CANCEL_BOOKING ->
           unfinished
               .cancel(index, timeMs, command.getCancelBooking())
-              .orElseGet(() -> transitions.cancel(index, timeMs, command.getCancelBooking()));
+              .orElseGet(() -> credits.cancel(index, timeMs, command.getCancelBooking()));
+      case RETURN_TICKETS, CREDIT_TICKETS -> credits.apply(index, timeMs, command);
       case FENCE ->
           unfinished
               .fence(index, timeMs, command.getFence())
@@ -457,12 +462,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public Optional<BookingRecord> booking(String eventId, String bookingId) {
-      return bookings.find(new ResourceKey(eventId, bookingId));
+      return bookings.find(new ResourceKey(eventId, bookingId)).map(books::upgraded);
     }
 
     @Override
     public Optional<BookingRecord> findSoldBooking(String bookingId) {
-      return bookings.findSold(bookingId);
+      return bookings.findSold(bookingId).map(books::upgraded);
     }
 
     @Override
@@ -472,17 +477,26 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
-      return bookings.bookingsOf(query);
+      return upgraded(bookings.bookingsOf(query));
+    }
+
+    private List<BookingRecord> upgraded(List<BookingRecord> stored) {
+      return stored.stream().map(books::upgraded).toList();
+    }
+
+    @Override
+    public SeatResult previewCredit(SeatCommand command, long nowMs) {
+      return credits.preview(Math.max(timeMs, nowMs), command);
     }
 
     @Override
     public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
-      return bookings.pendingSettlements(except, limit);
+      return upgraded(bookings.pendingSettlements(except, limit));
     }
 
     @Override
     public List<BookingRecord> withOpenReversals(int limit) {
-      return bookings.withOpenReversals(limit);
+      return upgraded(bookings.withOpenReversals(limit));
     }
 
     @Override
@@ -546,7 +560,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public List<BookingRecord> bookingsAfter(String eventId, String bookingId, int limit) {
-      return bookings.pageAfter(new ResourceKey(eventId, bookingId), limit);
+      return upgraded(bookings.pageAfter(new ResourceKey(eventId, bookingId), limit));
     }
 
     /** Costs one pass over the event's seats, each of which has the revision of its last change. */

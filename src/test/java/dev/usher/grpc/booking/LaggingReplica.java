@@ -14,6 +14,8 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -74,6 +76,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public LedgerView ledger() {
       return now.ledger();
+    }
+
+    @Override
+    public SeatResult previewCredit(SeatCommand command, long nowMs) {
+      return now.previewCredit(command, nowMs);
     }
 
     @Override

@@ -1,0 +1,101 @@
+package dev.usher.seats.ledger;
+
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.TaxedAmount;
+import dev.usher.seats.proto.TicketLine;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * The arithmetic of a booking's lines, in minor units. The VAT of a change is the VAT inside what
+ * is left afterwards less that inside what was left before, so the VAT of a line's records always
+ * adds up to that of its rest, and to 0 once it is credited in full.
+ */
+public final class TicketLines {
+  private TicketLines() {}
+
+  public static TicketLine sold(String seatId, TicketPrice price) {
+    var line =
+        TicketLine.newBuilder()
+            .setSeatId(seatId)
+            .setKindId(price.kind().getKindId())
+            .setKindDisplayName(price.kind().getDisplayName())
+            .setNeedsProof(price.kind().getNeedsProof())
+            .setPriceMinor(price.priceMinor())
+            .setFeeMinor(price.feeMinor());
+    price.vatRate().ifPresent(line::setVatRate);
+    price.feeVatRate().ifPresent(line::setFeeVatRate);
+    return line.build();
+  }
+
+  /** The line after its ticket is given up. */
+  public static TicketLine returned(TicketLine line, boolean keepsFee) {
+    long credited = line.getPriceMinor() - (keepsFee ? feeLeft(line) : 0);
+    return line.toBuilder().setCreditedMinor(credited).setReturned(true).build();
+  }
+
+  /**
+   * @param amountMinor at most what is {@link #left}
+   */
+  public static TicketLine credited(TicketLine line, long amountMinor) {
+    return line.toBuilder().setCreditedMinor(line.getCreditedMinor() + amountMinor).build();
+  }
+
+  /** What has not been credited, with the fee. */
+  public static long left(TicketLine line) {
+    return line.getPriceMinor() - line.getCreditedMinor();
+  }
+
+  public static long left(List<TicketLine> lines) {
+    return lines.stream().mapToLong(TicketLines::left).sum();
+  }
+
+  private static long feeLeft(TicketLine line) {
+    return Math.min(line.getFeeMinor(), left(line));
+  }
+
+  /** The ledger's line for a ticket that is sold. */
+  public static LedgerLine sale(TicketLine line, String category) {
+    return change(returned(line, false), line, category);
+  }
+
+  /** The ledger's line for a change of a ticket. */
+  public static LedgerLine change(TicketLine before, TicketLine after, String category) {
+    var vatRate = after.hasVatRate() ? OptionalInt.of(after.getVatRate()) : OptionalInt.empty();
+    var line =
+        LedgerLine.newBuilder()
+            .setSeatId(after.getSeatId())
+            .setCategory(category)
+            .setKindId(after.getKindId())
+            .setKindDisplayName(after.getKindDisplayName())
+            .setCount(Boolean.compare(before.getReturned(), after.getReturned()))
+            .setTicket(
+                change(left(before) - feeLeft(before), left(after) - feeLeft(after), vatRate));
+    if (feeLeft(before) != feeLeft(after)) {
+      var feeVatRate =
+          after.hasFeeVatRate() ? OptionalInt.of(after.getFeeVatRate()) : OptionalInt.empty();
+      line.setFee(change(feeLeft(before), feeLeft(after), feeVatRate));
+    }
+    return line.build();
+  }
+
+  private static TaxedAmount change(long beforeMinor, long afterMinor, OptionalInt vatRate) {
+    var amount = TaxedAmount.newBuilder().setGrossMinor(afterMinor - beforeMinor);
+    vatRate.ifPresent(
+        rate ->
+            amount
+                .setVatRate(rate)
+                .setVatMinor(
+                    TicketPrice.vatInside(afterMinor, rate)
+                        - TicketPrice.vatInside(beforeMinor, rate)));
+    return amount.build();
+  }
+
+  /** The sum of ledger lines, with their fees. */
+  public static long gross(List<LedgerLine> lines) {
+    return lines.stream()
+        .mapToLong(line -> line.getTicket().getGrossMinor() + line.getFee().getGrossMinor())
+        .sum();
+  }
+}

@@ -1,0 +1,249 @@
+package dev.usher.seats.state;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.BookingReceipt;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.LedgerEvent;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.LedgerRefund;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Stores each change of a booking together with its records in the ledger, so that a booking is the
+ * sum of its records (G13). Before cluster version 5 it only stores the booking.
+ *
+ * <p>Older bookings are not migrated in bulk. They are {@linkplain #upgraded upgraded} when they
+ * are read, and get an opening record when they first change.
+ */
+final class Bookkeeper {
+  private final EventTable events;
+  private final BookingTable bookings;
+  private final Ledger ledger;
+
+  Bookkeeper(EventTable events, BookingTable bookings, Ledger ledger) {
+    this.events = events;
+    this.bookings = bookings;
+    this.ledger = ledger;
+  }
+
+  boolean hasLedger() {
+    return ledger.isEnabled();
+  }
+
+  static SeatResult noLedger() {
+    return SeatResults.refused(
+        SeatResults.refusal(
+            ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first."));
+  }
+
+  /** Passes the {@linkplain #upgraded upgraded} booking to a command, or refuses the command. */
+  SeatResult withBooking(ResourceKey key, Function<BookingRecord, SeatResult> command) {
+    return bookings.find(key).map(this::upgraded).map(command).orElseGet(() -> notFound(key));
+  }
+
+  static SeatResult notFound(ResourceKey key) {
+    return SeatResults.refused(SeatResults.notFound(SeatResourceName.booking(key)));
+  }
+
+  /** Adds the lines and the pending refund that a booking from before the ledger lacks. */
+  BookingRecord upgraded(BookingRecord booking) {
+    boolean lacksLines = booking.getLinesCount() == 0 && BookingTable.isSold(booking);
+    boolean lacksRefund = booking.getRefundsCount() == 0 && booking.getRefundPending();
+    if (!hasLedger() || !(lacksLines || lacksRefund)) {
+      return booking;
+    }
+    var upgraded = booking.toBuilder();
+    if (lacksLines) {
+      for (var line : linesAsSold(events.get(booking.getEventId()), booking)) {
+        upgraded.addLines(
+            BookingTable.hasSeats(booking) ? line : TicketLines.returned(line, false));
+      }
+    }
+    if (lacksRefund) {
+      upgraded.addRefunds(RefundRules.ofOldBooking(booking));
+    }
+    return upgraded.build();
+  }
+
+  /** The lines that follow from the price list, for a booking that has returned no ticket. */
+  static List<TicketLine> linesAsSold(EventTable.LiveEvent event, BookingRecordOrBuilder booking) {
+    var prices = event.priceList(booking.getPriceList());
+    var lines = new ArrayList<TicketLine>(booking.getSeatIdsCount());
+    for (int i = 0; i < booking.getSeatIdsCount(); i++) {
+      var seatId = booking.getSeatIds(i);
+      var kindId = booking.getKindIdsCount() == 0 ? "" : booking.getKindIds(i);
+      var price =
+          TicketPrice.of(prices, categoryOf(event, seatId), kindId)
+              .orElseThrow(() -> new IllegalStateException("no price for " + booking));
+      lines.add(TicketLines.sold(seatId, price));
+    }
+    return lines;
+  }
+
+  static String categoryOf(EventTable.LiveEvent event, String seatId) {
+    return event.plan().seat(event.plan().requirePosition(seatId)).getCategory();
+  }
+
+  /** Stores a booking that was just committed, with its lines. A free one is sold at once. */
+  BookingRecord commit(long index, long timeMs, BookingRecord committed) {
+    var booking = upgraded(committed);
+    return store(
+        index,
+        timeMs,
+        booking.toBuilder(),
+        booking.getState() == State.STATE_CONFIRMED ? List.of(sale(booking)) : List.of());
+  }
+
+  /** Stores a change that the ledger does not record. */
+  BookingRecord put(long index, long timeMs, BookingRecord.Builder changed) {
+    return store(index, timeMs, changed, List.of());
+  }
+
+  /**
+   * Stores a change and appends its records. One that changes the booking's value gets a receipt.
+   *
+   * @param before as {@link #upgraded} gives it
+   * @param records without event and booking
+   */
+  BookingRecord put(
+      long index,
+      long timeMs,
+      BookingRecord before,
+      BookingRecord.Builder changed,
+      List<LedgerRecord.Builder> records) {
+    if (hasLedger() && !before.getInLedger() && hasHistory(before)) {
+      append(index, timeMs, changed, opening(before));
+    }
+    return store(index, timeMs, changed, records);
+  }
+
+  private static boolean hasHistory(BookingRecord booking) {
+    return booking.getState() == State.STATE_CONFIRMED || booking.getCapturedMinor() > 0;
+  }
+
+  private BookingRecord store(
+      long index, long timeMs, BookingRecord.Builder changed, List<LedgerRecord.Builder> records) {
+    if (hasLedger()) {
+      records.forEach(record -> append(index, timeMs, changed, record));
+    }
+    var booking = changed.setRevision(index).build();
+    bookings.put(booking, timeMs);
+    return booking;
+  }
+
+  private void append(
+      long index, long timeMs, BookingRecord.Builder booking, LedgerRecord.Builder record) {
+    // A fenced booking may name an event that does not exist.
+    var event =
+        events
+            .find(booking.getEventId())
+            .map(Bookkeeper::label)
+            .orElseGet(
+                () ->
+                    LedgerEvent.newBuilder()
+                        .setEventId(booking.getEventId())
+                        .setCurrency(booking.getCurrency())
+                        .build());
+    record.setEvent(event).setBookingId(booking.getBookingId());
+    if (record.getLinesCount() > 0 && record.getType() != Type.TYPE_REDEMPTION) {
+      record.setPriceList(booking.getPriceList());
+    }
+    booking.setInLedger(true);
+    long gross = TicketLines.gross(record.getLinesList());
+    if (gross == 0 || record.getType() == Type.TYPE_OPENING) {
+      ledger.append(index, timeMs, record);
+      return;
+    }
+    booking.addReceipts(
+        BookingReceipt.newBuilder()
+            .setNumber(ledger.appendWithReceipt(index, timeMs, record).getReceipt())
+            .setAmountMinor(gross)
+            .setTimeMillis(timeMs));
+  }
+
+  /** The event as a record names it. */
+  static LedgerEvent label(EventTable.LiveEvent event) {
+    return LedgerEvent.newBuilder()
+        .setEventId(event.id())
+        .setDisplayName(event.definition().getDisplayName())
+        .setStartTimeMillis(event.definition().getStartTimeMillis())
+        .setCurrency(event.currency())
+        .build();
+  }
+
+  /** The record of a booking that is confirmed now. */
+  LedgerRecord.Builder sale(BookingRecord booking) {
+    var record = record(Type.TYPE_SALE).setActor(LedgerRecord.Actor.ACTOR_BUYER);
+    return addMoney(
+        record.addAllLines(saleLines(booking)),
+        Method.METHOD_CARD,
+        booking.getTotalMinor(),
+        booking.getPaymentId());
+  }
+
+  private List<LedgerLine> saleLines(BookingRecord booking) {
+    return booking.getLinesList().stream()
+        .filter(line -> !line.getReturned())
+        .map(
+            line ->
+                TicketLines.sale(
+                    line, categoryOf(events.get(booking.getEventId()), line.getSeatId())))
+        .toList();
+  }
+
+  private LedgerRecord.Builder opening(BookingRecord booking) {
+    var record = record(Type.TYPE_OPENING).addAllLines(saleLines(booking));
+    long kept =
+        booking.getCapturedMinor()
+            - booking.getRefundedMinor()
+            - BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
+    addMoney(record, Method.METHOD_CARD, kept, booking.getPaymentId());
+    return addMoney(record, Method.METHOD_OTHER, -booking.getWrittenOffMinor(), "");
+  }
+
+  static LedgerRecord.Builder record(Type type) {
+    return LedgerRecord.newBuilder().setType(type);
+  }
+
+  /** A record about a refund or dispute. */
+  static LedgerRecord.Builder record(Type type, int refundNumber, long amountMinor) {
+    return record(type)
+        .setRefund(LedgerRefund.newBuilder().setNumber(refundNumber).setAmountMinor(amountMinor));
+  }
+
+  static LedgerRecord.Builder byStaff(LedgerRecord.Builder record, StaffAction staff) {
+    return record
+        .setActor(LedgerRecord.Actor.ACTOR_STAFF)
+        .setStaffUserId(staff.getUserId())
+        .setReason(staff.getReason());
+  }
+
+  /** Adds nothing for an amount of 0. */
+  static LedgerRecord.Builder addMoney(
+      LedgerRecord.Builder record, Method method, long amountMinor, String reference) {
+    return amountMinor == 0
+        ? record
+        : record.addMoney(
+            MoneyMovement.newBuilder()
+                .setMethod(method)
+                .setAmountMinor(amountMinor)
+                .setReference(reference));
+  }
+}
