@@ -103,7 +103,10 @@ public final class FirstReleaseSnapshots {
     }
   }
 
-  /** A user was one flat message, and an actor without events and snapshots kept its row. */
+  /**
+   * A user was one flat message, a payment method had its two ids in the other order, and an actor
+   * without events and snapshots kept its row.
+   */
   private static final class DirectoryPieces extends ConvertedPieces {
     private static final int USER_ID = 1;
     private static final int EMAIL = 2;
@@ -122,7 +125,7 @@ public final class FirstReleaseSnapshots {
     /** A row of which no event or snapshot has followed yet. */
     private @Nullable JournalRowState row;
 
-    /** Users come before the journal, and a cluster has at least its operator. */
+    /** Users come before the rest, and a cluster has at least its operator. */
     private boolean isFirstRelease;
 
     DirectoryPieces(Iterator<Bytes> stored) {
@@ -136,6 +139,14 @@ public final class FirstReleaseSnapshots {
               || kind == DirectorySnapshotPiece.JOURNAL_SNAPSHOT_FIELD_NUMBER);
       if (kind == DirectorySnapshotPiece.USER_FIELD_NUMBER) {
         convertUser(fields(kind, piece), piece);
+      } else if (kind == DirectorySnapshotPiece.PAYMENT_METHOD_FIELD_NUMBER && isFirstRelease) {
+        var old = DirectorySnapshotPiece.parseFrom(piece.unsafeArray()).getPaymentMethod();
+        emit(
+            DirectorySnapshotPiece.newBuilder()
+                .setPaymentMethod(
+                    old.toBuilder()
+                        .setUserId(old.getPaymentMethodId())
+                        .setPaymentMethodId(old.getUserId())));
       } else if (kind == DirectorySnapshotPiece.JOURNAL_ROW_FIELD_NUMBER && isFirstRelease) {
         row = DirectorySnapshotPiece.parseFrom(piece.unsafeArray()).getJournalRow();
       } else {

@@ -28,6 +28,7 @@ import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.Poll;
 import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.tools.scenario.SeatSupply;
+import dev.usher.upgrade.ReleaseCli;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -47,15 +48,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades a cluster from an older release, one node after the other, while buyers book. {@code
- * bin/check-upgrade} builds the old jar and runs this test.
+ * bin/check-upgrade} builds the old jar and runs this test; {@code mvn verify} leaves it out.
  */
 @Order(1)
-@EnabledIfSystemProperty(named = "usher.old.jar", matches = ".+")
 class UpgradeIT {
   private static final double TIME_SCALE = 5;
   private static final Duration LIMIT = Duration.ofMinutes(3);
@@ -68,18 +67,18 @@ class UpgradeIT {
   /** The log of this many bookings is longer than the interval between two snapshots. */
   private static final int ENTRIES_OF_A_SNAPSHOT = 500;
 
-  /** Frequent snapshots; and no TLS between the nodes, which the oldest release does not have. */
+  /** Frequent snapshots. */
   private static final String SETTINGS =
       """
 
       usher.raft { snapshot-every = 64 KiB, snapshot-keep-entries = 16 }
-      usher.tls.directory = ""
       """;
 
   @TempDir Path directory;
   private ClusterLayout layout;
   private LocalCluster oldRelease;
   private LocalCluster newRelease;
+  private ReleaseCli oldCli;
   private SaleClusterFixture sale;
   private UsherClient operator;
 
@@ -106,6 +105,7 @@ class UpgradeIT {
             LIMIT);
     newRelease.restart(layout.sandbox(), progress -> {});
     oldRelease.startNodes(progress -> {});
+    oldCli = new ReleaseCli(Path.of(System.getProperty("usher.old.jar")), layout);
     awaitFirstLogin();
     byte[] plan = Files.readAllBytes(Path.of("conf", "venues", "playhouse.json"));
     sale = SaleClusterFixture.open(oldRelease, plan, Amounts.parse("45", "EUR"));
@@ -140,11 +140,17 @@ class UpgradeIT {
     try (var sales = new SteadySale(sale, operator, BUYERS, LIMIT, PAUSE)) {
       Authentication authentication = new Authentication(sales);
       Chat chat = new Chat(sales);
+      oldCli.logInAsOperator();
+      assertThat(Poll.untilTrue(LIMIT, () -> !versions().contains(ClusterVersion.V1))).isTrue();
       Set<Integer> oldVersions = versions();
       // A new node installs the snapshot of an old leader, and an old node that of a new one.
       restartBehind(one, newRelease);
       restart(two, newRelease);
       restartBehind(three, oldRelease);
+      bookWithTheOldCommandLine(sales);
+      // Started while both releases run, and finished when only the new one does.
+      Authentication mixedAuthentication = new Authentication(sales);
+      Chat mixedChat = new Chat(sales);
       sales.assertReplicasAgree();
       assertThat(versions()).hasSize(1).isEqualTo(oldVersions);
 
@@ -155,12 +161,25 @@ class UpgradeIT {
           .isTrue();
       authentication.complete();
       chat.confirm();
+      mixedAuthentication.complete();
+      mixedChat.confirm();
+      bookWithTheOldCommandLine(sales);
       awaitEntries(ENTRIES_OF_A_SNAPSHOT);
       sales.assertReplicasAgree();
       sales.stop();
       assertThat(sales.failures()).isEmpty();
       sales.assertSeatsAndMoneyAgree();
     }
+  }
+
+  private void bookWithTheOldCommandLine(SteadySale sales) {
+    SeatSupply.Target target = sales.nextSeat();
+    String seatId = target.seat().substring(target.seat().lastIndexOf('/') + 1);
+    assertThat(
+            oldCli.run(
+                "book", target.event(), "--seats", seatId, "--test-card", "ok", "-o", "json"))
+        .contains(target.seat());
+    sales.sold(target.event(), List.of(target.seat()));
   }
 
   private void restart(ProcessSpec node, LocalCluster release) {

@@ -102,6 +102,15 @@ class LocalClusterTest {
   }
 
   @Test
+  void aSandboxThatHasOnlyBoundItsPortIsNotReady() throws IOException {
+    try (var bound =
+        new ServerSocket(layout.sandbox().clientPort(), 1, InetAddress.getLoopbackAddress())) {
+      assertThat(ProcessProbe.notReadyReason(layout.sandbox(), ProcessProbe.HealthLevel.READY))
+          .contains("port " + bound.getLocalPort() + " is not answering yet");
+    }
+  }
+
+  @Test
   void createsSecretsOnceAndReadableByTheOwnerOnly() throws IOException {
     Path secret = dir.resolve("secrets/key");
     ClusterLayout.SecretFiles.ensure(secret, "sk_test_");

@@ -1,0 +1,111 @@
+package dev.usher.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.raft.GroupId;
+import dev.usher.raft.RecoveredState;
+import dev.usher.raft.log.ReadOnlyDisk;
+import dev.usher.raft.log.SnapshotStore;
+import dev.usher.raft.log.WriteAheadLog;
+import dev.usher.replica.statemachine.SnapshotContent;
+import dev.usher.replica.statemachine.StateMachine;
+import dev.usher.replica.statemachine.StateMachineHost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * What a release stored and what it reported about that, made by {@code bin/make-release-sample}.
+ *
+ * @param release the commit's short hash
+ */
+public record ReleaseSample(String release) {
+  static final Path DIRECTORY = Path.of("src/test/resources/releases");
+  public static final ReleaseSample FIRST = new ReleaseSample("390c0d1");
+
+  public static List<ReleaseSample> all() throws IOException {
+    try (Stream<Path> files = Files.list(DIRECTORY)) {
+      return files
+          .filter(Files::isDirectory)
+          .map(directory -> new ReleaseSample(directory.getFileName().toString()))
+          .toList();
+    }
+  }
+
+  /** {@code data/node-1}, {@code data/sandbox}, {@code backup} and {@code usher.conf}. */
+  Path archive() {
+    return DIRECTORY.resolve(release).resolve("stored.zip");
+  }
+
+  Path reportFile() {
+    return DIRECTORY.resolve(release).resolve("reported.json");
+  }
+
+  public JsonNode report() {
+    try {
+      return SampleSale.JSON.readTree(reportFile().toFile());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Unpacks the {@link #archive} into a directory. */
+  public Path unpack(Path target) throws IOException {
+    try (var zip = FileSystems.newFileSystem(archive());
+        Stream<Path> files = Files.walk(zip.getPath("/"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = target.resolve(file.toString().substring(1));
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
+      }
+    }
+    return target;
+  }
+
+  /**
+   * Restores a group's snapshot and applies the log after it. Log time stays that of the sample.
+   *
+   * @param unpacked see {@link #unpack}
+   */
+  public static <V> V open(Path unpacked, String group, StateMachine<V> empty) throws IOException {
+    Path directory = unpacked.resolve("data/node-1/log");
+    var disk = new ReadOnlyDisk();
+    RecoveredState log =
+        Objects.requireNonNull(WriteAheadLog.read(disk, directory).get(new GroupId(group)));
+    var name = SnapshotStore.SnapshotName.of(log.snapshot().orElseThrow());
+    var host = new StateMachineHost<>(empty);
+    try (var snapshot = SnapshotStore.open(disk, directory).read(name)) {
+      host.restore(SnapshotContent.readPieces(snapshot.content()));
+    }
+    log.entries().stream().filter(entry -> entry.index() > name.index()).forEach(host::apply);
+    assertThat(host.appliedIndex()).as("entries follow the snapshot").isGreaterThan(name.index());
+    return host.view();
+  }
+
+  /** Every value of {@code expected} is in {@code actual}, which may have more keys. */
+  public static void assertContains(JsonNode actual, JsonNode expected, String path) {
+    if (expected.isObject()) {
+      for (var field : expected.properties()) {
+        assertContains(actual.path(field.getKey()), field.getValue(), path + "/" + field.getKey());
+      }
+    } else if (expected.isArray()) {
+      assertThat(actual.size()).as("size of %s", path).isEqualTo(expected.size());
+      for (int i = 0; i < expected.size(); i++) {
+        assertContains(actual.path(i), expected.get(i), path + "/" + i);
+      }
+    } else {
+      assertThat(actual.toString()).as(path).isEqualTo(expected.toString());
+    }
+  }
+
+  @Override
+  public String toString() {
+    return release;
+  }
+}

@@ -1,0 +1,131 @@
+package dev.usher.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.LocalCluster;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Makes the {@link ReleaseSample} of a jar, with one node of that release. Runs only by name, from
+ * {@code bin/make-release-sample}.
+ */
+class ReleaseSampleMaker {
+  static final String FREQUENT_SNAPSHOTS = "usher.raft.snapshot-every = 1 KiB";
+
+  /** Long enough ago for the bookings of an event to be archived. */
+  private static final Duration LONG_AGO = Duration.ofDays(40);
+
+  @TempDir Path directory;
+
+  @Test
+  void makeSample() throws IOException, InterruptedException {
+    Path jar = Path.of(System.getProperty("usher.old.jar"));
+    var sample = new ReleaseSample(System.getProperty("usher.release"));
+    var cluster = new ReleaseCluster(directory, 1);
+    var cli = new ReleaseCli(jar, cluster.layout());
+    ObjectNode report = SampleSale.JSON.createObjectNode();
+
+    cluster.configure(FREQUENT_SNAPSHOTS);
+    try (LocalCluster running = cluster.start(javaWithClockBehind(), jar);
+        var sale = new SampleSale(running.layout())) {
+      sale.open(Instant.now().minus(LONG_AGO).plus(Duration.ofDays(1)));
+    }
+    var unfinished = report.putArray("unfinished");
+    try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
+        var sale = new SampleSale(running.layout())) {
+      unfinished.add(sale.leaveUnfinished());
+      sale.settleBookings();
+    }
+    // The same again, for the log after the last snapshots.
+    cluster.configure("");
+    try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
+        var sale = new SampleSale(running.layout())) {
+      unfinished.add(sale.leaveUnfinished());
+      sale.settleBookings();
+      report.set("settled", sale.settled());
+      report.set("pendingRefund", SampleSale.json(sale.leaveARefundPending()));
+      metricNames(cluster).forEach(report.putArray("metrics")::add);
+      saveBackup(cli);
+    }
+    report.set(
+        "backup", SampleSale.JSON.readTree(cli.run("snapshot", "inspect", "backup", "-o", "json")));
+    ReleaseCli.usages(command -> cli.run(ReleaseCli.helpArguments(command)))
+        .forEach(report.putArray("usages")::add);
+
+    Files.createDirectories(sample.archive().getParent());
+    Files.writeString(sample.reportFile(), report.toPrettyString() + "\n");
+    try (var contents = FileSystems.newFileSystem(jar)) {
+      Files.copy(contents.getPath("usher.conf"), directory.resolve("usher.conf"));
+    }
+    pack(sample.archive());
+  }
+
+  /** A script that runs Java with libfaketime. */
+  private Path javaWithClockBehind() throws IOException {
+    Path script = directory.resolve("java-long-ago");
+    Files.writeString(
+        script,
+        """
+        #!/bin/sh
+        export LD_PRELOAD='%s' FAKETIME=-%dd DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0
+        exec '%s' "$@"
+        """
+            .formatted(
+                System.getProperty("usher.libfaketime"), LONG_AGO.toDays(), ReleaseCluster.JAVA));
+    assertThat(script.toFile().setExecutable(true)).isTrue();
+    return script;
+  }
+
+  /** The names of the samples that the first node serves now, without those of libraries. */
+  static List<String> metricNames(ReleaseCluster cluster) throws IOException {
+    int port = cluster.layout().nodes().getFirst().operationsPort();
+    try (InputStream page =
+        URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+      return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+          .lines()
+          .filter(line -> line.startsWith("usher_"))
+          .map(line -> line.split("[ {]", -1)[0])
+          .distinct()
+          .toList();
+    }
+  }
+
+  private static void saveBackup(ReleaseCli cli) {
+    cli.logInAsOperator();
+    var saved = cli.attempt("snapshot", "save", "backup");
+    if (saved.code() == ExitCode.USAGE) {
+      cli.run("snapshot", "save", "backup", "--all"); // the first release
+    } else {
+      assertThat(saved.code()).as(saved.err()).isZero();
+    }
+  }
+
+  private void pack(Path archive) throws IOException {
+    try (var zip = new ZipOutputStream(Files.newOutputStream(archive));
+        Stream<Path> files = Files.walk(directory)) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        String name = directory.relativize(file).toString();
+        if (name.matches("usher.conf|backup.*|data/node-1/(log|audit)/.*|data/sandbox/ledger.*")) {
+          zip.putNextEntry(new ZipEntry(name));
+          Files.copy(file, zip);
+        }
+      }
+    }
+  }
+}

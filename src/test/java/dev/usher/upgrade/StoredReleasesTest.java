@@ -1,0 +1,169 @@
+package dev.usher.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
+import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
+import dev.usher.cli.TestCli;
+import dev.usher.cli.client.CallFailedException;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.node.Node;
+import dev.usher.node.NodeSettings;
+import dev.usher.node.SandboxProcess;
+import dev.usher.raft.Bytes;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.tools.scenario.Buyer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What each release stored opens, and has what the release reported about it. */
+class StoredReleasesTest {
+  private static final String SAMPLES = "dev.usher.upgrade.ReleaseSample#all";
+
+  @TempDir Path directory;
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void aNodeServesTheDataDirectory(ReleaseSample sample) throws IOException {
+    assertServes(new ReleaseCluster(sample.unpack(directory), 1), sample.report());
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void aNodeServesTheRestoredBackup(ReleaseSample sample) throws IOException {
+    var cluster = new ReleaseCluster(sample.unpack(directory), 1);
+    Files.move(directory.resolve("data/node-1"), directory.resolve("lost"));
+
+    var restored =
+        new TestCli(directory)
+            .run(
+                "",
+                "snapshot",
+                "restore",
+                directory.resolve("backup").toString(),
+                "--config",
+                directory.resolve("conf/node-1.conf").toString(),
+                "--keep-cluster-name");
+
+    assertThat(restored.code()).as(restored.err()).isZero();
+    assertServes(cluster, sample.report());
+  }
+
+  /** Asserts only what holds on any later day: by then sessions, holds and sagas have ended. */
+  private void assertServes(ReleaseCluster cluster, JsonNode reported) throws IOException {
+    var failures = new ConcurrentLinkedQueue<Throwable>();
+    var sandbox = SandboxProcess.start(directory.resolve("conf/sandbox.conf"));
+    try (sandbox) {
+      var node =
+          Node.start(NodeSettings.load(directory.resolve("conf/node-1.conf")), failures::add);
+      try (var sale = new SampleSale(cluster.layout())) {
+        ReleaseSample.assertContains(sale.settled(), reported.path("settled"), "");
+
+        String card = reported.at("/unfinished/0/paymentMethod").asText();
+        Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
+        SampleSale.awaitRefund(
+            bo, SampleSale.parse(reported.path("pendingRefund"), Booking.newBuilder()).build());
+        String seat = sale.book(bo, SampleSale.ENCORE).getSeats(0);
+        assertThatThrownBy(() -> bo.hold(SampleSale.ENCORE, seat))
+            .isInstanceOf(CallFailedException.class);
+        assertThat(
+                sale.operator()
+                    .call(
+                        PaymentServiceGrpc.getReconcilePaymentsMethod(),
+                        ReconcilePaymentsRequest.getDefaultInstance())
+                    .getDifferencesList())
+            .isEmpty();
+        assertThat(reported.path("metrics"))
+            .extracting(JsonNode::asText)
+            .isSubsetOf(ReleaseSampleMaker.metricNames(cluster));
+      } finally {
+        node.stop();
+      }
+    }
+    assertThat(failures).isEmpty();
+  }
+
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void holdsKeepTheirSeatsAndDeadlines(ReleaseSample sample) throws IOException {
+    var seats = ReleaseSample.open(sample.unpack(directory), "seats-0", new SeatGroupState());
+
+    assertThat(sample.report().path("unfinished")).hasSize(2);
+    for (JsonNode told : sample.report().path("unfinished")) {
+      Hold hold = SampleSale.parse(told.path("hold"), Hold.newBuilder()).build();
+      var stored = seats.hold("encore", lastPart(hold.getName())).orElseThrow();
+      assertThat(stored.getExpireTimeMillis() / 1000).isEqualTo(hold.getExpireTime().getSeconds());
+      assertThat(hold.getSeatsList())
+          .map(StoredReleasesTest::lastPart)
+          .isEqualTo(stored.getSeatIdsList())
+          .allSatisfy(
+              seat ->
+                  assertThat(seats.seat("encore", seat).orElseThrow().state())
+                      .isEqualTo(SeatGroupView.SeatState.HELD));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void sessionsAreFoundByTheirTokens(ReleaseSample sample)
+      throws IOException, NoSuchAlgorithmException {
+    var accounts =
+        ReleaseSample.open(sample.unpack(directory), "system", new AccountDirectoryState());
+
+    for (JsonNode told : sample.report().path("unfinished")) {
+      byte[] token = told.at("/session/token").asText().getBytes(UTF_8);
+      var session =
+          accounts.session(Bytes.wrap(MessageDigest.getInstance("SHA-256").digest(token)));
+      assertThat("users/" + session.orElseThrow().userId())
+          .isEqualTo(told.at("/session/user/name").asText());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void inspectCountsWhatTheReleaseCounted(ReleaseSample sample) throws IOException {
+    String backup = sample.unpack(directory).resolve("backup").toString();
+
+    var inspected = new TestCli(directory).run("", "snapshot", "inspect", backup, "-o", "json");
+
+    assertThat(inspected.code()).as(inspected.err()).isZero();
+    JsonNode found = SampleSale.JSON.readTree(inspected.out());
+    ReleaseSample.assertContains(found.path("groups"), sample.report().at("/backup/groups"), "");
+    sample
+        .report()
+        .path("backup")
+        .fieldNames()
+        .forEachRemaining(key -> assertThat(found.has(key)).isTrue());
+  }
+
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void everySettingOfTheReleaseIsAccepted(ReleaseSample sample) throws IOException {
+    new ReleaseCluster(sample.unpack(directory), 1);
+    Path config = directory.resolve("conf/node-1.conf");
+    Files.writeString(
+        config, Files.readString(directory.resolve("usher.conf")) + Files.readString(config));
+
+    assertThat(NodeSettings.load(config).self().value()).isEqualTo("node-1");
+  }
+
+  private static String lastPart(String name) {
+    return name.substring(name.lastIndexOf('/') + 1);
+  }
+}
