@@ -218,6 +218,7 @@ refusals:
   PAYMENT_TIMED_OUT: "That payment was not completed in time. Nothing was charged and nothing is booked. Say \"book it\" to begin again."
   PAYMENT_THROTTLED: "Too many of your cards were declined in the last hour. Nothing was charged. Please try again later, or ask the people at the box office."
   SALE_NOT_STARTED: "The sale of this event hasn't started yet. Nothing was charged. Please come back when it does."
+  SALE_PAUSED: "The sale of this event is paused. Nothing was charged. Please try again later."
   SALE_ENDED: "The sale of this event has ended. Nothing was charged. The box office may still have seats at the door."
   REFUND_WINDOW_CLOSED: "It is too late to cancel this booking here. Please ask the people at the box office."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."

@@ -254,6 +254,7 @@ export const de = {
       title: 'Der Preis hat sich geändert',
       text: 'Wählen Sie die Plätze noch einmal, um den neuen Preis zu sehen.',
     },
+    SALE_PAUSED: { title: 'Der Verkauf ist unterbrochen', text: 'Bitte kommen Sie später wieder.' },
     SALE_ENDED: {
       title: 'Der Verkauf ist beendet',
       text: 'Vielleicht gibt es noch Karten an der Abendkasse.',

@@ -243,6 +243,7 @@ export const en = {
       title: 'The price has changed',
       text: 'Please choose your seats again to see the new price.',
     },
+    SALE_PAUSED: { title: 'The sale is paused', text: 'Please come back later.' },
     SALE_ENDED: {
       title: 'The sale for this event has ended',
       text: 'Tickets may be left at the door.',

@@ -65,7 +65,7 @@ class ArchitectureTest {
     allow("sharding", "raft");
     // Replicated state
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
-    allow("seats", "raft", "replica..", "seats.plan", "seats.ledger");
+    allow("seats", "raft", "replica..", "seats.event", "seats.plan", "seats.ledger");
     allow(
         "seats.ledger",
         "raft",
@@ -73,11 +73,13 @@ class ArchitectureTest {
         "seats.proto",
         "seats.price",
         "seats.storage");
+    allow("seats.event", "seats.proto");
     allow("seats.price", "seats.proto");
     allow("seats.table", "replica.statemachine", "seats.proto");
     allow("seats.storage", "raft");
     allow(
         "seats.state",
+        "seats.event",
         "seats.table",
         "seats.ledger",
         "seats.price",

@@ -7,6 +7,9 @@ import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.VenueDetails;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -57,22 +60,20 @@ public class ParseBenchmark {
 
   private static Event event(String id, String name) {
     return new Event(
-        id,
-        name,
-        "v",
-        "Royal Theatre",
-        "London",
-        1_767_960_000_000L,
-        1_767_960_000_000L,
-        1_767_960_000_000L,
-        "GBP",
-        List.of(),
-        true,
-        6,
+        EventRecord.newBuilder()
+            .setEventId(id)
+            .setDisplayName(name)
+            .setVenueId("v")
+            .setVenue(VenueDetails.newBuilder().setDisplayName("Royal Theatre").setCity("London"))
+            .setStartTimeMillis(1_767_960_000_000L)
+            .setCurrency("GBP")
+            .setPublished(true)
+            .setSeatLimitPerBooking(6)
+            .setRevision(1)
+            .build(),
+        PriceList.getDefaultInstance(),
         16,
-        16,
-        1,
-        dev.usher.seats.SeatGroupView.VisitorInfo.NONE);
+        16);
   }
 
   @Benchmark

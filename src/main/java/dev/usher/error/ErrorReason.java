@@ -46,8 +46,14 @@ public enum ErrorReason {
   SETTLEMENT_NOT_PENDING(Code.FAILED_PRECONDITION),
   PAYMENT_METHOD_REQUIRED(Code.FAILED_PRECONDITION),
   CARD_NUMBERS_REFUSED(Code.FAILED_PRECONDITION),
-  /** The event is not published; name. */
+  /** The event is not published, or its sale starts later; name. */
   SALE_NOT_STARTED(Code.FAILED_PRECONDITION),
+  /** The organizer has paused the sale; name. */
+  SALE_PAUSED(Code.FAILED_PRECONDITION),
+  /** The event is cancelled or archived, so it cannot be changed; name. */
+  EVENT_CLOSED(Code.FAILED_PRECONDITION),
+  /** The event has or had bookings or holds, or the venue has events; name. */
+  RESOURCE_IN_USE(Code.FAILED_PRECONDITION),
   /** Too late to hold or book seats of the event; name. */
   SALE_ENDED(Code.FAILED_PRECONDITION),
   /** Too late to cancel bookings of the event; name. */
@@ -78,6 +84,7 @@ public enum ErrorReason {
   TRANSFER_ABORTED(Code.FAILED_PRECONDITION),
   LAST_OPERATOR(Code.FAILED_PRECONDITION),
   MEMBER_NOT_POSSIBLE(Code.FAILED_PRECONDITION),
+  /** The resource has changed since the caller read it; name. */
   ETAG_MISMATCH(Code.ABORTED),
   JOURNAL_CONFLICT(Code.ABORTED),
 

@@ -43,6 +43,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.sharding.ShardedEntities;
 import dev.usher.trace.CallTracer;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -211,6 +212,7 @@ final class ApplicationActors {
         new EdgeServices.EdgeRuntime(
             ready,
             System::nanoTime,
+            Clock.system(settings.chatZone()),
             random,
             metrics.registry(),
             settings.limits(),

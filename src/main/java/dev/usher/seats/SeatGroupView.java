@@ -1,15 +1,21 @@
 package dev.usher.seats;
 
+import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.UpdateEvent;
+import dev.usher.seats.proto.VenueDetails;
+import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +45,9 @@ public interface SeatGroupView {
   Optional<Event> event(String eventId);
 
   List<Event> events();
+
+  /** What an update would do if it were applied at {@code nowMs}. */
+  EventPreview preview(UpdateEvent command, long nowMs);
 
   /** All seats of an event; empty when there is no such event. */
   List<Seat> seats(String eventId);
@@ -186,7 +195,9 @@ public interface SeatGroupView {
    */
   record Offer(long totalMinor, String currency, long holdExpireMs) implements Quote {}
 
-  record Refused(Refusal refusal) implements Quote {}
+  record Refused(Refusal refusal) implements Quote, EventPreview {}
+
+  sealed interface EventPreview {}
 
   enum SeatState {
     FREE,
@@ -222,56 +233,87 @@ public interface SeatGroupView {
 
   record Venue(
       String venueId,
-      String displayName,
-      String city,
+      VenueDetails details,
       List<String> categories,
       int seatCount,
       List<String> repairs,
-      long revision,
-      VisitorInfo info) {}
+      long revision) {}
 
   /**
-   * Information for visitors; a field is empty or 0 if unknown.
+   * An event's row with its current prices. The methods are short forms for the row.
    *
-   * @param accessibility how to get in with a wheelchair
-   * @param durationMinutes of an event, with intervals
-   * @param doorsOpenMs when visitors of an event are let in
+   * @param priceList the one by which new holds and bookings are priced
    */
-  record VisitorInfo(
-      String address, String accessibility, String parking, int durationMinutes, long doorsOpenMs) {
-    public static final VisitorInfo NONE = new VisitorInfo("", "", "", 0, 0);
+  record Event(EventRecord row, PriceList priceList, int seatCount, int freeSeatCount)
+      implements EventPreview {
+    public String eventId() {
+      return row.getEventId();
+    }
 
-    public static VisitorInfo of(dev.usher.seats.proto.VisitorInfo info) {
-      return new VisitorInfo(
-          info.getAddress(),
-          info.getAccessibility(),
-          info.getParking(),
-          info.getDurationMinutes(),
-          info.getDoorsOpenTimeMillis());
+    public String displayName() {
+      return row.getDisplayName();
+    }
+
+    public String venueId() {
+      return row.getVenueId();
+    }
+
+    public String venueDisplayName() {
+      return row.getVenue().getDisplayName();
+    }
+
+    public String city() {
+      return row.getVenue().getCity();
+    }
+
+    public String currency() {
+      return row.getCurrency();
+    }
+
+    public boolean published() {
+      return row.getPublished();
+    }
+
+    public long revision() {
+      return row.getRevision();
+    }
+
+    public long startTimeMs() {
+      return row.getStartTimeMillis();
+    }
+
+    /** Log time from which seats are neither held nor sold. */
+    public long saleEndMs() {
+      return EventRows.saleEndMs(row);
+    }
+
+    /** Log time from which bookings cannot be cancelled. */
+    public long refundEndMs() {
+      return EventRows.refundEndMs(row);
+    }
+
+    public EventRows.SaleState saleState(long timeMs) {
+      return EventRows.saleState(row, timeMs);
+    }
+
+    public int seatLimitPerBooking() {
+      int limit = row.getSeatLimitPerBooking();
+      return limit == 0 ? SeatLimits.DEFAULT_SEATS_PER_BOOKING : limit;
+    }
+
+    /** The event's own zone, or else its venue's, or else the cluster's. */
+    public ZoneId zone(ZoneId clusterZone) {
+      var name = row.getTimeZone().isEmpty() ? row.getVenue().getTimeZone() : row.getTimeZone();
+      return name.isEmpty() ? clusterZone : ZoneId.of(name);
+    }
+
+    /** Of a full-price ticket. */
+    public List<Price> prices() {
+      return priceList.getPricesList().stream()
+          .map(price -> new Price(price.getCategory(), price.getPriceMinor()))
+          .toList();
     }
   }
-
-  /**
-   * @param saleEndMs log time from which seats are neither held nor sold
-   * @param refundEndMs log time from which bookings cannot be cancelled
-   */
-  record Event(
-      String eventId,
-      String displayName,
-      String venueId,
-      String venueDisplayName,
-      String city,
-      long startTimeMs,
-      long saleEndMs,
-      long refundEndMs,
-      String currency,
-      List<Price> prices,
-      boolean published,
-      int seatLimitPerBooking,
-      int seatCount,
-      int freeSeatCount,
-      long revision,
-      VisitorInfo info) {}
 
   record Price(String category, long priceMinor) {}
 }

@@ -149,6 +149,7 @@ public final class SeatGroups {
       case CREATE_VENUE,
           CREATE_EVENT,
           PUBLISH_EVENT,
+          UPDATE_EVENT,
           CREATE_HOLD,
           EXTEND_HOLD,
           DELETE_HOLD,
@@ -165,6 +166,7 @@ public final class SeatGroups {
       case CREATE_VENUE -> command.getCreateVenue().getVenueId();
       case CREATE_EVENT -> command.getCreateEvent().getEventId();
       case PUBLISH_EVENT -> command.getPublishEvent().getEventId();
+      case UPDATE_EVENT -> command.getUpdateEvent().getEventId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
       case EXTEND_HOLD -> command.getExtendHold().getEventId();

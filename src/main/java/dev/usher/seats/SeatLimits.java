@@ -41,6 +41,12 @@ public final class SeatLimits {
   /** Characters in a display name, city, section, category or repair. */
   public static final int MAX_TEXT_LENGTH = 500;
 
+  /** Characters in the description of an event. */
+  public static final int MAX_DESCRIPTION_LENGTH = 4000;
+
+  /** An event's row, encoded. Exceeds the sum of the limits of its texts. */
+  public static final int MAX_EVENT_BYTES = 32 << 10;
+
   /** Characters in the name of a row or the number of a seat. */
   public static final int MAX_LABEL_LENGTH = 60;
 

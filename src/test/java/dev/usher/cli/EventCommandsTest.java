@@ -35,8 +35,8 @@ class EventCommandsTest {
 
   @Test
   void derivesTheVenueIdFromTheFileName() {
-    assertThat(EventCommands.ImportVenue.idOf(Path.of("plans/The Old Playhouse.json")))
+    assertThat(ImportVenueCommand.idOf(Path.of("plans/The Old Playhouse.json")))
         .isEqualTo("the-old-playhouse");
-    assertThat(EventCommands.ImportVenue.idOf(Path.of("1-hall.json"))).isEqualTo("hall");
+    assertThat(ImportVenueCommand.idOf(Path.of("1-hall.json"))).isEqualTo("hall");
   }
 }

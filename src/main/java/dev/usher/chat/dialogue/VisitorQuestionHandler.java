@@ -63,7 +63,7 @@ final class VisitorQuestionHandler {
       topics.add(Topic.OTHER);
     }
     // The list of events has at least the venue and its city.
-    if (events.stream().allMatch(event -> event.info().address().isEmpty())) {
+    if (events.stream().allMatch(event -> event.row().getVenue().getAddress().isEmpty())) {
       topics.remove(Topic.ADDRESS);
     }
     if (topics.isEmpty() || events.isEmpty()) {
@@ -93,10 +93,10 @@ final class VisitorQuestionHandler {
 
   /** Empty when it is not known. */
   private Optional<String> sentence(Topic topic, Event event) {
-    var info = event.info();
+    var row = event.row();
     return switch (topic) {
       case LENGTH ->
-          info.durationMinutes() == 0
+          row.getDurationMinutes() == 0
               ? Optional.empty()
               : Optional.of(
                   formatter.text(
@@ -104,13 +104,13 @@ final class VisitorQuestionHandler {
                       "event",
                       event.displayName(),
                       "minutes",
-                      Integer.toString(info.durationMinutes()),
+                      Integer.toString(row.getDurationMinutes()),
                       "end",
                       formatter.time(
                           event.startTimeMs()
-                              + Duration.ofMinutes(info.durationMinutes()).toMillis())));
+                              + Duration.ofMinutes(row.getDurationMinutes()).toMillis())));
       case DOORS ->
-          info.doorsOpenMs() == 0
+          row.getDoorsOpenTimeMillis() == 0
               ? Optional.empty()
               : Optional.of(
                   formatter.text(
@@ -118,10 +118,11 @@ final class VisitorQuestionHandler {
                       "event",
                       event.displayName(),
                       "time",
-                      formatter.time(info.doorsOpenMs())));
-      case ADDRESS -> ofVenue(ReplyId.VISITOR_ADDRESS, event, info.address());
-      case PARKING -> ofVenue(ReplyId.VISITOR_PARKING, event, info.parking());
-      case ACCESSIBILITY -> ofVenue(ReplyId.VISITOR_ACCESS, event, info.accessibility());
+                      formatter.time(row.getDoorsOpenTimeMillis())));
+      case ADDRESS -> ofVenue(ReplyId.VISITOR_ADDRESS, event, row.getVenue().getAddress());
+      case PARKING -> ofVenue(ReplyId.VISITOR_PARKING, event, row.getVenue().getParking());
+      case ACCESSIBILITY ->
+          ofVenue(ReplyId.VISITOR_ACCESS, event, row.getVenue().getAccessibility());
       case OTHER -> Optional.empty();
     };
   }

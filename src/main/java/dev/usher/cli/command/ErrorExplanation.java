@@ -30,6 +30,12 @@ public record ErrorExplanation(
               "HOLD_EXPIRED",
               "Check that the hold was not booked: usher bookings. Then hold seats again: usher"
                   + " hold EVENT --best N"),
+          Map.entry("SALE_PAUSED", "Try again later. Organizers: usher event resume EVENT"),
+          Map.entry("EVENT_CLOSED", "Create a new event: usher event create"),
+          Map.entry(
+              "RESOURCE_IN_USE", "Cancel the event instead, or delete the venue's events first"),
+          Map.entry(
+              "ETAG_MISMATCH", "Somebody changed it meanwhile. Check it and repeat the command"),
           Map.entry("HOLD_MAX_TTL", "Try a shorter time: --minutes N"),
           Map.entry("PRICE_CHANGED", "Check the new price: usher seats EVENT --list"),
           Map.entry(

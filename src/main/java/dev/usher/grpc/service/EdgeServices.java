@@ -64,6 +64,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.trace.CallTracer;
 import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -137,11 +138,13 @@ public final class EdgeServices {
    *
    * @param ready whether this node serves clients, for health checks
    * @param nanoTime {@code System::nanoTime}, for deadlines
+   * @param clock in the zone of venues that have none of their own
    * @param random cryptographically strong, for generated request ids
    */
   public record EdgeRuntime(
       BooleanSupplier ready,
       LongSupplier nanoTime,
+      Clock clock,
       RandomGenerator random,
       MeterRegistry metrics,
       LimitSettings limits,
@@ -236,7 +239,8 @@ public final class EdgeServices {
             ::apply,
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
-                new CatalogGrpcService(authorizer(), deps.seats(), requestIds),
+                new CatalogGrpcService(
+                    authorizer(), deps.seats(), requestIds, deps.runtime().clock()),
                 exceptionMapper,
                 system)
             ::apply,

@@ -403,7 +403,7 @@ final class BookingArchive {
     static Sold decode(EventTable.LiveEvent event, ArchivedBooking archived) {
       var booking =
           BookingRecord.newBuilder()
-              .setEventId(event.definition().getEventId())
+              .setEventId(event.id())
               .setBookingId(decodeId(archived.getBookingId()))
               .setUserId(decodeId(archived.getUserId()))
               .setPaymentId(archived.getPaymentId())

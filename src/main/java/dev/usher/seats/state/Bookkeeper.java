@@ -182,8 +182,8 @@ final class Bookkeeper {
   static LedgerEvent label(EventTable.LiveEvent event) {
     return LedgerEvent.newBuilder()
         .setEventId(event.id())
-        .setDisplayName(event.definition().getDisplayName())
-        .setStartTimeMillis(event.definition().getStartTimeMillis())
+        .setDisplayName(event.row().getDisplayName())
+        .setStartTimeMillis(event.row().getStartTimeMillis())
         .setCurrency(event.currency())
         .build();
   }

@@ -137,7 +137,8 @@ final class CommitBookingHandler {
       return new Rejected(SeatResults.notFound(SeatResourceName.event(command.getEventId())));
     }
     var event = found.get();
-    var notOnSale = event.checkOnSale(timeMs);
+    var notOnSale =
+        command.getHoldId().isEmpty() ? event.checkOnSale(timeMs) : event.checkHoldPayable(timeMs);
     if (notOnSale.isPresent()) {
       return new Rejected(notOnSale.get());
     }

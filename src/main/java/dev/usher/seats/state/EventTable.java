@@ -7,8 +7,10 @@ import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.event.EventRows;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateEvent;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.EventState;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PriceList;
@@ -50,6 +52,7 @@ final class EventTable {
   private final List<SeatPlan> restoredPlans = new ArrayList<>();
 
   private boolean followsFirstRelease;
+  private boolean venuesChange;
 
   EventTable(SeatPlan.Plans plans, SeatStateMachine.SeatWatches watches) {
     this.plans = plans;
@@ -65,6 +68,11 @@ final class EventTable {
     return followsFirstRelease;
   }
 
+  /** From cluster version 5 on, a repeated create may have copied a venue that has changed. */
+  void letVenuesChange() {
+    venuesChange = true;
+  }
+
   SeatResult create(long index, CreateEvent command) {
     var problem = check(command);
     if (problem.isPresent()) {
@@ -73,7 +81,7 @@ final class EventTable {
     var eventId = command.getEventId();
     var existing = events.get(eventId);
     if (existing != null) {
-      return existing.isDefinedBy(command)
+      return existing.isDefinedBy(command, venuesChange)
           ? SeatResults.done()
           : SeatResults.refused(
               ErrorReason.EVENT_EXISTS,
@@ -83,17 +91,26 @@ final class EventTable {
     if (events.size() >= SeatLimits.MAX_EVENTS_PER_GROUP) {
       return SeatResults.refused(SeatResults.groupFull("events", SeatLimits.MAX_EVENTS_PER_GROUP));
     }
-    add(command.toBuilder().clearPlan().build(), plans.share(command.getPlan()), index);
+    var definition = command.toBuilder().clearPlan().build();
+    add(definition, firstRow(definition, false, index), plans.share(command.getPlan()));
     return SeatResults.done();
   }
 
-  private LiveEvent add(CreateEvent definition, SeatPlan plan, long revision) {
+  /** The row of an event that has never been updated. */
+  private static EventRecord firstRow(CreateEvent definition, boolean published, long revision) {
+    return EventRows.of(definition).toBuilder()
+        .setPublished(published)
+        .setRevision(revision)
+        .build();
+  }
+
+  private LiveEvent add(CreateEvent definition, EventRecord row, SeatPlan plan) {
     var id = definition.getEventId();
     var event =
         new LiveEvent(
             definition,
+            row,
             plan,
-            revision,
             position -> watches.recordChange(id, position),
             this::followsFirstRelease);
     events.put(id, event);
@@ -122,16 +139,41 @@ final class EventTable {
     }
   }
 
-  private static Optional<Refusal> check(CreateEvent command) {
-    int limit = command.getSeatLimitPerBooking();
+  /** Replaces the row of an event that is not archived. Its archive time follows its times. */
+  void put(long index, EventRecord row) {
+    var event = get(row.getEventId());
+    long usualBeforeMs = event.usualArchiveMs();
+    event.row = row.toBuilder().setRevision(index).build();
+    if (event.usualArchiveMs() != usualBeforeMs) {
+      postponeArchive(event, event.usualArchiveMs());
+    }
+  }
+
+  static Optional<Refusal> check(EventRecord row) {
+    if (row.getSerializedSize() > SeatLimits.MAX_EVENT_BYTES) {
+      return SeatCommandChecks.malformed(
+          "event", "at most " + SeatLimits.MAX_EVENT_BYTES + " bytes");
+    }
+    return checkLimits(row.getSeatLimitPerBooking(), row.getSeatLimitPerUser())
+        .or(() -> SeatCommandChecks.text("display_name", row.getDisplayName()));
+  }
+
+  private static Optional<Refusal> checkLimits(int limit, int userLimit) {
     if (limit < 0 || limit > SeatLimits.MAX_SEATS_PER_BOOKING) {
       return SeatCommandChecks.malformed(
           "seat_limit_per_booking", "0 to " + SeatLimits.MAX_SEATS_PER_BOOKING);
     }
-    int userLimit = command.getSeatLimitPerUser();
     if (userLimit < 0 || userLimit > SeatLimits.MAX_SEATS_PER_PLAN) {
       return SeatCommandChecks.malformed(
           "seat_limit_per_user", "0 to " + SeatLimits.MAX_SEATS_PER_PLAN);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Refusal> check(CreateEvent command) {
+    var limits = checkLimits(command.getSeatLimitPerBooking(), command.getSeatLimitPerUser());
+    if (limits.isPresent()) {
+      return limits;
     }
     if (!CURRENCY.matcher(command.getCurrency()).matches()) {
       return SeatCommandChecks.malformed("currency", "an ISO 4217 code is needed, such as EUR");
@@ -141,6 +183,7 @@ final class EventTable {
         .or(() -> SeatCommandChecks.text("venue_display_name", command.getVenueDisplayName()))
         .or(() -> SeatCommandChecks.text("city", command.getCity()))
         .or(() -> SeatCommandChecks.info(command.getInfo()))
+        .or(() -> check(EventRows.of(command)))
         .or(() -> SeatCommandChecks.plan(command.getPlan()))
         .or(() -> checkPrices(command));
   }
@@ -180,7 +223,7 @@ final class EventTable {
   /** The event's own instance of the id string, to save memory. */
   String sharedId(String eventId) {
     var event = events.get(eventId);
-    return event == null ? eventId : event.definition().getEventId();
+    return event == null ? eventId : event.id();
   }
 
   /** For events that must exist, because something refers to them. */
@@ -225,8 +268,11 @@ final class EventTable {
       throw new IllegalArgumentException("no plan " + state.getPlanIndex());
     }
     var plan = restoredPlans.get(state.getPlanIndex());
-    var event = add(state.getDefinition(), plan, state.getRevision());
-    event.published = state.getPublished();
+    var row =
+        state.hasRow()
+            ? state.getRow()
+            : firstRow(state.getDefinition(), state.getPublished(), state.getRevision());
+    var event = add(state.getDefinition(), row, plan);
     if (state.getArchiveTimeMillis() > 0) {
       postponeArchive(event, state.getArchiveTimeMillis());
     }
@@ -276,38 +322,40 @@ final class EventTable {
   }
 
   static final class LiveEvent {
-    /** Without the plan. */
+    /** The first one, without the plan. Recognizes a repeated create. */
     private final CreateEvent definition;
 
     private final SeatPlan plan;
     private final SeatInventory seats;
     private final BooleanSupplier neverEnds;
-    private boolean published;
+    private EventRecord row;
     private boolean isArchived;
-    private long revision;
 
     /** Log time from which its settled bookings are archived. */
     private long archiveMs;
 
     LiveEvent(
         CreateEvent definition,
+        EventRecord row,
         SeatPlan plan,
-        long revision,
         IntConsumer changed,
         BooleanSupplier neverEnds) {
       this.neverEnds = neverEnds;
       this.definition = definition;
       this.plan = plan;
-      this.revision = revision;
+      this.row = row;
       Map<String, Long> prices = new HashMap<>();
       definition.getPricesList().forEach(p -> prices.put(p.getCategory(), p.getPriceMinor()));
-      this.seats = new SeatInventory(plan, prices, revision, changed);
+      this.seats = new SeatInventory(plan, prices, row.getRevision(), changed);
       this.archiveMs = usualArchiveMs();
     }
 
     private long usualArchiveMs() {
       long delayMs = SeatLimits.ARCHIVE_DELAY.toMillis();
-      long endMs = Math.max(definition.getStartTimeMillis(), Math.max(saleEndMs(), refundEndMs()));
+      long endMs =
+          Math.max(
+              Math.max(row.getStartTimeMillis(), row.getMoveReturnEndTimeMillis()),
+              Math.max(EventRows.saleEndMs(row), EventRows.refundEndMs(row)));
       return Math.min(endMs, Long.MAX_VALUE - delayMs) + delayMs;
     }
 
@@ -324,20 +372,29 @@ final class EventTable {
       return plan;
     }
 
-    boolean isDefinedBy(CreateEvent command) {
+    /** Whether its archiving has begun, or is due. */
+    boolean isPastArchiveTime(long timeMs) {
+      return isArchived || timeMs >= usualArchiveMs();
+    }
+
+    boolean isDefinedBy(CreateEvent command, boolean ignoresVenueDetails) {
+      var other = command.toBuilder().clearPlan().build();
       return plan.definition().equals(command.getPlan())
-          && definition.equals(command.toBuilder().clearPlan().build());
+          && (ignoresVenueDetails
+              ? EventRows.withoutVenueDetails(definition)
+                  .equals(EventRows.withoutVenueDetails(other))
+              : definition.equals(other));
     }
 
     void publish(long index) {
-      if (!published) {
-        published = true;
-        revision = index;
+      if (!row.getPublished()) {
+        row = row.toBuilder().setPublished(true).setRevision(index).build();
       }
     }
 
-    CreateEvent definition() {
-      return definition;
+    /** The event as it is. {@link EventTable#put} replaces it. */
+    EventRecord row() {
+      return row;
     }
 
     SeatInventory seats() {
@@ -363,7 +420,7 @@ final class EventTable {
      * only where seats are free of charge, because one user could take them all.
      */
     int userSeatLimit() {
-      int limit = definition.getSeatLimitPerUser();
+      int limit = row.getSeatLimitPerUser();
       if (limit > 0) {
         return limit;
       }
@@ -373,34 +430,34 @@ final class EventTable {
     }
 
     int seatLimit() {
-      int limit = definition.getSeatLimitPerBooking();
+      int limit = row.getSeatLimitPerBooking();
       return limit == 0 ? SeatLimits.DEFAULT_SEATS_PER_BOOKING : limit;
     }
 
-    private long saleEndMs() {
-      long endMs = definition.getSaleEndTimeMillis();
-      return endMs == 0 ? definition.getStartTimeMillis() : endMs;
-    }
-
-    private long refundEndMs() {
-      long endMs = definition.getRefundEndTimeMillis();
-      return endMs == 0 ? definition.getStartTimeMillis() : endMs;
-    }
-
-    /** At log time {@code timeMs}. */
+    /** For a new hold, or a booking without one, at log time {@code timeMs}. */
     Optional<Refusal> checkOnSale(long timeMs) {
-      if (!published) {
-        return Optional.of(
-            refusal(ErrorReason.SALE_NOT_STARTED, "The sale of %s has not started."));
-      }
-      return timeMs < saleEndMs() || neverEnds.getAsBoolean()
+      return switch (EventRows.saleState(row, timeMs)) {
+        case OPEN -> Optional.empty();
+        case NOT_STARTED ->
+            Optional.of(refusal(ErrorReason.SALE_NOT_STARTED, "The sale of %s has not started."));
+        case PAUSED -> Optional.of(refusal(ErrorReason.SALE_PAUSED, "The sale of %s is paused."));
+        case ENDED ->
+            neverEnds.getAsBoolean()
+                ? Optional.empty()
+                : Optional.of(refusal(ErrorReason.SALE_ENDED, "The sale of %s has ended."));
+      };
+    }
+
+    /** For the booking of a hold, which a pause does not stop. */
+    Optional<Refusal> checkHoldPayable(long timeMs) {
+      return EventRows.saleState(row, timeMs) == EventRows.SaleState.PAUSED
           ? Optional.empty()
-          : Optional.of(refusal(ErrorReason.SALE_ENDED, "The sale of %s has ended."));
+          : checkOnSale(timeMs);
     }
 
     /** At log time {@code timeMs}. */
     Optional<Refusal> checkRefundable(long timeMs) {
-      return timeMs < refundEndMs() || neverEnds.getAsBoolean()
+      return timeMs < EventRows.refundEndMs(row) || neverEnds.getAsBoolean()
           ? Optional.empty()
           : Optional.of(
               refusal(
@@ -428,25 +485,16 @@ final class EventTable {
     }
 
     SeatGroupView.Event view() {
-      return new SeatGroupView.Event(
-          definition.getEventId(),
-          definition.getDisplayName(),
-          definition.getVenueId(),
-          definition.getVenueDisplayName(),
-          definition.getCity(),
-          definition.getStartTimeMillis(),
-          saleEndMs(),
-          refundEndMs(),
-          definition.getCurrency(),
-          definition.getPricesList().stream()
-              .map(price -> new SeatGroupView.Price(price.getCategory(), price.getPriceMinor()))
-              .toList(),
-          published,
-          seatLimit(),
-          seats.count(),
-          seats.freeCount(),
-          revision,
-          SeatGroupView.VisitorInfo.of(definition.getInfo()));
+      return view(row);
+    }
+
+    /** As it would be with another row. */
+    SeatGroupView.Event view(EventRecord other) {
+      return new SeatGroupView.Event(other, priceList(0), seats.count(), seats.freeCount());
+    }
+
+    private boolean isUpdated() {
+      return !row.equals(firstRow(definition, row.getPublished(), row.getRevision()));
     }
 
     /** Copies mutable state now; the pieces are serialized lazily. */
@@ -454,12 +502,15 @@ final class EventTable {
       var event =
           EventState.newBuilder()
               .setDefinition(definition)
-              .setPublished(published)
-              .setRevision(revision)
+              .setPublished(row.getPublished())
+              .setRevision(row.getRevision())
               .setPlanIndex(planIndex)
               .setArchiveTimeMillis(archiveMs == usualArchiveMs() ? 0 : archiveMs)
               .setArchivedSeatsRevision(isArchived ? seats.compactRevision() : 0)
               .setCompactSeatsRevision(isArchived ? 0 : seats.compactRevision());
+      if (isUpdated()) {
+        event.setRow(row);
+      }
       if (clusterVersion >= ClusterVersion.V4) {
         event.setSeatsOfArchivedBookings(
             ByteString.copyFrom(seats.seatsOfArchivedBookings().toByteArray()));
@@ -469,7 +520,14 @@ final class EventTable {
     }
 
     void digest(StateDigest digest) {
-      digest.add(definition).add(plan.digest()).add(published ? 1 : 0).add(revision);
+      digest
+          .add(definition)
+          .add(plan.digest())
+          .add(row.getPublished() ? 1 : 0)
+          .add(row.getRevision());
+      if (isUpdated()) {
+        digest.add(row);
+      }
       if (archiveMs != usualArchiveMs()) {
         digest.add(archiveMs);
       }

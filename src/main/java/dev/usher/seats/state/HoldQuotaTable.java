@@ -55,7 +55,7 @@ final class HoldQuotaTable {
 
   /** How long a user has to wait before the next hold; empty if there is no wait. */
   Optional<Duration> waitingTime(EventTable.LiveEvent event, String userId, long timeMs) {
-    var use = uses.get(new ResourceKey(event.definition().getEventId(), userId));
+    var use = uses.get(new ResourceKey(event.id(), userId));
     long limitMs = event.seatLimit() * SeatLimits.MAX_UNUSED_HOLD_TIME.toMillis();
     return use == null || use.seatMs() < limitMs
         ? Optional.empty()

@@ -170,7 +170,7 @@ final class HoldTable {
     if (!limitsAllSeats || limit == EventTable.LiveEvent.NO_LIMIT) {
       return Optional.empty();
     }
-    var eventId = event.definition().getEventId();
+    var eventId = event.id();
     int has =
         heldSeats.getOrDefault(new ResourceKey(eventId, userId), 0)
             + bookings.seatsOf(userId, eventId);
@@ -612,7 +612,7 @@ final class HoldTable {
 
     private static Refusal insufficient(
         EventTable.LiveEvent event, BestSeats request, Insufficient found) {
-      var name = SeatResourceName.event(event.definition().getEventId());
+      var name = SeatResourceName.event(event.id());
       if (found.free() == 0 && !event.seats().hasMatch(request)) {
         return SeatResults.refusal(
             ErrorReason.RESOURCE_NOT_FOUND,

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Plan;
@@ -40,6 +41,20 @@ public final class SeatCommandChecks {
 
   static Optional<Refusal> text(String field, String text) {
     return text(field, text, SeatLimits.MAX_TEXT_LENGTH);
+  }
+
+  /**
+   * @param expected 0 for any
+   */
+  static Optional<Refusal> revision(String name, long expected, long actual) {
+    return expected == 0 || expected == actual
+        ? VALID
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.ETAG_MISMATCH,
+                name + " has changed since it was read; read it again.",
+                "name",
+                name));
   }
 
   static Optional<Refusal> info(VisitorInfo info) {

@@ -26,6 +26,7 @@ import dev.usher.seats.proto.SeatClock;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
@@ -59,6 +60,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final VenueTable venues = new VenueTable(plans);
   private final EventTable events = new EventTable(plans, watches);
   private final Ledger ledger;
+  private final EventUpdateHandler updates;
   private final BookingTable bookings;
   private final HoldTable holds;
   private final AttemptTable attempts = new AttemptTable(tables);
@@ -102,6 +104,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   private SeatGroupState(int group, ScratchFile.Factory files, int maxSettledBookings) {
     this.ledger = new Ledger(files, ReceiptNumbers.firstSeries(group));
+    this.updates = new EventUpdateHandler(events, ledger);
     this.bookings = new BookingTable(events, files);
     this.books = new Bookkeeper(events, bookings, ledger);
     this.credits = new CreditHandler(events, books);
@@ -129,6 +132,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (version >= ClusterVersion.V5) {
       holds.endForGood();
       ledger.enable();
+      events.letVenuesChange();
     }
   }
 
@@ -187,6 +191,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CREATE_VENUE -> venues.create(index, command.getCreateVenue());
       case CREATE_EVENT -> events.create(index, command.getCreateEvent());
       case PUBLISH_EVENT -> events.publish(index, command.getPublishEvent());
+      case UPDATE_EVENT -> updates.update(index, timeMs, command.getUpdateEvent());
       case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
       case EXTEND_HOLD -> holds.extend(index, timeMs, command.getExtendHold());
@@ -408,6 +413,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public List<Event> events() {
       return events.all().stream().map(EventTable.LiveEvent::view).toList();
+    }
+
+    @Override
+    public EventPreview preview(UpdateEvent command, long nowMs) {
+      return updates.preview(Math.max(timeMs, nowMs), command);
     }
 
     @Override

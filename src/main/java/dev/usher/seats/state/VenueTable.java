@@ -10,6 +10,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.VenueState;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class VenueTable {
     var existing = venues.get(venue.getVenueId());
     if (existing != null) {
       var name = SeatResourceName.venue(venue.getVenueId());
-      return existing.venue().equals(venue)
+      return withoutDefaults(existing.venue()).equals(withoutDefaults(venue))
           ? SeatResults.done()
           : SeatResults.refused(
               ErrorReason.VENUE_EXISTS,
@@ -47,6 +48,10 @@ final class VenueTable {
     }
     put(venue, index);
     return SeatResults.done();
+  }
+
+  private static CreateVenue withoutDefaults(CreateVenue venue) {
+    return venue.toBuilder().clearDefaultTimeZone().build();
   }
 
   private void put(CreateVenue venue, long revision) {
@@ -87,13 +92,23 @@ final class VenueTable {
     var venue = row.venue();
     return new SeatGroupView.Venue(
         venue.getVenueId(),
-        venue.getDisplayName(),
-        venue.getCity(),
+        details(venue),
         List.copyOf(venue.getPlan().getCategoriesList()),
         venue.getPlan().getSeatsCount(),
         List.copyOf(venue.getRepairsList()),
-        row.revision(),
-        SeatGroupView.VisitorInfo.of(venue.getInfo()));
+        row.revision());
+  }
+
+  private static VenueDetails details(CreateVenue venue) {
+    return VenueDetails.newBuilder()
+        .setDisplayName(venue.getDisplayName())
+        .setCity(venue.getCity())
+        .setAddress(venue.getInfo().getAddress())
+        .setAccessibility(venue.getInfo().getAccessibility())
+        .setParking(venue.getInfo().getParking())
+        .setTimeZone(
+            venue.getTimeZone().isEmpty() ? venue.getDefaultTimeZone() : venue.getTimeZone())
+        .build();
   }
 
   Stream<SeatSnapshotPiece> snapshot() {

@@ -9,6 +9,9 @@ import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.VenueDetails;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -317,22 +320,19 @@ final class DialogueEvaluator {
 
     private static SeatGroupView.Event event(String name, String venue, String city) {
       return new SeatGroupView.Event(
-          name,
-          name,
-          venue,
-          venue,
-          city,
-          0,
-          0,
-          0,
-          "USD",
-          List.of(),
-          true,
-          6,
+          EventRecord.newBuilder()
+              .setEventId(name)
+              .setDisplayName(name)
+              .setVenueId(venue)
+              .setVenue(VenueDetails.newBuilder().setDisplayName(venue).setCity(city))
+              .setCurrency("USD")
+              .setPublished(true)
+              .setSeatLimitPerBooking(6)
+              .setRevision(1)
+              .build(),
+          PriceList.getDefaultInstance(),
           100,
-          100,
-          1,
-          SeatGroupView.VisitorInfo.NONE);
+          100);
     }
   }
 }

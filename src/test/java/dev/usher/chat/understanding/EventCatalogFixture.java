@@ -1,6 +1,10 @@
 package dev.usher.chat.understanding;
 
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PriceRecord;
+import dev.usher.seats.proto.VenueDetails;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -25,22 +29,22 @@ public final class EventCatalogFixture {
   private static SeatGroupView.Event event(
       String id, String name, String venue, String city, String start) {
     return new SeatGroupView.Event(
-        id,
-        name,
-        venue.replace(" ", "-"),
-        venue,
-        city,
-        Instant.parse(start).toEpochMilli(),
-        Instant.parse(start).toEpochMilli(),
-        Instant.parse(start).toEpochMilli(),
-        "GBP",
-        List.of(
-            new SeatGroupView.Price("Premium", 4500), new SeatGroupView.Price("Standard", 2500)),
-        true,
-        6,
+        EventRecord.newBuilder()
+            .setEventId(id)
+            .setDisplayName(name)
+            .setVenueId(venue.replace(" ", "-"))
+            .setVenue(VenueDetails.newBuilder().setDisplayName(venue).setCity(city))
+            .setStartTimeMillis(Instant.parse(start).toEpochMilli())
+            .setCurrency("GBP")
+            .setPublished(true)
+            .setSeatLimitPerBooking(6)
+            .setRevision(1)
+            .build(),
+        PriceList.newBuilder()
+            .addPrices(PriceRecord.newBuilder().setCategory("Premium").setPriceMinor(4500))
+            .addPrices(PriceRecord.newBuilder().setCategory("Standard").setPriceMinor(2500))
+            .build(),
         12,
-        12,
-        1,
-        SeatGroupView.VisitorInfo.NONE);
+        12);
   }
 }

@@ -6,6 +6,9 @@ import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.model.IntentModel;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.VenueDetails;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
@@ -28,22 +31,19 @@ class NameMatcherTest {
 
   private static SeatGroupView.Event event(String name, String venue, String city) {
     return new SeatGroupView.Event(
-        name,
-        name,
-        venue,
-        venue,
-        city,
-        0,
-        0,
-        0,
-        "USD",
-        List.of(),
-        true,
-        6,
+        EventRecord.newBuilder()
+            .setEventId(name)
+            .setDisplayName(name)
+            .setVenueId(venue)
+            .setVenue(VenueDetails.newBuilder().setDisplayName(venue).setCity(city))
+            .setCurrency("USD")
+            .setPublished(true)
+            .setSeatLimitPerBooking(6)
+            .setRevision(1)
+            .build(),
+        PriceList.getDefaultInstance(),
         100,
-        100,
-        1,
-        SeatGroupView.VisitorInfo.NONE);
+        100);
   }
 
   private static List<String> found(SlotId slot, String message, SlotId... requested) {

@@ -16,6 +16,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.UpdateEvent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<Event> events() {
       return empty ? List.of() : now.events();
+    }
+
+    @Override
+    public EventPreview preview(UpdateEvent command, long nowMs) {
+      return now.preview(command, nowMs);
     }
 
     @Override

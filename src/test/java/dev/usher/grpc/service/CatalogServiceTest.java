@@ -93,10 +93,10 @@ class CatalogServiceTest {
     event
         .getEventBuilder()
         .setDuration(Durations.fromMinutes(150))
-        .setDoorsOpenTime(Timestamp.newBuilder().setSeconds(60));
+        .setDoorsOpenTime(Timestamp.newBuilder().setSeconds(1_999_998_200));
     var draft = call("CreateEvent", event.build(), Event.getDefaultInstance());
     assertThat(draft.getDuration()).isEqualTo(Durations.fromMinutes(150));
-    assertThat(draft.getDoorsOpenTime().getSeconds()).isEqualTo(60);
+    assertThat(draft.getDoorsOpenTime().getSeconds()).isEqualTo(1_999_998_200);
 
     event.getEventBuilder().setDuration(Durations.fromSeconds(90));
     assertThat(refused("CreateEvent", event.setEventId("macbeth-short").build()).fields())
@@ -107,19 +107,19 @@ class CatalogServiceTest {
   void whatOlderNodesDoNotKnowIsRefusedDuringAnUpgrade() {
     var command = SeatCommand.newBuilder();
     command.getCreateVenueBuilder().getInfoBuilder().setAddress("Market 1");
-    assertThatThrownBy(() -> CatalogGrpcService.requireVersion(command.build(), ClusterVersion.V1))
+    assertThatThrownBy(() -> CatalogProposer.requireVersion(command.build(), ClusterVersion.V1))
         .hasMessageContaining("older version");
-    CatalogGrpcService.requireVersion(command.build(), ClusterVersion.V2);
+    CatalogProposer.requireVersion(command.build(), ClusterVersion.V2);
     command
         .getCreateVenueBuilder()
         .getPlanBuilder()
         .addSeatsBuilder()
         .setAccess(SeatAccess.SEAT_ACCESS_WHEELCHAIR);
-    assertThatThrownBy(() -> CatalogGrpcService.requireVersion(command.build(), ClusterVersion.V2))
+    assertThatThrownBy(() -> CatalogProposer.requireVersion(command.build(), ClusterVersion.V2))
         .hasMessageContaining("wheelchair");
-    CatalogGrpcService.requireVersion(command.build(), ClusterVersion.V3);
+    CatalogProposer.requireVersion(command.build(), ClusterVersion.V3);
     var without = SeatCommand.newBuilder().setCreateVenue(CreateVenue.getDefaultInstance());
-    CatalogGrpcService.requireVersion(without.build(), ClusterVersion.V1);
+    CatalogProposer.requireVersion(without.build(), ClusterVersion.V1);
   }
 
   @Test

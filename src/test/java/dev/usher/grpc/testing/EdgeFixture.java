@@ -55,6 +55,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
@@ -218,6 +219,7 @@ public final class EdgeFixture implements AutoCloseable {
             new EdgeServices.EdgeRuntime(
                 () -> ready,
                 System::nanoTime,
+                Clock.system(ZoneId.of("Europe/Amsterdam")),
                 new SecureRandom(),
                 metrics,
                 limits,

@@ -1,0 +1,56 @@
+package dev.usher.grpc.service;
+
+import dev.usher.api.catalog.v1.SeatingPlan;
+import dev.usher.api.catalog.v1.Venue;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.Plan;
+import java.time.ZoneId;
+
+/** Converts between venues and plans of the public API and those of the log. */
+final class VenueMapper {
+  private VenueMapper() {}
+
+  static Venue toProto(SeatGroupView.Venue venue, ZoneId clusterZone) {
+    var details = venue.details();
+    return Venue.newBuilder()
+        .setName(ResourceNames.venue(venue.venueId()))
+        .setDisplayName(details.getDisplayName())
+        .setCity(details.getCity())
+        .setAddress(details.getAddress())
+        .setAccessibility(details.getAccessibility())
+        .setParking(details.getParking())
+        .setTimeZone(details.getTimeZone().isEmpty() ? clusterZone.getId() : details.getTimeZone())
+        .addAllCategories(venue.categories())
+        .setSeatCount(venue.seatCount())
+        .addAllRepairs(venue.repairs())
+        .setRevision(venue.revision())
+        .build();
+  }
+
+  static SeatingPlan seatingPlan(String name, Plan plan) {
+    var message = SeatingPlan.newBuilder().setName(name);
+    for (var seat : plan.getSeatsList()) {
+      message.addSeats(
+          SeatingPlan.Seat.newBuilder()
+              .setSeatId(seat.getSeatId())
+              .setSection(seat.getSection())
+              .setRow(seat.getRow())
+              .setNumber(seat.getNumber())
+              .setCategory(seat.getCategory())
+              .setX(seat.getX())
+              .setY(seat.getY())
+              .setAccessValue(seat.getAccessValue()));
+    }
+    return message.build();
+  }
+
+  /** Accepts the empty name. An offset is refused, because it knows no daylight saving time. */
+  static String parseZone(String field, String name, Violations violations) {
+    if (!name.isEmpty() && !ZoneId.getAvailableZoneIds().contains(name)) {
+      violations.add(field, "must be the IANA name of a time zone, such as Europe/Berlin");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,132 @@
+package dev.usher.seats.state;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.EventPreview;
+import dev.usher.seats.event.EventEdit;
+import dev.usher.seats.event.EventTimes;
+import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.proto.EventChange;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.LedgerEvent;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.UpdateEvent;
+import dev.usher.seats.state.EventTable.LiveEvent;
+import java.util.List;
+import java.util.Optional;
+
+/** Changes events, and records each change in the ledger. */
+final class EventUpdateHandler {
+  private final EventTable events;
+  private final Ledger ledger;
+
+  EventUpdateHandler(EventTable events, Ledger ledger) {
+    this.events = events;
+    this.ledger = ledger;
+  }
+
+  /** An update that changes nothing leaves the revision as it is. */
+  SeatResult update(long index, long timeMs, UpdateEvent command) {
+    return switch (preview(timeMs, command)) {
+      case SeatGroupView.Refused(var refusal) -> SeatResults.refused(refusal);
+      case SeatGroupView.Event after -> {
+        var event = events.get(command.getEventId());
+        var fields = EventEdit.changedFields(event.row(), after.row());
+        if (!fields.isEmpty()) {
+          change(index, timeMs, event, after.row(), fields, command.getStaffUserId());
+        }
+        yield SeatResults.done();
+      }
+    };
+  }
+
+  /** The event after the command, or why it would be refused. Changes nothing. */
+  EventPreview preview(long timeMs, UpdateEvent command) {
+    var problem =
+        checkChangeable(command.getEventId(), command.getRevision(), timeMs)
+            .or(() -> checkFields(command));
+    if (problem.isPresent()) {
+      return new SeatGroupView.Refused(problem.get());
+    }
+    var event = events.get(command.getEventId());
+    boolean hasTickets = !event.seats().map().booked().isEmpty();
+    var row = EventEdit.apply(event.row(), command, hasTickets, timeMs);
+    return EventTable.check(row)
+        .or(() -> checkTimes(event.row(), row, timeMs))
+        .<EventPreview>map(SeatGroupView.Refused::new)
+        .orElseGet(() -> event.view(row));
+  }
+
+  /**
+   * @param revision that the event must have; 0 for any
+   */
+  Optional<Refusal> checkChangeable(String eventId, long revision, long timeMs) {
+    var name = SeatResourceName.event(eventId);
+    var found = events.find(eventId);
+    if (found.isEmpty()) {
+      return Optional.of(SeatResults.notFound(name));
+    }
+    var event = found.get();
+    if (event.row().hasCancellation() || event.isPastArchiveTime(timeMs)) {
+      var why = event.row().hasCancellation() ? "cancelled" : "archived";
+      var message = name + " is " + why + " and cannot be changed.";
+      return Optional.of(SeatResults.refusal(ErrorReason.EVENT_CLOSED, message, "name", name));
+    }
+    return SeatCommandChecks.revision(name, revision, event.row().getRevision());
+  }
+
+  private static Optional<Refusal> checkFields(UpdateEvent command) {
+    return command.getFieldsList().stream().allMatch(EventEdit::isEditable)
+        ? SeatCommandChecks.text("staff_user_id", command.getStaffUserId())
+        : SeatCommandChecks.malformed("fields", "one of them cannot be changed");
+  }
+
+  private static Optional<Refusal> checkTimes(EventRecord before, EventRecord row, long timeMs) {
+    return EventTimes.problems(before, row, timeMs).entrySet().stream()
+        .findFirst()
+        .map(
+            problem ->
+                SeatResults.refusal(
+                    ErrorReason.FIELD_INVALID,
+                    problem.getValue(),
+                    "field",
+                    "event." + problem.getKey()));
+  }
+
+  /**
+   * @param fields paths in the public Event
+   */
+  void change(
+      long index,
+      long timeMs,
+      LiveEvent event,
+      EventRecord row,
+      List<String> fields,
+      String staffUserId) {
+    long previousStartMs = event.row().getStartTimeMillis();
+    boolean hasMoved = previousStartMs != row.getStartTimeMillis();
+    events.put(index, row);
+    ledger.append(
+        index,
+        timeMs,
+        LedgerRecord.newBuilder()
+            .setType(
+                hasMoved
+                    ? LedgerRecord.Type.TYPE_EVENT_MOVED
+                    : LedgerRecord.Type.TYPE_EVENT_CHANGED)
+            .setEvent(
+                LedgerEvent.newBuilder()
+                    .setEventId(row.getEventId())
+                    .setDisplayName(row.getDisplayName())
+                    .setStartTimeMillis(row.getStartTimeMillis())
+                    .setCurrency(row.getCurrency()))
+            .setActor(LedgerRecord.Actor.ACTOR_STAFF)
+            .setStaffUserId(staffUserId)
+            .setChange(
+                EventChange.newBuilder()
+                    .addAllFields(fields)
+                    .setPreviousStartTimeMillis(hasMoved ? previousStartMs : 0)));
+  }
+}
