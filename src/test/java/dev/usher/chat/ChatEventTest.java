@@ -70,7 +70,8 @@ class ChatEventTest {
 
   private static Object read(JournalValue written, byte[] data) {
     return SerializationExtension.get(KIT.system())
-        .deserialize(data, written.getSerializerId(), written.getManifest())
+        .deserialize(
+            data, written.getSerializerId(), ChatState.ChatEvent.TurnCompleted.class.getName())
         .get();
   }
 

@@ -54,6 +54,14 @@ class ChatbotServiceTest {
   }
 
   @Test
+  void aButtonWithoutItsTokenConfirmsNothing() {
+    var pressed = SendMessageRequest.newBuilder().setText("Yes").setConfirmed(true).build();
+
+    assertThat(edge.client.callExpectingError(SEND, pressed, TestAuthActor.ALICE).code())
+        .isEqualTo(Code.INVALID_ARGUMENT);
+  }
+
+  @Test
   void aConversationIsResetByItsOwnerOnly() {
     var reset = ChatbotService.name + "/ResetConversation";
     var mine = ResetConversationRequest.newBuilder().setConversation("conversations/c1").build();
