@@ -10,6 +10,7 @@ import dev.usher.seats.proto.StaffAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Books and cancels; used by the edge and the chatbot. Safe for any thread. */
@@ -25,6 +26,16 @@ public interface BookingCoordinator {
    * Idempotent.
    */
   CompletionStage<Result> cancel(CancellationRequest request, Duration timeout);
+
+  /**
+   * Tries once to make the pending refunds or the void of a booking that has just changed. What
+   * fails stays pending in the log, and recovery makes it.
+   *
+   * @return the booking afterwards
+   */
+  default CompletionStage<BookingRecord> refund(BookingRecord booking) {
+    return CompletableFuture.completedFuture(booking);
+  }
 
   /**
    * A buyer's order.

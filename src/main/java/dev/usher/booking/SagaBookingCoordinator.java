@@ -196,7 +196,8 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
         .thenCompose(
             outcome ->
                 switch (outcome) {
-                  case SeatOutcome.Applied applied -> settle(applied.done().getBooking());
+                  case SeatOutcome.Applied applied ->
+                      refund(applied.done().getBooking()).<Result>thenApply(Booked::new);
                   case SeatOutcome.Refused refused -> done(new Refused(refused.refusal()));
                   case SeatOutcome.Rejected rejected ->
                       done(new Unavailable(rejected.reason().name(), "Not cancelled; try again."));
@@ -204,16 +205,11 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
                 });
   }
 
-  /**
-   * Tries once. If that fails the settlement stays pending, and the booking is cancelled anyway.
-   */
-  private CompletionStage<Result> settle(BookingRecord cancelled) {
-    if (!cancelled.getVoidPending() && !cancelled.getRefundPending()) {
-      return done(new Booked(cancelled));
-    }
-    return settlements
-        .settle(cancelled)
-        .thenApply(settled -> new Booked(settled.orElse(cancelled)));
+  @Override
+  public CompletionStage<BookingRecord> refund(BookingRecord booking) {
+    return booking.getVoidPending() || booking.getRefundPending()
+        ? settlements.settle(booking).thenApply(settled -> settled.orElse(booking))
+        : CompletableFuture.completedFuture(booking);
   }
 
   private static CompletionStage<Result> done(Result result) {

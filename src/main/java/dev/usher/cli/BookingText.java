@@ -1,9 +1,11 @@
 package dev.usher.cli;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +25,10 @@ final class BookingText {
     long redeemed = booking.getTicketsList().stream().filter(Ticket::hasRedeemTime).count();
     if (redeemed > 0) {
       parts.add(redeemed + " redeemed");
+    }
+    long returned = booking.getLinesList().stream().filter(BookingLine::getReturned).count();
+    if (returned > 0 && booking.getState() == Booking.State.STATE_CONFIRMED) {
+      parts.add(returned + " returned");
     }
     parts.addAll(remarks(booking));
     return String.join(", ", parts);
@@ -46,6 +52,39 @@ final class BookingText {
       parts.add("tickets not valid");
     }
     return parts;
+  }
+
+  /** What each ticket cost and what was credited, and the numbers of the receipts. */
+  static String account(Booking booking) {
+    var table = Table.of("SEAT", "KIND", "PRICE", "FEE IN IT", "CREDITED", "RETURNED");
+    for (var line : booking.getLinesList()) {
+      var sold = line.getSold();
+      table.row(
+          ShortNames.id(sold.getSeat()),
+          sold.getKindId(),
+          Amounts.text(sold.getPrice()),
+          Amounts.text(sold.getFee()),
+          Amounts.text(line.getCredited()),
+          line.getReturned() ? "yes" : "no");
+    }
+    var lines = new ArrayList<>(List.of(table.render().stripTrailing()));
+    for (var receipt : booking.getReceiptsList()) {
+      lines.add(
+          "%s %s: %s"
+              .formatted(
+                  receipt.getCreditNote() ? "Credit note" : "Receipt",
+                  receipt.getNumber(),
+                  Amounts.text(receipt.getAmount())));
+    }
+    for (var refund : booking.getRefundsList()) {
+      lines.add(
+          "Refund %d: %s, %s"
+              .formatted(
+                  refund.getNumber(),
+                  Amounts.text(refund.getAmount()),
+                  ShortNames.label(refund.getState())));
+    }
+    return String.join("\n", lines);
   }
 
   /** How to finish or end an unfinished payment. */

@@ -334,14 +334,17 @@ final class PaymentCommands {
       if (settlements.isEmpty()) {
         return "No pending settlements.";
       }
-      var table = Table.of("BOOKING", "KIND", "AMOUNT", "PAYMENT");
+      var table = Table.of("BOOKING", "KIND", "AMOUNT", "PAYMENT", "REFUND");
       for (var settlement : settlements) {
         table.row(
             settlement.getBooking(),
             ShortNames.label(settlement.getKind())
                 + (settlement.getRefundFailed() ? ", returned by the bank" : ""),
             Amounts.text(settlement.getAmount()),
-            settlement.getPayment());
+            settlement.getPayment(),
+            settlement.getRefundNumber() == 0
+                ? "-"
+                : Integer.toString(settlement.getRefundNumber()));
       }
       return table.render();
     }
@@ -372,6 +375,12 @@ final class PaymentCommands {
         description = "Reason for the write-off; stored with the booking.")
     String reason = "";
 
+    @Option(
+        names = "--refund",
+        paramLabel = "N",
+        description = "Only this refund, as numbered by usher settlement list.")
+    int refund;
+
     WriteOffSettlement(CliContext cli) {
       super(cli);
     }
@@ -382,7 +391,11 @@ final class PaymentCommands {
       var response =
           client.call(
               PaymentServiceGrpc.getWriteOffSettlementMethod(),
-              WriteOffSettlementRequest.newBuilder().setBooking(name).setReason(reason).build());
+              WriteOffSettlementRequest.newBuilder()
+                  .setBooking(name)
+                  .setReason(reason)
+                  .setRefundNumber(refund)
+                  .build());
       return print(response, () -> "Written off: " + name);
     }
   }

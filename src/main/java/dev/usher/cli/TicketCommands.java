@@ -63,6 +63,11 @@ final class TicketCommands {
     @Mixin
     final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
 
+    @Option(
+        names = "--prices",
+        description = "Instead of the codes: prices, credits, refunds and the numbers of receipts.")
+    boolean prices;
+
     ListTickets(CliContext cli) {
       super(cli);
     }
@@ -73,6 +78,9 @@ final class TicketCommands {
           client.call(
               BookingServiceGrpc.getGetBookingMethod(),
               GetBookingRequest.newBuilder().setName(booking.validated()).build());
+      if (prices) {
+        return print(found.toBuilder().clearTickets().build(), () -> BookingText.account(found));
+      }
       return print(found.getTicketsList(), () -> text(found));
     }
 

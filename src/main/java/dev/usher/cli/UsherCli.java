@@ -192,6 +192,7 @@ public final class UsherCli {
             new BookingCommands.ListBookings(cli),
             new TicketCommands.ListTickets(cli),
             new BookingCommands.Cancel(cli),
+            new CreditCommands.ReturnTickets(cli),
             new PaymentCommands.ListMethods(cli),
             PaymentCommands.methodGroup(cli),
             new ChatCommand(cli)));
@@ -204,6 +205,7 @@ public final class UsherCli {
             TicketCommands.group(cli),
             new PaymentCommands.ListPayments(cli),
             PaymentCommands.paymentGroup(cli),
+            new CreditCommands.CreditTickets(cli),
             PaymentCommands.settlementGroup(cli),
             new PaymentCommands.Reconcile(cli)));
     sections.put(

@@ -3,6 +3,7 @@ package dev.usher.booking;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.recovery.SagaRecovery;
 import dev.usher.raft.NodeId;
+import dev.usher.seats.proto.BookingRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -184,6 +185,11 @@ public final class BookingTestNode implements BookingCoordinator {
   @Override
   public CompletionStage<Result> cancel(CancellationRequest request, Duration timeout) {
     return bookings.cancel(request, timeout);
+  }
+
+  @Override
+  public CompletionStage<BookingRecord> refund(BookingRecord booking) {
+    return bookings.refund(booking);
   }
 
   public Result cancel(String name, String requestId) {

@@ -130,6 +130,8 @@ class UsherCliTest {
         "book",
         "bookings",
         "cancel",
+        "return",
+        "credit",
         "redeem",
         "payment-methods",
         "payment-method delete",

@@ -67,7 +67,8 @@ public record ErrorExplanation(
           Map.entry("TICKET_CANCELLED", "Send the visitor to the box office"),
           Map.entry("TICKET_REFUNDED", "Send the visitor to the box office"),
           Map.entry(
-              "CREDIT_EXCEEDS_PRICE", "See what is left of each ticket: usher tickets BOOKING"),
+              "CREDIT_EXCEEDS_PRICE",
+              "See what is left of each ticket: usher tickets BOOKING --prices"),
           Map.entry("REFUND_LIMIT", "Cancel the booking, or refund at the payment provider"),
           Map.entry("TICKET_DISPUTED", "Send the visitor to the box office"),
           Map.entry("TICKET_UNPAID", "Try again once the booking is confirmed"),

@@ -7,6 +7,8 @@ import dev.usher.api.booking.v1.BookingServicePowerApi;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.CreditTicketsRequest;
+import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.booking.v1.ExtendHoldRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
@@ -21,6 +23,8 @@ import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
+import dev.usher.api.booking.v1.ReturnTicketsRequest;
+import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
@@ -68,6 +72,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final SeatGroups seats;
   private final HoldRpcHandler holds;
   private final BookingRpcHandler bookings;
+  private final CreditRpcHandler credits;
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
   private final SeatWatch.WatchSettings watchSettings;
@@ -78,6 +83,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       CallAuthorizer authorizer,
       SeatGroups seats,
       BookingRpcHandler bookings,
+      CreditRpcHandler credits,
       TicketCodeService ticketCodes,
       RequestIds requestIds,
       SeatWatch.WatchSettings watchSettings,
@@ -86,6 +92,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.seats = seats;
     this.holds = new HoldRpcHandler(seats);
     this.bookings = bookings;
+    this.credits = credits;
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
     this.watchSettings = watchSettings;
@@ -325,6 +332,18 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   @Override
   public CompletionStage<Booking> cancelBooking(CancelBookingRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> bookings.cancel(in, call));
+  }
+
+  @Override
+  public CompletionStage<ReturnTicketsResponse> returnTickets(
+      ReturnTicketsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> credits.returnTickets(in, call));
+  }
+
+  @Override
+  public CompletionStage<CreditTicketsResponse> creditTickets(
+      CreditTicketsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> credits.creditTickets(in, call));
   }
 
   @Override

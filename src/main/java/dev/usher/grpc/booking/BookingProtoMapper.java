@@ -3,11 +3,15 @@ package dev.usher.grpc.booking;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ReceiptSummary;
+import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.booking.v1.SeatMapChange;
 import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.MoneyCodec;
@@ -15,11 +19,15 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
 import java.util.HashMap;
 import java.util.List;
@@ -224,7 +232,54 @@ final class BookingProtoMapper {
           .findFirst()
           .ifPresent(action -> message.setCancelReason(action.getReason()));
     }
+    record.getLinesList().forEach(line -> message.addLines(line(eventId, currency, line)));
+    record.getRefundsList().forEach(refund -> message.addRefunds(refund(currency, refund)));
+    record.getReceiptsList().forEach(receipt -> message.addReceipts(receipt(currency, receipt)));
     return withReversals(message, record).build();
+  }
+
+  private static BookingLine line(String eventId, String currency, TicketLine line) {
+    return BookingLine.newBuilder()
+        .setSold(
+            TicketPrice.newBuilder()
+                .setSeat(ResourceNames.seat(eventId, line.getSeatId()))
+                .setKindId(line.getKindId().isEmpty() ? "full" : line.getKindId())
+                .setKindDisplayName(line.getKindDisplayName())
+                .setNeedsProof(line.getNeedsProof())
+                .setPrice(MoneyCodec.toProto(line.getPriceMinor(), currency))
+                .setFee(MoneyCodec.toProto(line.getFeeMinor(), currency)))
+        .setCredited(MoneyCodec.toProto(line.getCreditedMinor(), currency))
+        .setReturned(line.getReturned())
+        .build();
+  }
+
+  private static Refund refund(String currency, RefundRecord refund) {
+    var message =
+        Refund.newBuilder()
+            .setNumber(refund.getNumber())
+            .setAmount(MoneyCodec.toProto(refund.getAmountMinor(), currency))
+            .setState(
+                switch (refund.getState()) {
+                  case STATE_DUE, STATE_PENDING -> Refund.State.STATE_PENDING;
+                  case STATE_MADE -> Refund.State.STATE_MADE;
+                  case STATE_FAILED -> Refund.State.STATE_FAILED;
+                  case STATE_WRITTEN_OFF -> Refund.State.STATE_WRITTEN_OFF;
+                  case STATE_REPLACED -> Refund.State.STATE_REPLACED;
+                  case STATE_UNSPECIFIED, UNRECOGNIZED -> Refund.State.STATE_UNSPECIFIED;
+                });
+    if (refund.getCreateTimeMillis() > 0) {
+      message.setCreateTime(Timestamps.fromMillis(refund.getCreateTimeMillis()));
+    }
+    return message.build();
+  }
+
+  private static ReceiptSummary receipt(String currency, BookingReceipt receipt) {
+    return ReceiptSummary.newBuilder()
+        .setNumber(ReceiptNumbers.format(receipt.getNumber()))
+        .setAmount(MoneyCodec.toProto(Math.abs(receipt.getAmountMinor()), currency))
+        .setCreditNote(receipt.getAmountMinor() < 0)
+        .setCreateTime(Timestamps.fromMillis(receipt.getTimeMillis()))
+        .build();
   }
 
   private static Booking.Builder withReversals(Booking.Builder message, BookingRecord record) {

@@ -16,6 +16,7 @@ import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
@@ -63,7 +64,7 @@ public final class SettlementRpcHandler {
     if (booking.getCapturePending()) {
       found.add(message(booking, Kind.KIND_CAPTURE, booking.getTotalMinor()));
     } else if (booking.getRefundPending() || BookingMoney.hasFailedRefund(booking)) {
-      found.add(message(booking, Kind.KIND_REFUND, BookingMoney.owed(booking)));
+      found.addAll(refunds(booking));
     } else if (booking.getVoidPending()) {
       found.add(message(booking, Kind.KIND_VOID, booking.getTotalMinor()));
     }
@@ -74,6 +75,31 @@ public final class SettlementRpcHandler {
       }
     }
     return found;
+  }
+
+  private static List<PendingSettlement> refunds(BookingRecord booking) {
+    var found = new ArrayList<PendingSettlement>();
+    for (var refund : BookingMoney.outstanding(booking)) {
+      boolean isFailed = refund.getState() == RefundRecord.State.STATE_FAILED;
+      found.add(refund(booking, refund.getNumber(), refund.getAmountMinor(), isFailed));
+    }
+    if (found.isEmpty()) {
+      // Before cluster version 5 refunds have no numbers.
+      return List.of(
+          refund(booking, 0, BookingMoney.owed(booking), BookingMoney.hasFailedRefund(booking)));
+    }
+    if (BookingMoney.owedByStaff(booking) > 0) {
+      found.add(refund(booking, 0, BookingMoney.owedByStaff(booking), true));
+    }
+    return found;
+  }
+
+  private static PendingSettlement refund(
+      BookingRecord booking, int number, long minor, boolean isFailed) {
+    return message(booking, Kind.KIND_REFUND, minor).toBuilder()
+        .setRefundNumber(number)
+        .setRefundFailed(isFailed)
+        .build();
   }
 
   /** A failed refund is listed as the refund that is owed. */
@@ -93,7 +119,6 @@ public final class SettlementRpcHandler {
         .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
         .setKind(kind)
         .setAmount(MoneyCodec.toProto(minor, booking.getCurrency()))
-        .setRefundFailed(kind == Kind.KIND_REFUND && BookingMoney.hasFailedRefund(booking))
         .setPayment(ResourceNames.payment(booking.getPaymentId()))
         .build();
   }
@@ -102,9 +127,13 @@ public final class SettlementRpcHandler {
     var violations = new Violations();
     var name = ResourceNames.parseEventResource(in.getBooking(), "bookings", "booking", violations);
     var reason = violations.required("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    if (in.getRefundNumber() < 0) {
+      violations.add("refund_number", "must not be negative");
+    }
     violations.check();
     var group = seats.groupOf(name.eventId());
-    if (group.clusterVersion() < ClusterVersion.V2) {
+    if (group.clusterVersion()
+        < (in.getRefundNumber() == 0 ? ClusterVersion.V2 : ClusterVersion.V5)) {
       throw ApiErrors.of(
           ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
     }
@@ -114,6 +143,7 @@ public final class SettlementRpcHandler {
                 WriteOffSettlement.newBuilder()
                     .setEventId(name.eventId())
                     .setBookingId(name.id())
+                    .setRefundNumber(in.getRefundNumber())
                     .setStaff(
                         StaffAction.newBuilder()
                             .setUserId(call.userId())

@@ -40,6 +40,7 @@ import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.UnaryFastPath;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.cluster.ClusterGrpcService;
@@ -298,6 +299,7 @@ public final class EdgeServices {
             authorizer(),
             deps.seats(),
             new BookingRpcHandler(deps.bookings(), deps.seats(), ticketCodes, requestIds, limits),
+            new CreditRpcHandler(deps.bookings(), deps.seats(), requestIds, InstantSource.system()),
             ticketCodes,
             requestIds,
             watchSettings,

@@ -1,0 +1,223 @@
+package dev.usher.cli;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.Credit;
+import dev.usher.api.booking.v1.CreditTicketsRequest;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.ReturnTicketsRequest;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.term.Amounts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher return} and {@code credit}. */
+final class CreditCommands {
+  private CreditCommands() {}
+
+  @Command(
+      name = "return",
+      header = "Return tickets of a booking and get their price back.",
+      description = {
+        "",
+        "The seats go on sale again, and the other tickets stay valid. The event decides until when"
+            + " tickets can be returned, and whether their fee goes back too."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  usher return events/hamlet/bookings/b52… stalls-a-2 --dry-run",
+        "  usher return events/hamlet/bookings/b52… stalls-a-2",
+        "  usher return events/hamlet/bookings/b52… --all --reason 'ill'"
+      })
+  static final class ReturnTickets extends ApiCommand {
+    @Mixin
+    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+
+    @Parameters(
+        index = "1..*",
+        split = ",",
+        paramLabel = "SEAT",
+        hideParamSyntax = true,
+        description = "Seats to give up.")
+    List<String> seats = List.of();
+
+    @Option(names = "--all", description = "All tickets that are left. Cancels the booking.")
+    boolean all;
+
+    @Option(
+        names = "--reason",
+        paramLabel = "TEXT",
+        description =
+            "Return the tickets of a customer, also late or redeemed ones. Name no person. Requires"
+                + " the role box-office or finance.")
+    String reason = "";
+
+    @Option(names = "--keep-fee", description = "With --reason: do not give the fees back.")
+    boolean keepFee;
+
+    @Option(names = "--dry-run", description = "Only show what would go back.")
+    boolean dryRun;
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    ReturnTickets(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var name = booking.validated();
+      if (all != seats.isEmpty()) {
+        throw CliException.usage("name the seats to return, or give --all");
+      }
+      var request =
+          ReturnTicketsRequest.newBuilder()
+              .setName(name)
+              .addAllSeats(seatNames(name, seats))
+              .setReason(reason)
+              .setKeepFee(keepFee)
+              .setValidateOnly(dryRun)
+              .setRequestId(requestId.id())
+              .build();
+      var method = BookingServiceGrpc.getReturnTicketsMethod();
+      var response =
+          dryRun ? client.call(method, request) : requestId.call(cli, client, method, request);
+      var verb = dryRun ? "Would return" : "Returned";
+      return print(response, () -> text(verb, response.getCredit(), response.getBooking(), dryRun));
+    }
+  }
+
+  @Command(
+      name = "credit",
+      header = "Give money back for tickets that stay valid.",
+      description = {"", "Works at any time, also after the event. Requires the role finance."},
+      footer = {
+        "",
+        "Examples:",
+        "  usher credit events/hamlet/bookings/b52… --amount 5 --reason 'restricted view'",
+        "  usher credit events/hamlet/bookings/b52… stalls-a-2 --full --reason 'broken seat'"
+      })
+  static final class CreditTickets extends ApiCommand {
+    @Mixin
+    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+
+    @Parameters(
+        index = "1..*",
+        split = ",",
+        paramLabel = "SEAT",
+        hideParamSyntax = true,
+        description = "Default: all seats of the booking.")
+    List<String> seats = List.of();
+
+    @Option(
+        names = "--amount",
+        paramLabel = "AMOUNT",
+        description = "For each ticket, in the booking's currency.")
+    Optional<String> amount = Optional.empty();
+
+    @Option(names = "--full", description = "All that is left of each price, with the fee.")
+    boolean full;
+
+    @Option(
+        names = "--reason",
+        paramLabel = "TEXT",
+        required = true,
+        description = "Kept in the ledger for good. Name no person.")
+    String reason = "";
+
+    @Option(names = "--dry-run", description = "Only show what would go back.")
+    boolean dryRun;
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    CreditTickets(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var name = booking.validated();
+      if (full == amount.isPresent()) {
+        throw CliException.usage("give either --amount for each ticket, or --full");
+      }
+      var request =
+          CreditTicketsRequest.newBuilder()
+              .setName(name)
+              .addAllSeats(seatNames(name, seats))
+              .setReason(reason)
+              .setValidateOnly(dryRun)
+              .setRequestId(requestId.id());
+      if (amount.isPresent()) {
+        var found =
+            client.call(
+                BookingServiceGrpc.getGetBookingMethod(),
+                GetBookingRequest.newBuilder().setName(name).build());
+        try {
+          request.setAmount(Amounts.parse(amount.get(), found.getTotal().getCurrencyCode()));
+        } catch (IllegalArgumentException e) {
+          throw CliException.usage("--amount: " + e.getMessage());
+        }
+      }
+      var method = BookingServiceGrpc.getCreditTicketsMethod();
+      var response =
+          dryRun
+              ? client.call(method, request.build())
+              : requestId.call(cli, client, method, request.build());
+      var verb =
+          (dryRun ? "Would credit" : "Credited")
+              + (full ? " in full" : " " + Amounts.text(request.getAmount()) + " each for");
+      return print(response, () -> text(verb, response.getCredit(), response.getBooking(), dryRun));
+    }
+  }
+
+  private static List<String> seatNames(String booking, List<String> seats) {
+    return BookingCommands.seatNames(
+        booking.substring(0, booking.lastIndexOf("/bookings/")), seats);
+  }
+
+  private static String text(String verb, Credit credit, Booking booking, boolean dryRun) {
+    if (credit.getSeatsCount() == 0) {
+      return "No tickets are left. State of the booking: " + BookingText.state(booking) + ".";
+    }
+    var lines = new ArrayList<String>();
+    lines.add(
+        "%s %s of %s"
+            .formatted(
+                verb, BookingCommands.seatIds(credit.getSeatsList(), ", "), booking.getName()));
+    lines.add("Refund: " + Amounts.text(credit.getRefund()) + whyLess(credit, booking));
+    if (!BookingCommands.isFree(credit.getKeptFee())) {
+      lines.add("Fee kept: " + Amounts.text(credit.getKeptFee()));
+    }
+    if (!credit.getCreditNote().isEmpty()) {
+      lines.add("Credit note: " + credit.getCreditNote());
+    }
+    lines.add(
+        dryRun ? "Nothing was changed." : "Booking: " + BookingText.state(booking) + left(booking));
+    return String.join("\n", lines);
+  }
+
+  private static String whyLess(Credit credit, Booking booking) {
+    if (credit.getRefund().equals(credit.getAmount())) {
+      return "";
+    }
+    return BookingCommands.isFree(booking.getCaptured())
+        ? "; nothing was captured"
+        : " of " + Amounts.text(credit.getAmount()) + "; the rest has gone back before";
+  }
+
+  private static String left(Booking booking) {
+    return booking.getState() == Booking.State.STATE_CONFIRMED
+        ? "; seats " + BookingCommands.seatIds(booking.getSeatsList(), ", ")
+        : "";
+  }
+}

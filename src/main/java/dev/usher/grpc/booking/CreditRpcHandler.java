@@ -1,0 +1,200 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Credit;
+import dev.usher.api.booking.v1.CreditTicketsRequest;
+import dev.usher.api.booking.v1.CreditTicketsResponse;
+import dev.usher.api.booking.v1.ReturnTicketsRequest;
+import dev.usher.api.booking.v1.ReturnTicketsResponse;
+import dev.usher.auth.Role;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreditTickets;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.ReturnTickets;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.StaffAction;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** Returns and credits tickets. */
+public final class CreditRpcHandler {
+  private final BookingCoordinator bookings;
+  private final SeatGroups seats;
+  private final RequestIds requestIds;
+  private final InstantSource clock;
+
+  /**
+   * @param clock for {@code validate_only}
+   */
+  public CreditRpcHandler(
+      BookingCoordinator bookings, SeatGroups seats, RequestIds requestIds, InstantSource clock) {
+    this.bookings = bookings;
+    this.seats = seats;
+    this.requestIds = requestIds;
+    this.clock = clock;
+  }
+
+  CompletionStage<ReturnTicketsResponse> returnTickets(ReturnTicketsRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var command =
+        ReturnTickets.newBuilder()
+            .setEventId(name.eventId())
+            .setBookingId(name.id())
+            .setUserId(call.userId())
+            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), violations))
+            .setKeepFee(in.getKeepFee());
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    var reason = violations.limited("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH).strip();
+    if (reason.isEmpty() && !call.has(Role.CUSTOMER)) {
+      violations.add("reason", "required to return the tickets of a customer");
+    } else if (reason.isEmpty() && in.getKeepFee()) {
+      violations.add("keep_fee", "is for box office and finance, and needs a reason");
+    }
+    violations.check();
+    if (!reason.isEmpty()) {
+      if (!call.has(Role.BOX_OFFICE) && !call.has(Role.FINANCE)) {
+        throw ApiErrors.of(
+            ErrorReason.ROLE_REQUIRED,
+            "Only box office and finance give a reason; leave it out to return your own tickets.",
+            Map.of("roles", "BOX_OFFICE,FINANCE"));
+      }
+      command.setStaff(staff(call, reason));
+    }
+    return run(
+            name.eventId(),
+            SeatCommand.newBuilder().setReturnTickets(command).build(),
+            in.getValidateOnly(),
+            RequestIds.idempotencyKey(call.userId(), "ReturnTickets", requestId),
+            call)
+        .thenApply(
+            done ->
+                ReturnTicketsResponse.newBuilder()
+                    .setBooking(booking(done))
+                    .setCredit(credit(done))
+                    .build());
+  }
+
+  CompletionStage<CreditTicketsResponse> creditTickets(CreditTicketsRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var reason = violations.required("reason", in.getReason().strip(), SeatLimits.MAX_TEXT_LENGTH);
+    var command =
+        CreditTickets.newBuilder()
+            .setEventId(name.eventId())
+            .setBookingId(name.id())
+            .setStaff(staff(call, reason))
+            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), violations));
+    if (in.hasAmount()) {
+      var amount = MoneyCodec.parse(in.getAmount(), "amount", violations);
+      amount.ifPresent(each -> command.setAmountMinor(each.minor()).setCurrency(each.currency()));
+      if (amount.isPresent() && command.getAmountMinor() <= 0) {
+        violations.add("amount", "must be above 0; leave it out to credit all that is left");
+      }
+    }
+    if (!in.getValidateOnly()) {
+      violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    }
+    violations.check();
+    return run(
+            name.eventId(),
+            SeatCommand.newBuilder().setCreditTickets(command).build(),
+            in.getValidateOnly(),
+            RequestIds.idempotencyKey(call.userId(), "CreditTickets", in.getRequestId()),
+            call)
+        .thenApply(
+            done ->
+                CreditTicketsResponse.newBuilder()
+                    .setBooking(booking(done))
+                    .setCredit(credit(done))
+                    .build());
+  }
+
+  private static List<String> parseSeats(
+      List<String> names, String eventId, Violations violations) {
+    return names.isEmpty() ? names : ResourceNames.parseSeats(names, eventId, "seats", violations);
+  }
+
+  private static StaffAction staff(CallContext call, String reason) {
+    return StaffAction.newBuilder().setUserId(call.userId()).setReason(reason).build();
+  }
+
+  private CompletionStage<Done> run(
+      String eventId, SeatCommand command, boolean validateOnly, String key, CallContext call) {
+    var group = seats.groupOf(eventId);
+    if (group.clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    if (validateOnly) {
+      long nowMs = clock.millis();
+      return group
+          .read(view -> view.previewCredit(command, nowMs), call.timeout())
+          .thenApply(
+              result -> {
+                if (result.hasRefusal()) {
+                  throw ApiErrors.refusal(result.getRefusal());
+                }
+                return result.getDone();
+              });
+    }
+    return seats
+        .propose(key, command, call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()).done())
+        .thenCompose(
+            done ->
+                settle(done.getBooking(), call)
+                    .thenApply(booking -> done.toBuilder().setBooking(booking).build()));
+  }
+
+  /**
+   * Tries the refund once, and leaves it to recovery if that takes long. Reads the booking first:
+   * the stored result of a repeated request may have a refund that was written off since.
+   */
+  private CompletionStage<BookingRecord> settle(BookingRecord changed, CallContext call) {
+    var timeout = call.timeout().dividedBy(2);
+    return seats
+        .groupOf(changed.getEventId())
+        .read(view -> view.booking(changed.getEventId(), changed.getBookingId()), timeout)
+        .thenCompose(current -> bookings.refund(current.orElseThrow()))
+        .toCompletableFuture()
+        .exceptionally(failure -> changed)
+        .completeOnTimeout(changed, timeout.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private static Booking booking(Done done) {
+    return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
+  }
+
+  private static Credit credit(Done done) {
+    var summary = done.getCredit();
+    var booking = done.getBooking();
+    var credit =
+        Credit.newBuilder()
+            .setAmount(MoneyCodec.toProto(summary.getAmountMinor(), booking.getCurrency()))
+            .setRefund(MoneyCodec.toProto(summary.getRefundMinor(), booking.getCurrency()))
+            .setKeptFee(MoneyCodec.toProto(summary.getKeptFeeMinor(), booking.getCurrency()));
+    summary
+        .getSeatIdsList()
+        .forEach(id -> credit.addSeats(ResourceNames.seat(booking.getEventId(), id)));
+    if (summary.hasCreditNote()) {
+      credit.setCreditNote(ReceiptNumbers.format(summary.getCreditNote()));
+    }
+    return credit.build();
+  }
+}
