@@ -250,6 +250,14 @@ export const de = {
       title: 'Ihre Reservierung ist abgelaufen',
       text: 'Bitte wählen Sie Ihre Plätze noch einmal.',
     },
+    HOLD_PAYING: {
+      title: 'Für diese Plätze läuft eine Zahlung',
+      text: 'Schließen Sie sie ab oder brechen Sie sie ab, bevor Sie die Karten ändern.',
+    },
+    KIND_NOT_SOLD: {
+      title: 'Diese Kartenart gibt es für diesen Platz nicht',
+      text: 'Bitte wählen Sie eine andere.',
+    },
     PRICE_CHANGED: {
       title: 'Der Preis hat sich geändert',
       text: 'Wählen Sie die Plätze noch einmal, um den neuen Preis zu sehen.',

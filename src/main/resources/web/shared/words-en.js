@@ -239,6 +239,14 @@ export const en = {
       text: 'Please choose other seats.',
     },
     HOLD_EXPIRED: { title: 'Your reservation has ended', text: 'Please choose your seats again.' },
+    HOLD_PAYING: {
+      title: 'A payment for these seats is under way',
+      text: 'Finish or cancel it before you change the tickets.',
+    },
+    KIND_NOT_SOLD: {
+      title: 'This kind of ticket is not sold for this seat',
+      text: 'Please choose another kind.',
+    },
     PRICE_CHANGED: {
       title: 'The price has changed',
       text: 'Please choose your seats again to see the new price.',

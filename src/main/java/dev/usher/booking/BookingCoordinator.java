@@ -48,6 +48,7 @@ public interface BookingCoordinator {
    * @param expectedTotalMinor if given, another price is refused with PRICE_CHANGED
    * @param interactive whether the buyer can be sent to the card issuer's page (3-D Secure)
    * @param waitFor the earliest state in which the caller wants the booking: COMMITTED or CONFIRMED
+   * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
    */
   record BookingRequest(
       Principal buyer,
@@ -60,8 +61,9 @@ public interface BookingCoordinator {
       String expectedCurrency,
       boolean interactive,
       BookingRecord.State waitFor,
-      CardUse cardUse) {
-    /** With a saved card. */
+      CardUse cardUse,
+      List<String> kindIds) {
+    /** With a saved card, for full-price tickets or a hold. */
     public BookingRequest(
         Principal buyer,
         String requestId,
@@ -84,11 +86,13 @@ public interface BookingCoordinator {
           expectedCurrency,
           interactive,
           waitFor,
-          CardUse.SAVED);
+          CardUse.SAVED,
+          List.of());
     }
 
     public BookingRequest {
       seatIds = List.copyOf(seatIds);
+      kindIds = List.copyOf(kindIds);
     }
 
     public String userId() {

@@ -1,5 +1,6 @@
 package dev.usher.booking;
 
+import dev.usher.auth.Role;
 import com.google.protobuf.ByteString;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.CardUse;
@@ -23,6 +24,8 @@ import java.util.OptionalLong;
  * needs a new request id (G4, G7), and the hold stays for it (G5).
  *
  * @param seatIds sorted, so that orders with the same seats are equal
+ * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
+ * @param byStaff whether the kinds may be those that only the box office sells
  */
 public record BookingOrder(
     String userId,
@@ -32,7 +35,27 @@ public record BookingOrder(
     String holdId,
     String paymentMethodId,
     OptionalLong expectedTotalMinor,
-    String expectedCurrency) {
+    String expectedCurrency,
+    List<String> kindIds,
+    boolean byStaff) {
+  /** A saga that an earlier release saved has no {@code kindIds}. */
+  public BookingOrder {
+    kindIds = Objects.requireNonNullElse(kindIds, List.of());
+  }
+
+  /** For full-price tickets or a hold. */
+  public BookingOrder(
+      String userId,
+      String bookingId,
+      String eventId,
+      List<String> seatIds,
+      String holdId,
+      String paymentMethodId,
+      OptionalLong expectedTotalMinor,
+      String expectedCurrency) {
+    this(userId, bookingId, eventId, seatIds, holdId, paymentMethodId, expectedTotalMinor, expectedCurrency, List.of(), false);
+  }
+
   /** The total of the seats, in minor units of the event's currency. */
   public record Price(long totalMinor, String currency) {
     /** Of an order that was refused before it had a price. */
@@ -126,15 +149,21 @@ public record BookingOrder(
   }
 
   public static BookingOrder of(BookingCoordinator.BookingRequest request) {
+    var seatIds = request.seatIds().stream().sorted().toList();
+    boolean hasKinds = !request.kindIds().isEmpty();
     return new BookingOrder(
         request.userId(),
         ResourceIds.bookingId(request.userId(), request.requestId()),
         request.eventId(),
-        request.seatIds().stream().sorted().toList(),
+        seatIds,
         request.holdId(),
         request.paymentMethodId(),
         request.expectedTotalMinor(),
-        request.expectedCurrency());
+        request.expectedCurrency(),
+        hasKinds
+            ? seatIds.stream().map(request.seatIds()::indexOf).map(request.kindIds()::get).toList()
+            : List.of(),
+        hasKinds && request.buyer().has(Role.BOX_OFFICE));
   }
 
   public String name() {
@@ -148,6 +177,8 @@ public record BookingOrder(
         .setBookingId(bookingId)
         .setUserId(userId)
         .addAllSeatIds(seatIds)
+        .addAllKindIds(kindIds)
+        .setByStaff(byStaff)
         .setHoldId(holdId)
         .build();
   }
@@ -206,9 +237,9 @@ public record BookingOrder(
             .add(holdId)
             .add(paymentMethodId)
             .add(price.totalMinor())
-            .add(price.currency())
-            .finish();
-    return ByteString.copyFrom(sha256.unsafeArray(), 0, 16);
+            .add(price.currency());
+    kindIds.forEach(sha256::add);
+    return ByteString.copyFrom(sha256.finish().unsafeArray(), 0, 16);
   }
 
   /** The command that extends the order's hold to at least {@code ttl} from now, by log time. */

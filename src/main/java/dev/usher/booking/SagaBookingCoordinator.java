@@ -43,6 +43,9 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
    */
   private static final Duration REPLY_MARGIN = Duration.ofMillis(100);
 
+  private static final Unavailable NOT_READY =
+      new Unavailable("NOT_READY", "Some nodes run an older version; upgrade them first.");
+
   private static final Unavailable CANCELLATION_UNKNOWN =
       new Unavailable(
           "OUTCOME_UNKNOWN",
@@ -81,6 +84,10 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
 
   @Override
   public CompletionStage<Result> book(BookingRequest request, Duration timeout) {
+    if (!request.kindIds().isEmpty()
+        && seats.groupOf(request.eventId()).clusterVersion() < ClusterVersion.V5) {
+      return done(NOT_READY);
+    }
     var sagaTimeout =
         timeout.compareTo(REPLY_MARGIN.multipliedBy(2)) > 0 ? timeout.minus(REPLY_MARGIN) : timeout;
     return TraceContext.current()
@@ -186,8 +193,7 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
     int version = seats.groupOf(request.eventId()).clusterVersion();
     if ((!request.staffReason().isEmpty() && version < ClusterVersion.V2)
         || (request.unfinishedOnly() && version < ClusterVersion.V5)) {
-      return done(
-          new Unavailable("NOT_READY", "Some nodes run an older version; upgrade them first."));
+      return done(NOT_READY);
     }
     // Idempotent, so it needs no request key.
     return seats

@@ -32,6 +32,10 @@ public enum ErrorReason {
   HOLD_EXPIRED(Code.FAILED_PRECONDITION),
   /** The hold would last too long; limit, in milliseconds. */
   HOLD_MAX_TTL(Code.FAILED_PRECONDITION),
+  /** The hold has an unfinished payment, so its kinds of ticket are fixed; name, booking. */
+  HOLD_PAYING(Code.FAILED_PRECONDITION),
+  /** The kind of ticket is unknown, for staff only, or has no price there; kind, seat, category. */
+  KIND_NOT_SOLD(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */
   PRICE_CHANGED(Code.FAILED_PRECONDITION),
   PAYMENT_DECLINED(Code.FAILED_PRECONDITION),

@@ -151,6 +151,7 @@ public final class SeatGroups {
           PUBLISH_EVENT,
           UPDATE_EVENT,
           CREATE_HOLD,
+          UPDATE_HOLD,
           EXTEND_HOLD,
           DELETE_HOLD,
           REDEEM_TICKET,
@@ -169,6 +170,7 @@ public final class SeatGroups {
       case UPDATE_EVENT -> command.getUpdateEvent().getEventId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
+      case UPDATE_HOLD -> command.getUpdateHold().getEventId();
       case EXTEND_HOLD -> command.getExtendHold().getEventId();
       case SHORTEN_HOLD -> command.getShortenHold().getEventId();
       case COMMIT_BOOKING -> command.getCommitBooking().getEventId();

@@ -7,6 +7,7 @@ import static dev.usher.booking.BookingFixture.reasonOf;
 import static dev.usher.booking.BookingFixture.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import dev.usher.booking.BookingCoordinator.Authorizing;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
@@ -173,6 +174,6 @@ class FinalRefusalTest {
         r.expectedCurrency(),
         r.interactive(),
         r.waitFor(),
-        use);
+        use, List.of());
   }
 }

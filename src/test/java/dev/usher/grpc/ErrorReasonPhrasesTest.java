@@ -14,6 +14,8 @@ class ErrorReasonPhrasesTest {
   /** Reasons of other methods, and of internal errors. */
   private static final Set<ErrorReason> OTHER_METHODS =
       EnumSet.of(
+          ErrorReason.HOLD_PAYING,
+          ErrorReason.KIND_NOT_SOLD,
           ErrorReason.HOLD_MAX_TTL,
           ErrorReason.BOOKING_PAID,
           ErrorReason.TICKET_UNPAID,

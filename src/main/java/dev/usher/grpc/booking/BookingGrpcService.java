@@ -1,5 +1,8 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.seats.proto.UpdateHold;
+import dev.usher.api.booking.v1.UpdateHoldRequest;
+import dev.usher.auth.Role;
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.Booking;
@@ -206,6 +209,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       hold.addAllSeatIds(
           ResourceNames.parseSeats(in.getHold().getSeatsList(), eventId, "hold.seats", violations));
     }
+    int seatCount = in.hasBestAvailable() ? hold.getBest().getCount() : in.getHold().getSeatsCount();
+    hold.addAllKindIds(TicketKinds.parse(in.getKindIdsList(), seatCount, violations));
     hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
@@ -215,6 +220,10 @@ public final class BookingGrpcService implements BookingServicePowerApi {
           ErrorReason.NOT_READY,
           "Some nodes run an older version, which does not support accessible seats. Upgrade them"
               + " first.");
+    }
+    if (hold.getKindIdsCount() > 0) {
+      requireKinds(eventId);
+      hold.setByStaff(call.has(Role.BOX_OFFICE));
     }
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
     var command = SeatCommand.newBuilder().setCreateHold(hold).build();
@@ -265,6 +274,37 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   @Override
   public CompletionStage<ListHoldsResponse> listHolds(ListHoldsRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> holds.list(in, call));
+  }
+
+  @Override
+  public CompletionStage<Hold> updateHold(UpdateHoldRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> updateHold(in, call));
+  }
+
+  private CompletionStage<Hold> updateHold(UpdateHoldRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", violations);
+    var update =
+        UpdateHold.newBuilder()
+            .setEventId(name.eventId())
+            .setHoldId(name.id())
+            .setUserId(call.userId())
+            .addAllKindIds(TicketKinds.parse(in.getKindIdsList(), violations))
+            .setByStaff(call.has(Role.BOX_OFFICE));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    requireKinds(name.eventId());
+    var command = SeatCommand.newBuilder().setUpdateHold(update).build();
+    return propose(call, "UpdateHold", requestId, name.eventId(), command)
+        .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
+  }
+
+  private void requireKinds(String eventId) {
+    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY,
+          "Some nodes run an older version, which has no kinds of ticket. Upgrade them first.");
+    }
   }
 
   @Override

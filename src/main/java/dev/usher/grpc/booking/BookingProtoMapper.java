@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.api.booking.v1.BookingLine;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
@@ -98,6 +99,11 @@ final class BookingProtoMapper {
             .setName(booking.getHold())
             .setState(Hold.State.STATE_BOOKED)
             .addAllSeats(booking.getSeatsList())
+            .addAllTicketPrices(
+                booking.getLinesList().stream()
+                    .map(BookingLine::getSold)
+                    .filter(sold -> booking.getSeatsList().contains(sold.getSeat()))
+                    .toList())
             .setTotal(booking.getTotal())
             .setExpireTime(booking.getCreateTime())
             .setRevision(booking.getRevision())
@@ -148,6 +154,9 @@ final class BookingProtoMapper {
             .setRevision(hold.getRevision())
             .setState(Hold.State.STATE_ACTIVE)
             .setAdjacent(hold.getAdjacent());
+    for (var line : hold.getLinesList()) {
+      message.addTicketPrices(TicketKinds.toProto(hold.getEventId(), hold.getCurrency(), line));
+    }
     if (hold.hasLastRefusal()) {
       message.setLastRefusal(refusal(hold.getLastRefusal()));
     }

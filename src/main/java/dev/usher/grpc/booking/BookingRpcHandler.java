@@ -103,6 +103,7 @@ public final class BookingRpcHandler {
         names.isEmpty()
             ? List.<String>of()
             : ResourceNames.parseSeats(names, eventId, "booking.seats", violations);
+    var kindIds = TicketKinds.parse(in.getKindIdsList(), names.size(), violations);
     var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, violations);
     var paymentMethod = parsePaymentMethod(in, violations);
     var expected =
@@ -123,7 +124,8 @@ public final class BookingRpcHandler {
         expected.map(MoneyCodec.Amount::currency).orElse(""),
         in.getInteractive(),
         waitFor,
-        cardUse(in));
+        cardUse(in),
+        kindIds);
   }
 
   /** Required unless the total is 0, which the saga finds out. */

@@ -16,7 +16,11 @@ import java.util.OptionalInt;
  */
 public record TicketPrice(
     KindRecord kind, long priceMinor, long feeMinor, OptionalInt vatRate, OptionalInt feeVatRate) {
-  private static final int WHOLE = 10_000;
+  /** The id by which callers name the full-price ticket. In the log its id is empty. */
+  public static final String FULL = "full";
+
+  /** 100 %, in the unit of rates. */
+  static final int WHOLE = 10_000;
 
   /**
    * Empty if the list has no such kind, or does not sell it in the category.

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.proto.UpdateHold;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
@@ -91,9 +92,13 @@ final class AttemptHandler {
     if (!attempts.hasRoomFor(PaymentAttempt.newBuilder().setOrder(command.getOrder()).build())) {
       return Optional.of(SeatResults.groupFull("unfinished payments", SeatLimits.MAX_ATTEMPTS));
     }
-    return commits.quote(index, timeMs, command.getOrder()) instanceof SeatGroupView.Refused refused
-        ? Optional.of(refused.refusal())
-        : Optional.empty();
+    return switch (commits.quote(index, timeMs, command.getOrder())) {
+      case SeatGroupView.Refused(var refusal) -> Optional.of(refusal);
+      case SeatGroupView.Offer offer ->
+          offer.totalMinor() == command.getOrder().getTotalMinor()
+              ? Optional.empty()
+              : Optional.of(SeatResults.priceChanged(offer.totalMinor(), offer.currency()));
+    };
   }
 
   private SeatResult begin(long index, long timeMs, RecordAttempt command) {
@@ -114,6 +119,7 @@ final class AttemptHandler {
         PaymentAttempt.newBuilder()
             .setOrder(order)
             .addAllSeatIds(commits.requestedSeats(order))
+            .setPriceList(commits.currentPriceList(order.getEventId()))
             .setNextActionUri(uriOf(command))
             .setCreateTimeMillis(timeMs)
             .setExpireTimeMillis(expireMs)
@@ -236,6 +242,24 @@ final class AttemptHandler {
       rejections.end(index, timeMs, attempt, cancelled(AttemptTable.keyOf(attempt.getOrder())));
     }
     return holds.delete(index, timeMs, command);
+  }
+
+  /** The provider has been asked for the total of a hold with an attempt, so that total stays. */
+  SeatResult updateHold(long index, UpdateHold command) {
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    var open = attempts.ofHold(key, command.getUserId());
+    if (open.isEmpty()) {
+      return holds.update(index, command);
+    }
+    var name = SeatResourceName.hold(key);
+    return SeatResults.refused(
+        SeatResults.refusal(
+            ErrorReason.HOLD_PAYING,
+            "A payment of " + name + " is unfinished; finish or cancel it first.",
+            "name",
+            name,
+            "booking",
+            SeatResourceName.booking(AttemptTable.keyOf(open.getLast().getOrder()))));
   }
 
   /** A hold outlives its attempts, so one that has an attempt is not shortened. */

@@ -23,7 +23,7 @@ final class CommitBookingHandler {
   /**
    * @param held the seats are in the live hold that the command names
    */
-  private record Accepted(EventTable.LiveEvent event, List<String> seatIds, boolean held)
+  private record Accepted(EventTable.LiveEvent event, List<String> seatIds, boolean held, OrderPrice.Priced price)
       implements Decision {}
 
   private record Rejected(Refusal refusal) implements Decision {}
@@ -118,7 +118,7 @@ final class CommitBookingHandler {
     return switch (decideSeats(index, timeMs, command)) {
       case Accepted accepted ->
           new SeatGroupView.Offer(
-              accepted.event().seats().total(accepted.seatIds()),
+              accepted.price().totalMinor(),
               accepted.event().currency(),
               accepted.held()
                   ? holds
@@ -130,7 +130,7 @@ final class CommitBookingHandler {
     };
   }
 
-  /** Checks everything except the price. */
+  /** Checks everything except the total of the command. */
   private Decision decideSeats(long index, long timeMs, CommitBooking command) {
     var found = events.find(command.getEventId());
     if (found.isEmpty()) {
@@ -148,6 +148,9 @@ final class CommitBookingHandler {
   }
 
   private static Optional<Refusal> checkSelection(CommitBooking command) {
+    if (!command.getHoldId().isEmpty() && command.getKindIdsCount() > 0) {
+      return SeatCommandChecks.malformed("kind_ids", "a hold has its own");
+    }
     return command.getHoldId().isEmpty() == command.getSeatIdsList().isEmpty()
         ? SeatCommandChecks.malformed("seat_ids", "exactly one of seat_ids and hold_id is needed")
         : Optional.empty();
@@ -182,9 +185,37 @@ final class CommitBookingHandler {
       return new Rejected(invalid.get());
     }
     var taken = event.seats().taken(seatIds);
-    return taken.isEmpty()
-        ? new Accepted(event, seatIds, false)
-        : new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
+    if (!taken.isEmpty()) {
+      return new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
+    }
+    var list =
+        attempts
+            .find(AttemptTable.keyOf(command))
+            .map(attempt -> event.priceList(attempt.getPriceList()))
+            .orElseGet(event::priceList);
+    var price =
+        OrderPrice.of(event.plan(), list, seatIds, command.getKindIdsList(), command.getByStaff());
+    return accept(event, seatIds, false, price);
+  }
+
+  private static Decision accept(EventTable.LiveEvent event, HoldRecord hold, boolean held) {
+    var list = event.priceList(hold.getPriceList());
+    var price =
+        OrderPrice.of(event.plan(), list, hold.getSeatIdsList(), hold.getKindIdsList(), true);
+    return accept(event, hold.getSeatIdsList(), held, price);
+  }
+
+  private static Decision accept(
+      EventTable.LiveEvent event, List<String> seatIds, boolean held, OrderPrice price) {
+    return switch (price) {
+      case OrderPrice.Priced priced -> new Accepted(event, seatIds, held, priced);
+      case OrderPrice.NotSold(var refusal) -> new Rejected(refusal);
+    };
+  }
+
+  /** Number of the list by which a new order at an existing event is priced. */
+  int currentPriceList(String eventId) {
+    return events.get(eventId).priceList().getNumber();
   }
 
   private Decision decideHold(long index, EventTable.LiveEvent event, CommitBooking command) {
@@ -203,17 +234,17 @@ final class CommitBookingHandler {
     }
     List<String> seatIds = hold.get().getSeatIdsList();
     if (live.isPresent()) {
-      return new Accepted(event, seatIds, true);
+      return accept(event, hold.get(), true);
     }
     // Before cluster version 5, an expired hold is booked if its seats are still free.
     var taken = event.seats().taken(seatIds);
     return taken.isEmpty() && !holds.endsForGood()
-        ? new Accepted(event, seatIds, false)
+        ? accept(event, hold.get(), false)
         : new Rejected(SeatResults.holdExpired(key.id(), taken, index));
   }
 
   private static Decision checkPrice(Accepted accepted, CommitBooking command) {
-    long totalMinor = accepted.event().seats().total(accepted.seatIds());
+    long totalMinor = accepted.price().totalMinor();
     var currency = accepted.event().currency();
     return totalMinor == command.getTotalMinor() && currency.equals(command.getCurrency())
         ? accepted
@@ -235,6 +266,8 @@ final class CommitBookingHandler {
         BookingTable.newRecord(index, timeMs, command)
             .setHoldId(holds.endsForGood() ? command.getHoldId() : "")
             .addAllSeatIds(accepted.seatIds())
+            .setPriceList(accepted.price().list())
+            .addAllKindIds(accepted.price().kindIds())
             .setState(free ? State.STATE_CONFIRMED : State.STATE_COMMITTED)
             .setCapturePending(!free)
             .build();

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.price.PriceLists;
 import com.google.protobuf.ByteString;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
@@ -406,7 +407,12 @@ final class EventTable {
       if (number != 0) {
         throw new IllegalArgumentException(id() + " has no price list " + number);
       }
-      return PriceList.newBuilder().addAllPrices(definition.getPricesList()).build();
+      return definition.getPriceTerms().toBuilder().addAllPrices(definition.getPricesList()).build();
+    }
+
+    /** The list by which new holds and bookings are priced. */
+    PriceList priceList() {
+      return priceList(0);
     }
 
     String currency() {
@@ -424,9 +430,9 @@ final class EventTable {
       if (limit > 0) {
         return limit;
       }
-      return definition.getPricesList().stream().allMatch(price -> price.getPriceMinor() > 0)
-          ? NO_LIMIT
-          : SeatLimits.HELD_SEATS_FACTOR * seatLimit();
+      return PriceLists.hasFreeTicket(priceList())
+          ? SeatLimits.HELD_SEATS_FACTOR * seatLimit()
+          : NO_LIMIT;
     }
 
     int seatLimit() {

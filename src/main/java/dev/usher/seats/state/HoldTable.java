@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.proto.UpdateHold;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
@@ -108,11 +109,57 @@ final class HoldTable {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
-      case SeatAssignment.Found(var seatIds) -> {
-        purgeExpired(key);
-        yield SeatResults.done(hold(event.get(), key, index, timeMs, command, seatIds));
+      case SeatAssignment.Found(var seatIds) ->
+          switch (OrderPrice.of(
+              event.get().plan(),
+              event.get().priceList(),
+              seatIds,
+              command.getKindIdsList(),
+              command.getByStaff())) {
+            case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
+            case OrderPrice.Priced price -> {
+              purgeExpired(key);
+              yield SeatResults.done(hold(event.get(), key, index, timeMs, command, seatIds, price));
+            }
+          };
+    };
+  }
+
+  /** Prices a live hold again, with other kinds but by its own list. */
+  SeatResult update(long index, UpdateHold command) {
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    var hold = live.get(key);
+    if (hold == null) {
+      return SeatResults.refused(SeatResults.holdExpired(key.id(), List.of(), index));
+    }
+    if (!hold.getUserId().equals(command.getUserId())) {
+      return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
+    }
+    var event = events.get(key.eventId());
+    return switch (OrderPrice.of(
+        event.plan(),
+        event.priceList(hold.getPriceList()),
+        hold.getSeatIdsList(),
+        command.getKindIdsList(),
+        command.getByStaff())) {
+      case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
+      case OrderPrice.Priced price when price.kindIds().equals(hold.getKindIdsList()) ->
+          SeatResults.done(hold);
+      case OrderPrice.Priced price -> {
+        var changed = priced(hold.toBuilder(), price).setRevision(index).build();
+        live.put(key, changed);
+        yield SeatResults.done(changed);
       }
     };
+  }
+
+  private HoldRecord.Builder priced(HoldRecord.Builder hold, OrderPrice.Priced price) {
+    return hold.setTotalMinor(price.totalMinor())
+        .setPriceList(price.list())
+        .clearKindIds()
+        .addAllKindIds(price.kindIds())
+        .clearLines()
+        .addAllLines(endsForGood ? price.lines() : List.of());
   }
 
   private static SeatResult repeat(ResourceKey key, HoldRecord existing, CreateHold command) {
@@ -233,18 +280,18 @@ final class HoldTable {
       long index,
       long timeMs,
       CreateHold command,
-      List<String> seatIds) {
+      List<String> seatIds,
+      OrderPrice.Priced price) {
     long ttlMs =
         command.getTtlMillis() == 0
             ? SeatLimits.DEFAULT_HOLD_TTL.toMillis()
             : command.getTtlMillis();
     var builder =
-        HoldRecord.newBuilder()
+        priced(HoldRecord.newBuilder(), price)
             .setEventId(key.eventId())
             .setHoldId(key.id())
             .setUserId(command.getUserId())
             .addAllSeatIds(seatIds)
-            .setTotalMinor(event.seats().total(seatIds))
             .setCurrency(event.currency())
             .setExpireTimeMillis(timeMs + ttlMs)
             .setCreateTimeMillis(timeMs)
@@ -435,7 +482,7 @@ final class HoldTable {
   }
 
   private void keepEnded(ResourceKey key, HoldRecord hold) {
-    expired.put(key, hold);
+    expired.put(key, hold.toBuilder().clearLines().build());
     purgeQueue.add(purgeTimeMs(hold), key);
   }
 

@@ -194,6 +194,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case UPDATE_EVENT -> updates.update(index, timeMs, command.getUpdateEvent());
       case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
+      case UPDATE_HOLD -> unfinished.updateHold(index, command.getUpdateHold());
       case EXTEND_HOLD -> holds.extend(index, timeMs, command.getExtendHold());
       case SHORTEN_HOLD -> unfinished.shortenHold(index, timeMs, command.getShortenHold());
       case COMMIT_BOOKING -> commit.commit(index, timeMs, command.getCommitBooking());

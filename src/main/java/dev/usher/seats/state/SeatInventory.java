@@ -181,11 +181,6 @@ final class SeatInventory {
     return changedRevisions[plan.requirePosition(seatId)];
   }
 
-  /** Sum of the prices, in minor units. */
-  long total(List<String> seatIds) {
-    return seatIds.stream().mapToLong(id -> price(plan.requirePosition(id))).sum();
-  }
-
   /** Whether the plan has a matching seat, free or not. */
   boolean hasMatch(BestSeats request) {
     return SeatChooser.hasMatch(plan.rows(), request);
