@@ -1,7 +1,7 @@
 package dev.usher.booking;
 
-import dev.usher.auth.Role;
 import com.google.protobuf.ByteString;
+import dev.usher.auth.Role;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.statemachine.StateDigest;
@@ -53,7 +53,17 @@ public record BookingOrder(
       String paymentMethodId,
       OptionalLong expectedTotalMinor,
       String expectedCurrency) {
-    this(userId, bookingId, eventId, seatIds, holdId, paymentMethodId, expectedTotalMinor, expectedCurrency, List.of(), false);
+    this(
+        userId,
+        bookingId,
+        eventId,
+        seatIds,
+        holdId,
+        paymentMethodId,
+        expectedTotalMinor,
+        expectedCurrency,
+        List.of(),
+        false);
   }
 
   /** The total of the seats, in minor units of the event's currency. */

@@ -53,6 +53,15 @@ public final class SeatLimits {
   /** Minor units. With {@link #MAX_SEATS_PER_BOOKING} no total can overflow a long. */
   public static final long MAX_PRICE_MINOR = 1_000_000_000_000L;
 
+  /** Of one event, with the first. */
+  public static final int MAX_PRICE_LISTS = 100;
+
+  /** Kinds of ticket in a price list, besides the full-price one. */
+  public static final int MAX_OTHER_KINDS = 9;
+
+  /** Bytes of all kinds of a price list, encoded. */
+  public static final int MAX_KINDS_BYTES = 32 << 10;
+
   /** Bytes of the digest of an order. */
   public static final int MAX_ORDER_DIGEST_BYTES = 16;
 

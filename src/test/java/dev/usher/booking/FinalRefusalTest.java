@@ -7,7 +7,6 @@ import static dev.usher.booking.BookingFixture.reasonOf;
 import static dev.usher.booking.BookingFixture.stateOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import dev.usher.booking.BookingCoordinator.Authorizing;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
@@ -19,6 +18,7 @@ import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -174,6 +174,7 @@ class FinalRefusalTest {
         r.expectedCurrency(),
         r.interactive(),
         r.waitFor(),
-        use, List.of());
+        use,
+        List.of());
   }
 }

@@ -1,8 +1,5 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.seats.proto.UpdateHold;
-import dev.usher.api.booking.v1.UpdateHoldRequest;
-import dev.usher.auth.Role;
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.Booking;
@@ -30,8 +27,10 @@ import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.booking.v1.UpdateHoldRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
+import dev.usher.auth.Role;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -53,6 +52,7 @@ import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExtendHold;
 import dev.usher.seats.proto.RedeemTicket;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.UpdateHold;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -209,7 +209,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       hold.addAllSeatIds(
           ResourceNames.parseSeats(in.getHold().getSeatsList(), eventId, "hold.seats", violations));
     }
-    int seatCount = in.hasBestAvailable() ? hold.getBest().getCount() : in.getHold().getSeatsCount();
+    int seatCount =
+        in.hasBestAvailable() ? hold.getBest().getCount() : in.getHold().getSeatsCount();
     hold.addAllKindIds(TicketKinds.parse(in.getKindIdsList(), seatCount, violations));
     hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);

@@ -1,6 +1,5 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.api.booking.v1.BookingLine;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;

@@ -1,13 +1,13 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.seats.price.TicketPrice.FULL;
+
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.proto.TicketLine;
 import java.util.List;
-
-import static dev.usher.seats.price.TicketPrice.FULL;
 
 /** Converts the kinds of tickets between the public API and the log. */
 final class TicketKinds {

@@ -71,8 +71,9 @@ final class CatalogProposer {
     requireVersion(
         clusterVersion,
         ClusterVersion.V5,
-        !venue.getTimeZone().isEmpty() || event.hasOtherFields(),
-        "has no time zones, descriptions, runs, start or pause of a sale, or fees");
+        !venue.getTimeZone().isEmpty() || event.hasOtherFields() || event.hasPriceTerms(),
+        "has no time zones, descriptions, runs, start or pause of a sale, kinds of ticket, fees or"
+            + " VAT");
     requireVersion(
         clusterVersion,
         ClusterVersion.V5,

@@ -18,6 +18,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.event.EventEdit;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.event.EventTimes;
+import dev.usher.seats.price.PriceLists;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PublishEvent;
@@ -120,11 +121,17 @@ final class EventRpcHandler {
     var violations = new Violations();
     var event = in.getEvent();
     var eventId = ResourceNames.parse(event.getName(), "events", "event.name", violations);
-    var paths = UpdateMasks.paths(in.getUpdateMask(), event, EventEdit::isEditable, violations);
+    var paths =
+        UpdateMasks.paths(
+            in.getUpdateMask(),
+            event,
+            path -> EventEdit.isEditable(path) || PriceLists.isPath(path),
+            violations);
     var update =
         UpdateEvent.newBuilder()
             .setEventId(eventId)
-            .addAllFields(paths)
+            .addAllFields(paths.stream().filter(EventEdit::isEditable).toList())
+            .setPrices(EventPrices.parse(event, paths, violations).update())
             .setValues(EventMapper.parse(event, paths, violations))
             .setRevision(Etags.parse("event.etag", event.getEtag(), violations))
             .setWholeEvent(UpdateMasks.isWhole(in.getUpdateMask()))

@@ -20,7 +20,7 @@ public record TicketPrice(
   public static final String FULL = "full";
 
   /** 100 %, in the unit of rates. */
-  static final int WHOLE = 10_000;
+  public static final int WHOLE = 10_000;
 
   /**
    * Empty if the list has no such kind, or does not sell it in the category.

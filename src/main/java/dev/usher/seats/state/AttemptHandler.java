@@ -1,6 +1,5 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.proto.UpdateHold;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
@@ -19,6 +18,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefuseBooking;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShortenHold;
+import dev.usher.seats.proto.UpdateHold;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.util.List;
 import java.util.Optional;
@@ -171,7 +171,7 @@ final class AttemptHandler {
             .build();
   }
 
-  /** Empty if the command is for {@link BookingTransitions#cancel}. */
+  /** Empty if the command is for a booking that was sold. */
   Optional<SeatResult> cancel(long index, long timeMs, CancelBooking command) {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     var attempt = attempts.find(key);

@@ -23,7 +23,8 @@ final class CommitBookingHandler {
   /**
    * @param held the seats are in the live hold that the command names
    */
-  private record Accepted(EventTable.LiveEvent event, List<String> seatIds, boolean held, OrderPrice.Priced price)
+  private record Accepted(
+      EventTable.LiveEvent event, List<String> seatIds, boolean held, OrderPrice.Priced price)
       implements Decision {}
 
   private record Rejected(Refusal refusal) implements Decision {}

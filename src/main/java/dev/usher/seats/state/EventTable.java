@@ -1,6 +1,5 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.price.PriceLists;
 import com.google.protobuf.ByteString;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
@@ -10,6 +9,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.price.PriceLists;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.EventState;
@@ -21,6 +21,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
+import dev.usher.seats.table.Tables;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -44,6 +45,7 @@ final class EventTable {
 
   private final TreeMap<String, LiveEvent> events = new TreeMap<>();
   private final SeatPlan.Plans plans;
+  private final PriceListTable priceLists;
   private final SeatStateMachine.SeatWatches watches;
   private final TimedQueue<String> archiveQueue = new TimedQueue<>();
 
@@ -55,7 +57,8 @@ final class EventTable {
   private boolean followsFirstRelease;
   private boolean venuesChange;
 
-  EventTable(SeatPlan.Plans plans, SeatStateMachine.SeatWatches watches) {
+  EventTable(SeatPlan.Plans plans, SeatStateMachine.SeatWatches watches, Tables tables) {
+    this.priceLists = new PriceListTable(tables, this);
     this.plans = plans;
     this.watches = watches;
   }
@@ -186,7 +189,13 @@ final class EventTable {
         .or(() -> SeatCommandChecks.info(command.getInfo()))
         .or(() -> check(EventRows.of(command)))
         .or(() -> SeatCommandChecks.plan(command.getPlan()))
-        .or(() -> checkPrices(command));
+        .or(() -> checkPrices(command))
+        .or(
+            () ->
+                command.hasPriceTerms()
+                    ? PriceListTable.check(
+                        PriceLists.first(command), command.getPlan().getCategoriesList())
+                    : Optional.empty());
   }
 
   private static Optional<Refusal> checkPrices(CreateEvent command) {
@@ -215,6 +224,10 @@ final class EventTable {
     }
     event.get().publish(index);
     return SeatResults.done();
+  }
+
+  PriceListTable priceLists() {
+    return priceLists;
   }
 
   Optional<LiveEvent> find(String eventId) {
@@ -295,6 +308,15 @@ final class EventTable {
     restoredSeats += states.getChangedRevisionsCount();
   }
 
+  /** Makes a checked list the event's current one, and reports new prices to the watches. */
+  void reprice(long index, LiveEvent event, PriceList list) {
+    priceLists.add(index, event, list);
+    event
+        .seats
+        .positionsChangedAfter(index - 1)
+        .forEach(position -> watches.recordChange(event.id(), position));
+  }
+
   /** After a restore: reports all seats that changed after a revision to the watches. */
   void markChangedAfter(long revision) {
     events.forEach(
@@ -327,6 +349,7 @@ final class EventTable {
     private final CreateEvent definition;
 
     private final SeatPlan plan;
+    private final List<PriceList> priceLists = new ArrayList<>(1);
     private final SeatInventory seats;
     private final BooleanSupplier neverEnds;
     private EventRecord row;
@@ -345,6 +368,7 @@ final class EventTable {
       this.definition = definition;
       this.plan = plan;
       this.row = row;
+      priceLists.add(PriceLists.first(definition));
       Map<String, Long> prices = new HashMap<>();
       definition.getPricesList().forEach(p -> prices.put(p.getCategory(), p.getPriceMinor()));
       this.seats = new SeatInventory(plan, prices, row.getRevision(), changed);
@@ -404,15 +428,18 @@ final class EventTable {
 
     /** One of the lists that the event has had. List 0 has the prices that it was created with. */
     PriceList priceList(int number) {
-      if (number != 0) {
-        throw new IllegalArgumentException(id() + " has no price list " + number);
-      }
-      return definition.getPriceTerms().toBuilder().addAllPrices(definition.getPricesList()).build();
+      return priceLists.get(number);
     }
 
     /** The list by which new holds and bookings are priced. */
     PriceList priceList() {
-      return priceList(0);
+      return priceLists.getLast();
+    }
+
+    /** For {@link PriceListTable}, which stores the list. */
+    void reprice(PriceList next, long revision) {
+      priceLists.add(next);
+      seats.reprice(next.getPricesList(), revision);
     }
 
     String currency() {
@@ -491,12 +518,12 @@ final class EventTable {
     }
 
     SeatGroupView.Event view() {
-      return view(row);
+      return view(row, priceList());
     }
 
-    /** As it would be with another row. */
-    SeatGroupView.Event view(EventRecord other) {
-      return new SeatGroupView.Event(other, priceList(0), seats.count(), seats.freeCount());
+    /** As it would be with another row and price list. */
+    SeatGroupView.Event view(EventRecord other, PriceList prices) {
+      return new SeatGroupView.Event(other, prices, seats.count(), seats.freeCount());
     }
 
     private boolean isUpdated() {

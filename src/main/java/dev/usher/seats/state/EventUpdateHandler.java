@@ -6,6 +6,7 @@ import dev.usher.seats.SeatGroupView.EventPreview;
 import dev.usher.seats.event.EventEdit;
 import dev.usher.seats.event.EventTimes;
 import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.price.PriceLists;
 import dev.usher.seats.proto.EventChange;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.LedgerEvent;
@@ -14,6 +15,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.state.EventTable.LiveEvent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +35,10 @@ final class EventUpdateHandler {
       case SeatGroupView.Refused(var refusal) -> SeatResults.refused(refusal);
       case SeatGroupView.Event after -> {
         var event = events.get(command.getEventId());
-        var fields = EventEdit.changedFields(event.row(), after.row());
+        var fields = new ArrayList<>(EventEdit.changedFields(event.row(), after.row()));
+        if (fields.addAll(PriceLists.changedPaths(event.priceList(), after.priceList()))) {
+          events.reprice(index, event, after.priceList());
+        }
         if (!fields.isEmpty()) {
           change(index, timeMs, event, after.row(), fields, command.getStaffUserId());
         }
@@ -53,10 +58,12 @@ final class EventUpdateHandler {
     var event = events.get(command.getEventId());
     boolean hasTickets = !event.seats().map().booked().isEmpty();
     var row = EventEdit.apply(event.row(), command, hasTickets, timeMs);
+    var prices = PriceLists.next(event.priceList(), command.getPrices());
     return EventTable.check(row)
+        .or(() -> events.priceLists().checkUpdate(event, command.getPrices(), prices))
         .or(() -> checkTimes(event.row(), row, timeMs))
         .<EventPreview>map(SeatGroupView.Refused::new)
-        .orElseGet(() -> event.view(row));
+        .orElseGet(() -> event.view(row, prices));
   }
 
   /**

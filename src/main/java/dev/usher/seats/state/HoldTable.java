@@ -1,6 +1,5 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.proto.UpdateHold;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
@@ -20,6 +19,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.UnusedHoldsState;
+import dev.usher.seats.proto.UpdateHold;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -119,7 +119,8 @@ final class HoldTable {
             case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
             case OrderPrice.Priced price -> {
               purgeExpired(key);
-              yield SeatResults.done(hold(event.get(), key, index, timeMs, command, seatIds, price));
+              yield SeatResults.done(
+                  hold(event.get(), key, index, timeMs, command, seatIds, price));
             }
           };
     };

@@ -1,7 +1,7 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.ledger.TicketLines;
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.KindRecord;
@@ -86,7 +86,8 @@ sealed interface OrderPrice {
             kind.getPricesList().stream()
                 .map(PriceRecord::getCategory)
                 .limit(5)
-                .collect(Collectors.joining(", ", "", kind.getPricesCount() > 5 ? " and more" : "")));
+                .collect(
+                    Collectors.joining(", ", "", kind.getPricesCount() > 5 ? " and more" : "")));
   }
 
   private static String unknown(PriceList list, String kindId, boolean byStaff) {

@@ -58,7 +58,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final Tables tables = new Tables();
   private final SeatPlan.Plans plans = new SeatPlan.Plans();
   private final VenueTable venues = new VenueTable(plans);
-  private final EventTable events = new EventTable(plans, watches);
+  private final EventTable events = new EventTable(plans, watches, tables);
   private final Ledger ledger;
   private final EventUpdateHandler updates;
   private final BookingTable bookings;

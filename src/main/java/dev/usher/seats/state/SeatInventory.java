@@ -7,6 +7,7 @@ import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.plan.SeatChooser;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
 import java.util.AbstractList;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -39,8 +41,12 @@ final class SeatInventory {
   private static final int MAX_SEATS_PER_PIECE = 4096;
 
   private final SeatPlan plan;
-  private final Map<String, Long> priceByCategory;
   private final IntConsumer changed;
+
+  private Map<String, Long> priceByCategory;
+
+  /** Revision of the last change to a full price; 0 if there was none. */
+  private long repricedRevision;
 
   // By position in the plan.
   private String[] holders = {};
@@ -91,10 +97,11 @@ final class SeatInventory {
   List<Seat> all() {
     var freeNow = (BitSet) free.clone();
     var bookedNow = (BitSet) booked.clone();
+    var pricesNow = priceByCategory;
     return new AbstractList<>() {
       @Override
       public Seat get(int position) {
-        return at(position, state(position, freeNow, bookedNow));
+        return at(position, state(position, freeNow, bookedNow), pricesNow);
       }
 
       @Override
@@ -105,10 +112,10 @@ final class SeatInventory {
   }
 
   Seat at(int position) {
-    return at(position, state(position));
+    return at(position, state(position), priceByCategory);
   }
 
-  private Seat at(int position, SeatState state) {
+  private Seat at(int position, SeatState state, Map<String, Long> prices) {
     var seat = plan.seat(position);
     return new Seat(
         position,
@@ -118,7 +125,7 @@ final class SeatInventory {
         seat.getRow(),
         seat.getNumber(),
         seat.getCategory(),
-        price(position),
+        prices.getOrDefault(seat.getCategory(), 0L),
         seat.getX(),
         seat.getY(),
         seat.getAccess());
@@ -143,8 +150,16 @@ final class SeatInventory {
     return booked.get(position) ? SeatState.BOOKED : SeatState.HELD;
   }
 
-  private long price(int position) {
-    return priceByCategory.getOrDefault(plan.seat(position).getCategory(), 0L);
+  /** Sets the full prices. If they differ, all seats count as changed at this revision. */
+  void reprice(List<PriceRecord> prices, long revision) {
+    var next =
+        prices.stream()
+            .collect(
+                Collectors.toUnmodifiableMap(PriceRecord::getCategory, PriceRecord::getPriceMinor));
+    if (!next.equals(priceByCategory)) {
+      priceByCategory = next;
+      repricedRevision = revision;
+    }
   }
 
   Optional<Seat> find(String seatId) {
@@ -211,6 +226,9 @@ final class SeatInventory {
 
   IntStream positionsChangedAfter(long revision) {
     var all = IntStream.range(0, plan.count());
+    if (repricedRevision > revision) {
+      return all;
+    }
     if (isCompact()) {
       return compactRevision > revision ? all : IntStream.empty();
     }
