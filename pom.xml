@@ -675,11 +675,6 @@
             <include>**/*IT.java</include>
             <include>${usher.computing}</include>
           </includes>
-          <!-- They need the jars of the releases; bin/check-upgrade runs them. -->
-          <excludes>
-            <exclude>**/UpgradeIT.java</exclude>
-            <exclude>**/FirstReleaseIT.java</exclude>
-          </excludes>
           <!-- The default is the jar, which contains all dependencies a second time. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>

@@ -48,13 +48,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Upgrades a cluster from an older release, one node after the other, while buyers book. {@code
- * bin/check-upgrade} builds the old jar and runs this test; {@code mvn verify} leaves it out.
+ * bin/check-upgrade} builds the old jar and runs this test.
  */
 @Order(1)
+@EnabledIfSystemProperty(
+    named = "usher.old.jar",
+    matches = ".+",
+    disabledReason = "run bin/check-upgrade")
 class UpgradeIT {
   private static final double TIME_SCALE = 5;
   private static final Duration LIMIT = Duration.ofMinutes(3);

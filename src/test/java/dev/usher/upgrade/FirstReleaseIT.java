@@ -23,14 +23,20 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Stops three nodes of the first release in the middle of a sale, and starts this one on their data
- * and settings. {@code bin/check-upgrade} builds the old jar and runs this test; {@code mvn verify}
- * leaves it out.
+ * and settings. {@code bin/check-upgrade} builds the old jar and runs this test.
  */
+@Order(1)
+@EnabledIfSystemProperty(
+    named = "usher.first.jar",
+    matches = ".+",
+    disabledReason = "run bin/check-upgrade")
 class FirstReleaseIT {
   private static final String OLD_SETTINGS =
       ReleaseSampleMaker.FREQUENT_SNAPSHOTS + "\nusher { raft.lease = off, log.hang-limit = 30 s }";
