@@ -74,6 +74,12 @@ public record ReleaseSample(String release) {
    * @param unpacked see {@link #unpack}
    */
   public static <V> V open(Path unpacked, String group, StateMachine<V> empty) throws IOException {
+    return replay(unpacked, group, empty, Long.MAX_VALUE).view();
+  }
+
+  /** As {@link #open}, up to an entry. */
+  static <V> StateMachineHost<V> replay(
+      Path unpacked, String group, StateMachine<V> empty, long lastIndex) throws IOException {
     Path directory = unpacked.resolve("data/node-1/log");
     var disk = new ReadOnlyDisk();
     RecoveredState log =
@@ -83,9 +89,11 @@ public record ReleaseSample(String release) {
     try (var snapshot = SnapshotStore.open(disk, directory).read(name)) {
       host.restore(SnapshotContent.readPieces(snapshot.content()));
     }
-    log.entries().stream().filter(entry -> entry.index() > name.index()).forEach(host::apply);
+    log.entries().stream()
+        .filter(entry -> entry.index() > name.index() && entry.index() <= lastIndex)
+        .forEach(host::apply);
     assertThat(host.appliedIndex()).as("entries follow the snapshot").isGreaterThan(name.index());
-    return host.view();
+    return host;
   }
 
   /** Every value of {@code expected} is in {@code actual}, which may have more keys. */

@@ -9,6 +9,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
+import dev.usher.backup.SavedSnapshot;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.directory.AccountDirectoryState;
@@ -16,6 +17,12 @@ import dev.usher.node.Node;
 import dev.usher.node.NodeSettings;
 import dev.usher.node.SandboxProcess;
 import dev.usher.raft.Bytes;
+import dev.usher.raft.LogEntry;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.EnvelopeCodec;
+import dev.usher.replica.statemachine.SnapshotContent;
+import dev.usher.replica.statemachine.StateMachine;
+import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.tools.scenario.Buyer;
@@ -24,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +105,36 @@ class StoredReleasesTest {
       }
     }
     assertThat(failures).isEmpty();
+  }
+
+  /** One replica may have applied entries that another has in its snapshot. */
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void theLogLeadsToTheStateThatTheReleaseSaved(ReleaseSample sample) throws IOException {
+    List<SavedSnapshot> backup = SavedSnapshot.readAll(sample.unpack(directory).resolve("backup"));
+
+    assertThat(backup).hasSize(2);
+    for (SavedSnapshot saved : backup) {
+      String group = saved.group().value();
+      var replayed =
+          ReleaseSample.replay(directory, group, emptyState(group), saved.meta().lastIndex());
+      var restored = new StateMachineHost<>(emptyState(group));
+      try (var content = saved.open()) {
+        restored.restore(SnapshotContent.readPieces(content));
+      }
+      assertThat(upgradedDigest(replayed)).as(group).isEqualTo(upgradedDigest(restored));
+    }
+  }
+
+  private static StateMachine<?> emptyState(String group) {
+    return group.equals("system") ? new AccountDirectoryState() : new SeatGroupState();
+  }
+
+  private static Bytes upgradedDigest(StateMachineHost<?> host) {
+    Bytes raise = EnvelopeCodec.encodeVersion(ClusterVersion.NEWEST);
+    host.apply(
+        new LogEntry(1, host.appliedIndex() + 1, host.timeMs(), LogEntry.Kind.COMMAND, raise));
+    return host.digest();
   }
 
   @ParameterizedTest

@@ -212,6 +212,18 @@ class StripeAuthorizationsTest {
     assertThat(authorize(request)).isEqualTo(new Authorized(first.getId()));
   }
 
+  /** Otherwise its refunds and disputes would be ignored. */
+  @Test
+  void aPaymentOfTheFirstReleaseIsOwnAlthoughItNamesNoCluster() throws StripeException {
+    var params = PaymentIntentCreateParams.builder().setAmount(4_200L).setCurrency("eur");
+    var foreign = stripe.v1().paymentIntents().create(params.build());
+    params.putMetadata("booking_id", "b1").putMetadata("attempt", "1");
+    var old = stripe.v1().paymentIntents().create(params.build());
+
+    assertThat(fixture.payment(old.getId()).ownCluster()).isTrue();
+    assertThat(fixture.payment(foreign.getId()).ownCluster()).isFalse();
+  }
+
   @Test
   void theDescriptionNamesTheEventAndTheBooking() throws Exception {
     assertThat(atStripe(authorize(request(CardUse.ONCE))).getDescription())
