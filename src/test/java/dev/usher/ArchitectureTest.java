@@ -218,7 +218,7 @@ class ArchitectureTest {
     allow("", "cli", "cli.command", "node", "tools..");
 
     // Earlier releases, and the places that read or print what they stored or offered
-    allow("upgrade", "raft", "raft.log", "seats.proto", "directory.proto");
+    allow("upgrade", "raft", "raft.log", "replica.statemachine", "seats.proto", "directory.proto");
     Stream.of(
             "seats.state",
             "directory",

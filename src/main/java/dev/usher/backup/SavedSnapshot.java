@@ -191,11 +191,16 @@ public record SavedSnapshot(
 
   private static void count(SeatSnapshotPiece piece, Map<String, Long> counts) {
     switch (piece.getPieceCase()) {
-      case CLOCK, PLAN, UNUSED_HOLDS -> {}
+      case CLOCK, PLAN, UNUSED_HOLDS, LEDGER_BLOCK, LEDGER_END -> {}
       case VENUE -> add("venues", 1, counts);
       case EVENT -> add("events", 1, counts);
       case SEATS -> add("seats", piece.getSeats().getChangedRevisionsCount(), counts);
       case HOLD -> add(piece.getHold().getExpired() ? "expired holds" : "holds", 1, counts);
+      case TABLE_ROWS -> {
+        var table = piece.getTableRows().getTable();
+        var kind = table.equals("ended_holds") ? "expired holds" : table.replace('_', ' ');
+        add(kind, piece.getTableRows().getRowsCount(), counts);
+      }
       case BOOKING -> add("bookings", 1, counts);
       case ARCHIVED_BOOKINGS ->
           add("archived bookings", piece.getArchivedBookings().getBookingsCount(), counts);

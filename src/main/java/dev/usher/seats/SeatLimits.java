@@ -68,6 +68,11 @@ public final class SeatLimits {
   public static final Duration DEFAULT_HOLD_TTL = Duration.ofMinutes(15);
   public static final Duration MAX_HOLD_TTL = Duration.ofHours(2);
 
+  /** Live holds of a group, from cluster version 5 on. Further ones are refused. */
+  public static final int MAX_HOLDS = 500_000;
+
+  public static final long MAX_HOLDS_BYTES = 128L << 20;
+
   /** Minimum time left on a hold after a decline, so that the buyer can try another card. */
   public static final Duration MIN_HOLD_AFTER_DECLINE = Duration.ofMinutes(2);
 

@@ -29,14 +29,14 @@ import java.util.Optional;
  * deadline. Each of these leaves a booking, so a later commit of the same order changes nothing.
  */
 final class AttemptHandler {
-  private final HoldTable holds;
+  private final HoldHandler holds;
   private final BookingTable bookings;
   private final AttemptTable attempts;
   private final CommitBookingHandler commits;
   private final BookingRejections rejections;
 
   AttemptHandler(
-      HoldTable holds,
+      HoldHandler holds,
       BookingTable bookings,
       AttemptTable attempts,
       CommitBookingHandler commits,
@@ -267,7 +267,7 @@ final class AttemptHandler {
     var hold = new ResourceKey(command.getEventId(), command.getHoldId());
     return attempts.ofHold(hold, command.getUserId()).isEmpty()
         ? holds.shorten(index, timeMs, command)
-        : SeatResults.done(holds.find(hold).orElseThrow());
+        : SeatResults.done(holds.table().find(hold).orElseThrow());
   }
 
   /** Rejects the attempts whose deadline has come. Call it before their holds expire. */
@@ -286,12 +286,13 @@ final class AttemptHandler {
 
   /** See {@link SeatGroupView#holdStatus}. */
   Optional<HoldStatus> status(ResourceKey key, String userId) {
-    var live = holds.find(key).filter(hold -> hold.getUserId().equals(userId));
+    var live = holds.table().find(key).filter(hold -> hold.getUserId().equals(userId));
     if (live.isPresent() || !holds.endsForGood()) {
       return live.map(this::status);
     }
     return holds
-        .findExpired(key)
+        .table()
+        .findEnded(key)
         .filter(hold -> hold.getUserId().equals(userId))
         .<HoldStatus>map(HoldStatus.Ended::new)
         .or(() -> bookings.findByHold(key, userId).map(HoldStatus.Booked::new));

@@ -17,11 +17,11 @@ import java.util.Optional;
  * and the end of its payment attempt.
  */
 final class BookingRejections {
-  private final HoldTable holds;
+  private final HoldHandler holds;
   private final BookingTable bookings;
   private final AttemptTable attempts;
 
-  BookingRejections(HoldTable holds, BookingTable bookings, AttemptTable attempts) {
+  BookingRejections(HoldHandler holds, BookingTable bookings, AttemptTable attempts) {
     this.holds = holds;
     this.bookings = bookings;
     this.attempts = attempts;
@@ -89,6 +89,7 @@ final class BookingRejections {
     holds.noteRefusal(key, refusal);
     boolean livesForAttempt =
         holds
+            .table()
             .find(key)
             .filter(hold -> hold.getExpireTimeMillis() <= ended.getExpireTimeMillis())
             .isPresent();

@@ -30,7 +30,7 @@ final class CommitBookingHandler {
   private record Rejected(Refusal refusal) implements Decision {}
 
   private final EventTable events;
-  private final HoldTable holds;
+  private final HoldHandler holds;
   private final BookingTable bookings;
   private final AttemptTable attempts;
   private final BookingRejections rejections;
@@ -38,7 +38,7 @@ final class CommitBookingHandler {
 
   CommitBookingHandler(
       EventTable events,
-      HoldTable holds,
+      HoldHandler holds,
       BookingTable bookings,
       AttemptTable attempts,
       BookingRejections rejections,
@@ -123,6 +123,7 @@ final class CommitBookingHandler {
               accepted.event().currency(),
               accepted.held()
                   ? holds
+                      .table()
                       .find(new ResourceKey(command.getEventId(), command.getHoldId()))
                       .map(HoldRecord::getExpireTimeMillis)
                       .orElseThrow()
@@ -221,8 +222,8 @@ final class CommitBookingHandler {
 
   private Decision decideHold(long index, EventTable.LiveEvent event, CommitBooking command) {
     var key = new ResourceKey(command.getEventId(), command.getHoldId());
-    var live = holds.find(key);
-    var hold = live.or(() -> holds.findExpired(key));
+    var live = holds.table().find(key);
+    var hold = live.or(() -> holds.table().findEnded(key));
     if (hold.isEmpty()) {
       return new Rejected(
           bookings
@@ -260,7 +261,7 @@ final class CommitBookingHandler {
       seats.book(accepted.seatIds(), command.getBookingId(), index);
     }
     if (!command.getHoldId().isEmpty()) {
-      holds.end(new ResourceKey(command.getEventId(), command.getHoldId()));
+      holds.table().remove(new ResourceKey(command.getEventId(), command.getHoldId()));
     }
     boolean free = command.getTotalMinor() == 0;
     var committed =
@@ -289,8 +290,9 @@ final class CommitBookingHandler {
     }
     var key = new ResourceKey(command.getEventId(), command.getHoldId());
     return holds
+        .table()
         .find(key)
-        .or(() -> holds.findExpired(key))
+        .or(() -> holds.table().findEnded(key))
         .filter(hold -> hold.getUserId().equals(command.getUserId()))
         .<List<String>>map(HoldRecord::getSeatIdsList)
         .orElse(List.of());

@@ -32,6 +32,7 @@ import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
 import dev.usher.upgrade.FirstReleaseLog;
 import dev.usher.upgrade.FirstReleaseSnapshots;
+import dev.usher.upgrade.Version4Holds;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final Ledger ledger;
   private final EventUpdateHandler updates;
   private final BookingTable bookings;
-  private final HoldTable holds;
+  private final HoldHandler holds;
   private final AttemptTable attempts = new AttemptTable(tables);
   private final BookingRejections rejections;
   private final CommitBookingHandler commit;
@@ -108,7 +109,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.bookings = new BookingTable(events, files);
     this.books = new Bookkeeper(events, bookings, ledger);
     this.credits = new CreditHandler(events, books);
-    this.holds = new HoldTable(events, bookings);
+    this.holds = new HoldHandler(events, bookings, tables);
     this.rejections = new BookingRejections(holds, bookings, attempts);
     this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections, books);
     this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
@@ -233,7 +234,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   @Override
   public OptionalLong nextDeadlineMs() {
-    return LongStream.concat(holds.nextExpiryMs().stream(), attempts.nextDeadlineMs().stream())
+    return LongStream.concat(
+            holds.table().nextExpiryMs().stream(), attempts.nextDeadlineMs().stream())
         .min();
   }
 
@@ -258,12 +260,20 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
             encoded(venues.snapshot()),
             encoded(events.snapshot(clusterVersion)),
             bookings.archive().snapshot(),
-            encoded(holds.snapshot()),
-            encoded(tables.snapshot()),
+            encoded(isBeforeVersion5() ? holds.inVersion4().pieces() : Stream.empty()),
+            encoded(tables.snapshot(tablesInOldFormat())),
             encoded(bookings.snapshot()),
             ledger.snapshot())
         .reduce(Stream.empty(), Stream::concat)
         .iterator();
+  }
+
+  private boolean isBeforeVersion5() {
+    return clusterVersion < ClusterVersion.V5;
+  }
+
+  private Set<String> tablesInOldFormat() {
+    return isBeforeVersion5() ? Version4Holds.TABLES : Set.of();
   }
 
   private static Stream<Bytes> encoded(Stream<SeatSnapshotPiece> pieces) {
@@ -276,7 +286,6 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     plans.clear();
     venues.clear();
     events.clear();
-    holds.clear();
     tables.clear();
     bookings.clear();
     ledger.clear();
@@ -301,9 +310,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
         events.restore(piece.getEvent());
       }
       case SEATS -> events.restore(piece.getSeats());
-      case HOLD -> holds.restore(piece.getHold());
+      case HOLD, UNUSED_HOLDS -> tables.restore(Version4Holds.upgrade(piece));
       case TABLE_ROWS -> tables.restore(piece.getTableRows());
-      case UNUSED_HOLDS -> holds.restore(piece.getUnusedHolds());
       case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
       case BOOKING -> restoreBooking(piece.getBooking());
       case LEDGER_BLOCK -> ledger.restore(encoded, piece.getLedgerBlock());
@@ -366,16 +374,18 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     var archive = bookings.archive();
     if (clusterVersion >= ClusterVersion.V4) {
       events.digest(digest, (event, seatId) -> "");
-      holds.digest(digest);
+      if (isBeforeVersion5()) {
+        holds.inVersion4().digest(digest);
+      }
       digest.add(archive.digest());
     } else {
       // As older nodes compute it, which requires reading the whole archive.
       events.digest(digest, (event, seatId) -> archive.holderOf(event, seatId).key().id());
-      holds.digest(digest);
+      holds.inVersion4().digest(digest);
       archive.snapshot().forEachOrdered(digest::add);
     }
     bookings.digest(digest, clusterVersion);
-    tables.digest(digest);
+    tables.digest(digest, tablesInOldFormat());
     ledger.digest(digest);
     return digest.finish();
   }
@@ -443,7 +453,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public Optional<HoldRecord> hold(String eventId, String holdId) {
-      return holds.find(new ResourceKey(eventId, holdId));
+      return holds.table().find(new ResourceKey(eventId, holdId));
     }
 
     @Override
@@ -453,7 +463,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public List<HoldStatus.Live> holdsOf(String userId) {
-      return holds.ofUser(userId).stream().map(unfinished::status).toList();
+      return holds.table().ofUser(userId).stream().map(unfinished::status).toList();
     }
 
     @Override
@@ -529,8 +539,6 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               events.all().size(),
               "seats",
               events.all().stream().mapToInt(event -> event.seats().count()).sum(),
-              "holds",
-              holds.size(),
               "bookings",
               bookings.size(),
               "archived_bookings",
@@ -548,8 +556,6 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               plans.bytes(),
               "seats",
               events.bytes(),
-              "holds",
-              holds.bytes(),
               "bookings",
               bookings.bytes(),
               "archived_bookings",

@@ -221,6 +221,20 @@ public final class Table<K extends Comparable<? super K>, R extends Message> {
       return queue.firstDue(timeMs).map(Table.this::get);
     }
 
+    /** Removes the rows that are due at or before {@code timeMs}. */
+    public void removeDue(long timeMs) {
+      for (var key = queue.firstDue(timeMs); key.isPresent(); key = queue.firstDue(timeMs)) {
+        Table.this.remove(key.get());
+      }
+    }
+
+    /** Removes the rows that fall due first, until the table is within its limit. */
+    public void removeExcess() {
+      while (rows.size() > limit.rows() || encodedBytes > limit.bytes()) {
+        Table.this.remove(queue.firstDue(Long.MAX_VALUE).orElseThrow());
+      }
+    }
+
     public OptionalLong nextMs() {
       return queue.firstTimeMs();
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -26,7 +27,12 @@ public final class Tables {
    *
    * @param bytes of all rows, encoded
    */
-  public record Limit(int rows, long bytes) {}
+  public record Limit(int rows, long bytes) {
+    /** For rows whose size is bounded. */
+    public static Limit ofRows(int rows) {
+      return new Limit(rows, Long.MAX_VALUE);
+    }
+  }
 
   private final Map<String, Table<?, ?>> tables = new LinkedHashMap<>();
 
@@ -44,10 +50,14 @@ public final class Tables {
     return table;
   }
 
-  /** Copies references now; the pieces are serialized lazily, possibly on another thread. */
-  public Stream<SeatSnapshotPiece> snapshot() {
+  /**
+   * Copies references now; the pieces are serialized lazily, possibly on another thread.
+   *
+   * @param except names of tables that the caller writes in an older format
+   */
+  public Stream<SeatSnapshotPiece> snapshot(Set<String> except) {
     var pieces = new ArrayList<Piece>();
-    for (var table : tables.values()) {
+    for (var table : allBut(except)) {
       long bytes = PIECE_BYTES;
       for (Message row : table.all()) {
         if (bytes >= PIECE_BYTES) {
@@ -84,8 +94,15 @@ public final class Tables {
     tables.values().forEach(Table::clear);
   }
 
-  public void digest(StateDigest digest) {
-    for (var table : tables.values()) {
+  private List<Table<?, ?>> allBut(Set<String> names) {
+    return tables.values().stream().filter(table -> !names.contains(table.name())).toList();
+  }
+
+  /**
+   * @param except see {@link #snapshot}
+   */
+  public void digest(StateDigest digest, Set<String> except) {
+    for (var table : allBut(except)) {
       if (table.size() > 0) {
         digest.add(table.name()).add(table.size());
         table.all().forEach(digest::add);

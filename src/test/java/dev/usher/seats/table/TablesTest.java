@@ -8,6 +8,7 @@ import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.TableRows;
 import java.util.ArrayList;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class TablesTest {
@@ -25,7 +26,7 @@ class TablesTest {
 
   private static Bytes digest(Tables tables) {
     var digest = new StateDigest();
-    tables.digest(digest);
+    tables.digest(digest, Set.of());
     return digest.finish();
   }
 
@@ -60,7 +61,7 @@ class TablesTest {
       holds.put(hold("h" + i, "x".repeat(1000), i));
     }
     var before = digest(tables);
-    var snapshot = tables.snapshot();
+    var snapshot = tables.snapshot(Set.of());
     holds.remove("h7");
     var other = new Tables();
     var restored = new ArrayList<HoldRecord>();
@@ -76,7 +77,7 @@ class TablesTest {
 
   @Test
   void anEmptyTableLeavesNoTrace() {
-    assertThat(tables.snapshot()).isEmpty();
+    assertThat(tables.snapshot(Set.of())).isEmpty();
     assertThat(digest(tables)).isEqualTo(digest(new Tables()));
   }
 

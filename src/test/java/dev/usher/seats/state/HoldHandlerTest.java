@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class HoldTableTest {
+class HoldHandlerTest {
   private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
   @Test

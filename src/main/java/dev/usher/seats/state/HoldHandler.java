@@ -1,0 +1,436 @@
+package dev.usher.seats.state;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.DeleteHold;
+import dev.usher.seats.proto.ExtendHold;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.ShortenHold;
+import dev.usher.seats.proto.UpdateHold;
+import dev.usher.seats.state.SeatResourceName.ResourceKey;
+import dev.usher.seats.table.Tables;
+import dev.usher.upgrade.Version4Holds;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * The commands for holds, and the limits on a user's seats. A hold ends at its deadline by log time
+ * (G10), when its owner deletes it, or when it is booked.
+ */
+final class HoldHandler {
+  private final EventTable events;
+  private final BookingTable bookings;
+  private final HoldTable holds;
+  private final HoldQuotaTable unused;
+  private boolean limitsUsers;
+  private boolean limitsAllSeats;
+  private boolean givesReceipts;
+  private boolean endsForGood;
+
+  HoldHandler(EventTable events, BookingTable bookings, Tables tables) {
+    this.events = events;
+    this.bookings = bookings;
+    this.holds = new HoldTable(tables, events);
+    this.unused = new HoldQuotaTable(tables);
+  }
+
+  HoldTable table() {
+    return holds;
+  }
+
+  /** For snapshots and digests below cluster version 5. */
+  Version4Holds inVersion4() {
+    return new Version4Holds(holds.liveByDeadline(), holds.endedByDeadline(), unused.byDeadline());
+  }
+
+  /** See {@link SeatLimits#HELD_SEATS_FACTOR}. */
+  void limitUsers() {
+    limitsUsers = true;
+  }
+
+  /** See {@link #checkAllSeats} and {@link HoldQuotaTable}. */
+  void limitAllSeats() {
+    limitsAllSeats = true;
+  }
+
+  /** See {@link #seatsUnavailable}. */
+  void giveReceipts() {
+    givesReceipts = true;
+  }
+
+  /** From now on a deleted hold is kept like an expired one, and neither can be booked. */
+  void endForGood() {
+    endsForGood = true;
+  }
+
+  boolean endsForGood() {
+    return endsForGood;
+  }
+
+  SeatResult create(long index, long timeMs, CreateHold command) {
+    var event = events.find(command.getEventId());
+    if (event.isEmpty()) {
+      return SeatResults.refused(
+          SeatResults.notFound(SeatResourceName.event(command.getEventId())));
+    }
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    var existing = holds.find(key);
+    if (existing.isPresent()) {
+      return repeat(key, existing.get(), command);
+    }
+    var problem = check(event.get(), timeMs, command);
+    if (problem.isPresent()) {
+      return SeatResults.refused(problem.get());
+    }
+    return switch (SeatAssignment.select(event.get(), command)) {
+      case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
+      case SeatAssignment.Taken(var seatIds) ->
+          SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
+      case SeatAssignment.Found(var seatIds) ->
+          switch (OrderPrice.of(
+              event.get().plan(),
+              event.get().priceList(),
+              seatIds,
+              command.getKindIdsList(),
+              command.getByStaff())) {
+            case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
+            case OrderPrice.Priced price ->
+                hold(event.get(), key, index, timeMs, command, seatIds, price);
+          };
+    };
+  }
+
+  /** Prices a live hold again, with other kinds but by its own list. */
+  SeatResult update(long index, UpdateHold command) {
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    var hold = holds.find(key).orElse(null);
+    if (hold == null) {
+      return SeatResults.refused(SeatResults.holdExpired(key.id(), List.of(), index));
+    }
+    if (!hold.getUserId().equals(command.getUserId())) {
+      return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
+    }
+    var event = events.get(key.eventId());
+    return switch (OrderPrice.of(
+        event.plan(),
+        event.priceList(hold.getPriceList()),
+        hold.getSeatIdsList(),
+        command.getKindIdsList(),
+        command.getByStaff())) {
+      case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
+      case OrderPrice.Priced price when price.kindIds().equals(hold.getKindIdsList()) ->
+          SeatResults.done(hold);
+      case OrderPrice.Priced price -> {
+        var changed = priced(hold.toBuilder(), price).setRevision(index).build();
+        holds.put(changed);
+        yield SeatResults.done(changed);
+      }
+    };
+  }
+
+  private HoldRecord.Builder priced(HoldRecord.Builder hold, OrderPrice.Priced price) {
+    return hold.setTotalMinor(price.totalMinor())
+        .setPriceList(price.list())
+        .clearKindIds()
+        .addAllKindIds(price.kindIds())
+        .clearLines()
+        .addAllLines(endsForGood ? price.lines() : List.of());
+  }
+
+  private static SeatResult repeat(ResourceKey key, HoldRecord existing, CreateHold command) {
+    boolean same =
+        existing.getUserId().equals(command.getUserId())
+            && existing.getBest().equals(command.getBest())
+            && (command.hasBest() || existing.getSeatIdsList().equals(command.getSeatIdsList()));
+    var name = SeatResourceName.hold(key);
+    return same
+        ? SeatResults.done(existing)
+        : SeatResults.refused(
+            ErrorReason.REQUEST_ID_REUSED,
+            name,
+            name + " already exists for other seats; use another request id.");
+  }
+
+  private Optional<Refusal> check(EventTable.LiveEvent event, long timeMs, CreateHold command) {
+    return SeatCommandChecks.ids("hold_id", command.getHoldId(), "user_id", command.getUserId())
+        .or(() -> checkTtl(command.getTtlMillis()))
+        .or(() -> event.checkOnSale(timeMs))
+        .or(() -> checkUnusedHolds(event, timeMs, command.getUserId()))
+        .or(() -> checkHeldSeats(event, command))
+        .or(() -> checkAllSeats(event, command.getUserId(), wantedSeats(command)));
+  }
+
+  private static int wantedSeats(CreateHold command) {
+    return command.hasBest() ? command.getBest().getCount() : command.getSeatIdsCount();
+  }
+
+  private Optional<Refusal> checkUnusedHolds(
+      EventTable.LiveEvent event, long timeMs, String userId) {
+    return limitsAllSeats
+        ? unused.waitingTime(event, userId, timeMs).map(HoldHandler::tooManyUnused)
+        : Optional.empty();
+  }
+
+  private static Refusal tooManyUnused(Duration wait) {
+    return SeatResults.refusal(
+        ErrorReason.SEAT_LIMIT_PER_USER,
+        "You held seats of this event for hours without booking them. You can book free seats"
+            + " now, or hold seats again in "
+            + (wait.toHours() + 1)
+            + " hours.",
+        "retryAfterSeconds",
+        Long.toString(wait.toSeconds() + 1));
+  }
+
+  /**
+   * Enforces the event's limit on a user's seats, held and booked together.
+   *
+   * @param wanted seats to be held, or to be booked without a hold
+   */
+  Optional<Refusal> checkAllSeats(EventTable.LiveEvent event, String userId, int wanted) {
+    int limit = event.userSeatLimit();
+    if (!limitsAllSeats || limit == EventTable.LiveEvent.NO_LIMIT) {
+      return Optional.empty();
+    }
+    var eventId = event.id();
+    int has = holds.heldSeats(eventId, userId) + bookings.seatsOf(userId, eventId);
+    return has + wanted <= limit
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.SEAT_LIMIT_PER_USER,
+                "You have "
+                    + has
+                    + " seats of this event; one person can have at most "
+                    + limit
+                    + ".",
+                "limit",
+                Integer.toString(limit),
+                "held",
+                Integer.toString(has)));
+  }
+
+  private Optional<Refusal> checkHeldSeats(EventTable.LiveEvent event, CreateHold command) {
+    if (!limitsUsers) {
+      return Optional.empty();
+    }
+    int held = holds.heldSeats(command.getEventId(), command.getUserId());
+    int wanted = wantedSeats(command);
+    int limit = SeatLimits.HELD_SEATS_FACTOR * event.seatLimit();
+    boolean tooMany = held > 0 && wanted <= event.seatLimit() && wanted > limit - held;
+    return tooMany
+        ? Optional.of(
+            SeatResults.refusal(
+                ErrorReason.SEAT_LIMIT_PER_USER,
+                "You hold "
+                    + held
+                    + " seats of this event; at most "
+                    + limit
+                    + " can be held at a time. Book or release them first.",
+                "limit",
+                Integer.toString(limit),
+                "held",
+                Integer.toString(held)))
+        : Optional.empty();
+  }
+
+  private static Optional<Refusal> checkTtl(long ttlMs) {
+    if (ttlMs < 0) {
+      return SeatCommandChecks.malformed("ttl_millis", "must not be negative; 0 is the default");
+    }
+    long limitMs = SeatLimits.MAX_HOLD_TTL.toMillis();
+    return ttlMs <= limitMs
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.HOLD_MAX_TTL,
+                "A hold lasts at most " + SeatLimits.MAX_HOLD_TTL.toMinutes() + " minutes.",
+                "limit",
+                Long.toString(limitMs)));
+  }
+
+  private SeatResult hold(
+      EventTable.LiveEvent event,
+      ResourceKey key,
+      long index,
+      long timeMs,
+      CreateHold command,
+      List<String> seatIds,
+      OrderPrice.Priced price) {
+    long ttlMs =
+        command.getTtlMillis() == 0
+            ? SeatLimits.DEFAULT_HOLD_TTL.toMillis()
+            : command.getTtlMillis();
+    var builder =
+        priced(HoldRecord.newBuilder(), price)
+            .setEventId(key.eventId())
+            .setHoldId(key.id())
+            .setUserId(command.getUserId())
+            .addAllSeatIds(seatIds)
+            .setCurrency(event.currency())
+            .setExpireTimeMillis(timeMs + ttlMs)
+            .setCreateTimeMillis(timeMs)
+            .setRevision(index)
+            .setAdjacent(event.seats().adjacent(seatIds));
+    if (command.hasBest()) {
+      builder.setBest(command.getBest());
+    }
+    var record = builder.build();
+    if (endsForGood && !holds.hasRoomFor(record)) {
+      return SeatResults.refused(SeatResults.groupFull("holds", SeatLimits.MAX_HOLDS));
+    }
+    event.seats().hold(record.getSeatIdsList(), key.id(), index);
+    holds.remove(key);
+    holds.put(record);
+    return SeatResults.done(record);
+  }
+
+  /**
+   * Moves the deadline to {@code ttl_millis} from now, but at most {@link SeatLimits#MAX_HOLD_TTL}
+   * after the hold's creation. Never shortens a hold. Refused when it has expired.
+   */
+  SeatResult extend(long index, long timeMs, ExtendHold command) {
+    if (command.getTtlMillis() < 0) {
+      return SeatResults.refused(SeatResults.malformed("ttl_millis", "must not be negative"));
+    }
+    long maxMs = SeatLimits.MAX_HOLD_TTL.toMillis();
+    long latestMs = timeMs + Math.min(command.getTtlMillis(), maxMs);
+    return moveDeadline(
+        index,
+        new ResourceKey(command.getEventId(), command.getHoldId()),
+        command.getUserId(),
+        hold ->
+            Math.max(
+                hold.getExpireTimeMillis(),
+                Math.min(latestMs, hold.getCreateTimeMillis() + maxMs)));
+  }
+
+  /**
+   * Moves the deadline back to where it was before {@link #extend}, but at least {@link
+   * SeatLimits#MIN_HOLD_AFTER_DECLINE} from now. Never extends a hold. Refused when it has expired.
+   */
+  SeatResult shorten(long index, long timeMs, ShortenHold command) {
+    long earliestMs = timeMs + SeatLimits.MIN_HOLD_AFTER_DECLINE.toMillis();
+    return moveDeadline(
+        index,
+        new ResourceKey(command.getEventId(), command.getHoldId()),
+        command.getUserId(),
+        hold ->
+            Math.min(
+                hold.getExpireTimeMillis(), Math.max(earliestMs, command.getExpireTimeMillis())));
+  }
+
+  /** Tells the owner of a live hold why its payment attempt failed. */
+  void noteRefusal(ResourceKey key, Refusal refusal) {
+    holds.find(key).ifPresent(hold -> holds.put(hold.toBuilder().setLastRefusal(refusal).build()));
+  }
+
+  private SeatResult moveDeadline(
+      long index, ResourceKey key, String userId, ToLongFunction<HoldRecord> newExpireMs) {
+    var hold = holds.find(key).orElse(null);
+    if (hold == null) {
+      return SeatResults.refused(SeatResults.holdExpired(key.id(), List.of(), index));
+    }
+    if (!hold.getUserId().equals(userId)) {
+      return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
+    }
+    long expireMs = newExpireMs.applyAsLong(hold);
+    if (expireMs == hold.getExpireTimeMillis()) {
+      return SeatResults.done(hold);
+    }
+    var moved = hold.toBuilder().setExpireTimeMillis(expireMs).setRevision(index).build();
+    holds.put(moved);
+    return SeatResults.done(moved);
+  }
+
+  /** Idempotent. Another user's hold is reported as not found. */
+  SeatResult delete(long index, long timeMs, DeleteHold command) {
+    var event = events.find(command.getEventId());
+    if (event.isEmpty()) {
+      return SeatResults.refused(
+          SeatResults.notFound(SeatResourceName.event(command.getEventId())));
+    }
+    var key = new ResourceKey(command.getEventId(), command.getHoldId());
+    var hold = holds.find(key).orElse(null);
+    if (hold == null) {
+      var own = holds.findEnded(key).filter(ended -> ended.getUserId().equals(command.getUserId()));
+      if (!endsForGood && own.isPresent()) {
+        holds.remove(key);
+      }
+      return SeatResults.done();
+    }
+    if (!hold.getUserId().equals(command.getUserId())) {
+      return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
+    }
+    event.get().seats().free(hold.getSeatIdsList(), key.id(), index);
+    countUnused(hold, timeMs);
+    if (endsForGood) {
+      holds.end(hold.toBuilder().setExpireTimeMillis(timeMs).setRevision(index).build());
+    } else {
+      holds.remove(key);
+    }
+    return SeatResults.done();
+  }
+
+  /**
+   * Refuses seats that are taken. With a receipt, the buyer learns when the first of them was
+   * taken, and nothing about who has it. The seats need no memory for that: each has the revision
+   * of its last change, and its hold or booking has the time.
+   */
+  Refusal seatsUnavailable(
+      EventTable.LiveEvent event, List<String> taken, long index, long timeMs) {
+    if (!givesReceipts) {
+      return SeatResults.seatsUnavailable(taken, index);
+    }
+    var first =
+        taken.stream()
+            .map(seatId -> receipt(event, seatId))
+            .min(Comparator.comparingLong(Receipt::revision))
+            .orElseThrow();
+    return SeatResults.seatsUnavailable(taken, index, first.revision(), timeMs - first.timeMs());
+  }
+
+  /** The revision and log time at which a seat was taken. */
+  private record Receipt(long revision, long timeMs) {}
+
+  private Receipt receipt(EventTable.LiveEvent event, String seatId) {
+    var seats = event.seats();
+    if (seats.isHolderArchived(seatId)) {
+      var sold = bookings.archive().holderOf(event, seatId);
+      return new Receipt(sold.soldRevision(), sold.booking().getCreateTimeMillis());
+    }
+    var holder = new ResourceKey(event.id(), seats.holder(seatId));
+    long takenMs =
+        holds
+            .find(holder)
+            .map(HoldRecord::getCreateTimeMillis)
+            .or(() -> bookings.find(holder).map(BookingRecord::getCreateTimeMillis))
+            .orElseThrow(() -> new IllegalStateException("seat " + seatId + " has no holder"));
+    return new Receipt(seats.changedRevision(seatId), takenMs);
+  }
+
+  private void countUnused(HoldRecord hold, long timeMs) {
+    if (limitsAllSeats) {
+      unused.add(hold, timeMs);
+    }
+  }
+
+  /** Frees the seats of all holds with a deadline at or before {@code timeMs}. */
+  void expire(long index, long timeMs) {
+    for (var due = holds.firstDue(timeMs); due.isPresent(); due = holds.firstDue(timeMs)) {
+      var hold = due.get();
+      events.get(hold.getEventId()).seats().free(hold.getSeatIdsList(), hold.getHoldId(), index);
+      holds.end(hold);
+      countUnused(hold, hold.getExpireTimeMillis());
+    }
+    unused.expire(timeMs);
+    holds.purge(timeMs);
+  }
+}
