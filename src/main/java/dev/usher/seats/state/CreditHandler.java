@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.event.EventRows;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
@@ -165,8 +166,7 @@ final class CreditHandler {
           }
           boolean keepsFee =
               booking.getState() == State.STATE_CONFIRMED
-                  && command.hasStaff()
-                  && command.getKeepFee();
+                  && (command.hasStaff() ? command.getKeepFee() : buyerLosesFee(timeMs, booking));
           return then.apply(
               plan(
                   timeMs,
@@ -177,6 +177,16 @@ final class CreditHandler {
                           : line,
                   cause));
         });
+  }
+
+  private boolean buyerLosesFee(long timeMs, BookingRecord booking) {
+    return events.get(booking.getEventId()).row().getKeepFeeOnReturn()
+        && !isReturnableAfterMove(timeMs, booking);
+  }
+
+  private boolean isReturnableAfterMove(long timeMs, BookingRecord booking) {
+    return EventRows.isReturnableAfterMove(
+        events.get(booking.getEventId()).row(), booking.getCreateTimeMillis(), timeMs);
   }
 
   private static LedgerRecord.Builder byStaff(StaffAction staff) {
@@ -229,7 +239,7 @@ final class CreditHandler {
   private Optional<Refusal> checkInTime(long timeMs, BookingRecord booking, boolean isStaff) {
     var event = events.get(booking.getEventId());
     if (!isStaff) {
-      return event.checkRefundable(timeMs);
+      return isReturnableAfterMove(timeMs, booking) ? Optional.empty() : event.checkRefundable(timeMs);
     }
     return !event.isArchived()
         ? Optional.empty()

@@ -35,6 +35,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     CANCEL_UNFINISHED,
     REVERSED,
     WRITTEN_OFF,
+    RETURN,
+    CREDIT,
     FENCE,
     RELEASE,
     REDEEM
@@ -112,9 +114,14 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                     ReversalRecord.State.forNumber(state),
                     (1 + hold) * SeatGroupStateFixture.STALLS_PRICE / 2);
             yield SeatGroupStateFixture.reversed(
-                bookingId, reversal.toBuilder().setNumber(user).build());
+                bookingId, reversal.toBuilder().setNumber(user * (1 + amount / 6)).build());
           }
           case WRITTEN_OFF -> SeatGroupStateFixture.writtenOff(bookingId);
+          case RETURN ->
+              amount < 9
+                  ? TestCredits.giveBack(bookingId, userId, seats[0])
+                  : TestCredits.takeBack(bookingId, amount == 9, seats);
+          case CREDIT -> TestCredits.credit(bookingId, amount * 250L, seats[0]);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);

@@ -58,6 +58,12 @@ class SeatTicketProperties {
             new Ticket(ticket.getBookingId(), ticket.getSeatId()),
             result.getDone().getRedemption());
       }
+      if (command.hasReturnTickets() && !command.getReturnTickets().hasStaff()) {
+        var bookingId = command.getReturnTickets().getBookingId();
+        assertThat(result.getDone().getCredit().getSeatIdsList())
+            .as("G11: only staff return a redeemed ticket")
+            .noneMatch(seatId -> redeemed.containsKey(new Ticket(bookingId, seatId)));
+      }
       assertSameRedemptions(group, redeemed);
     }
   }
@@ -74,7 +80,7 @@ class SeatTicketProperties {
   private static String expected(
       SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, CancelBooking cancel) {
     var bookingId = cancel.getBookingId();
-    if (redeemed.keySet().stream().noneMatch(ticket -> ticket.bookingId().equals(bookingId))) {
+    if (redeemed.keySet().stream().noneMatch(ticket -> ticket.bookingId().equals(bookingId) && !isReturned(group, ticket))) {
       return "";
     }
     if (!group.booking(bookingId).getUserId().equals(cancel.getUserId())) {
@@ -85,7 +91,11 @@ class SeatTicketProperties {
 
   private static String expected(
       SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, RedeemTicket command) {
-    var before = redeemed.get(new Ticket(command.getBookingId(), command.getSeatId()));
+    var ticket = new Ticket(command.getBookingId(), command.getSeatId());
+    if (isReturned(group, ticket)) {
+      return "TICKET_CANCELLED";
+    }
+    var before = redeemed.get(ticket);
     if (before != null) {
       return before.getRedemptionId().equals(command.getRedemptionId())
           ? "done"
@@ -112,6 +122,13 @@ class SeatTicketProperties {
         .orElse("RESOURCE_NOT_FOUND");
   }
 
+  private static boolean isReturned(SeatGroupStateFixture group, Ticket ticket) {
+    return group.view().booking(EVENT, ticket.bookingId()).stream()
+        .filter(booking -> booking.getState() != State.STATE_RELEASED)
+        .flatMap(booking -> booking.getLinesList().stream())
+        .anyMatch(line -> line.getReturned() && line.getSeatId().equals(ticket.seatId()));
+  }
+
   private static String outcome(SeatResult result) {
     return result.hasDone() ? "done" : result.getRefusal().getReason();
   }
@@ -126,13 +143,15 @@ class SeatTicketProperties {
                     new Ticket(booking.getBookingId(), redemption.getSeatId()), redemption))
             .as("redeemed twice")
             .isNull();
-        assertIsKept(booking);
+        if (BookingMoney.value(booking) == booking.getTotalMinor()) {
+          assertIsKept(booking);
+        }
       }
     }
     assertThat(recorded).isEqualTo(redeemed);
   }
 
-  /** G11: a booking with a redeemed ticket stays confirmed and paid. */
+  /** G11: a booking with a redeemed ticket stays confirmed and paid until something is credited. */
   private static void assertIsKept(BookingRecord booking) {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
     assertThat(booking.getCapturedMinor()).isEqualTo(booking.getTotalMinor());
