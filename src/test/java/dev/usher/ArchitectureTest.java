@@ -149,6 +149,7 @@ class ArchitectureTest {
         "grpc.policy");
     allow(
         "grpc.booking",
+        "seats.ledger",
         "seats.price",
         "payment",
         "grpc.limit",

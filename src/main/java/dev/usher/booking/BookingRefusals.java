@@ -44,8 +44,8 @@ public final class BookingRefusals {
   }
 
   /**
-   * A refusal that was read from the seats and is not in the log. Its receipt measures time up to
-   * the last entry; this extends it to the present.
+   * A refusal that was read from the seats and is not in the log. Its race report measures time up
+   * to the last entry; this extends it to the present.
    *
    * @param sinceLastEntryMs by this node's clock; negative if it is behind
    */

@@ -145,7 +145,7 @@ public class BookingSagaTest {
 
     assertThat(reasonOf(result)).isEqualTo("SEAT_UNAVAILABLE");
     assertThat(((Refused) result).refusal().getDetailsList())
-        .as("a receipt that does not claim to be from the log")
+        .as("a race report that does not claim to be from the log")
         .contains(RefusalDetail.newBuilder().setKey("preflight").setValue("true").build())
         .anyMatch(detail -> detail.getKey().equals("winnerRevision"));
     assertThat(fixture.fakeProvider.calls()).hasSize(calls);

@@ -28,6 +28,8 @@ class ErrorReasonPhrasesTest {
           ErrorReason.PAYMENT_OF_BOOKING,
           ErrorReason.PAYMENT_STATE,
           ErrorReason.SETTLEMENT_NOT_PENDING,
+          ErrorReason.CREDIT_EXCEEDS_PRICE,
+          ErrorReason.REFUND_LIMIT,
           ErrorReason.JOURNAL_CONFLICT,
           ErrorReason.JOURNAL_FULL,
           ErrorReason.TRANSFER_ABORTED,

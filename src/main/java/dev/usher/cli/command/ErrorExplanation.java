@@ -119,13 +119,13 @@ public record ErrorExplanation(
             v ->
                 details.add(
                     v.field().isEmpty() ? v.description() : v.field() + ": " + v.description()));
-    receipt(e).ifPresent(details::add);
+    raceReport(e).ifPresent(details::add);
     return new ErrorExplanation(
         exitCode(e), e.reason(), String.valueOf(e.getMessage()), List.copyOf(details), nextStep(e));
   }
 
   /** Describes when another buyer took the seat; empty for other errors. */
-  private static Optional<String> receipt(CallFailedException e) {
+  private static Optional<String> raceReport(CallFailedException e) {
     var metadata = e.metadata();
     var later = metadata.getOrDefault("laterMillis", "");
     if (!later.matches("[0-9]{1,18}")) {

@@ -1,9 +1,9 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.event.EventRows;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -239,7 +239,9 @@ final class CreditHandler {
   private Optional<Refusal> checkInTime(long timeMs, BookingRecord booking, boolean isStaff) {
     var event = events.get(booking.getEventId());
     if (!isStaff) {
-      return isReturnableAfterMove(timeMs, booking) ? Optional.empty() : event.checkRefundable(timeMs);
+      return isReturnableAfterMove(timeMs, booking)
+          ? Optional.empty()
+          : event.checkRefundable(timeMs);
     }
     return !event.isArchived()
         ? Optional.empty()

@@ -31,7 +31,7 @@ final class HoldHandler {
   private final HoldQuotaTable unused;
   private boolean limitsUsers;
   private boolean limitsAllSeats;
-  private boolean givesReceipts;
+  private boolean givesRaceReports;
   private boolean endsForGood;
 
   HoldHandler(EventTable events, BookingTable bookings, Tables tables) {
@@ -61,8 +61,8 @@ final class HoldHandler {
   }
 
   /** See {@link #seatsUnavailable}. */
-  void giveReceipts() {
-    givesReceipts = true;
+  void giveRaceReports() {
+    givesRaceReports = true;
   }
 
   /** From now on a deleted hold is kept like an expired one, and neither can be booked. */
@@ -380,31 +380,31 @@ final class HoldHandler {
   }
 
   /**
-   * Refuses seats that are taken. With a receipt, the buyer learns when the first of them was
+   * Refuses seats that are taken. With a race report, the buyer learns when the first of them was
    * taken, and nothing about who has it. The seats need no memory for that: each has the revision
    * of its last change, and its hold or booking has the time.
    */
   Refusal seatsUnavailable(
       EventTable.LiveEvent event, List<String> taken, long index, long timeMs) {
-    if (!givesReceipts) {
+    if (!givesRaceReports) {
       return SeatResults.seatsUnavailable(taken, index);
     }
     var first =
         taken.stream()
-            .map(seatId -> receipt(event, seatId))
-            .min(Comparator.comparingLong(Receipt::revision))
+            .map(seatId -> raceReport(event, seatId))
+            .min(Comparator.comparingLong(RaceReport::revision))
             .orElseThrow();
     return SeatResults.seatsUnavailable(taken, index, first.revision(), timeMs - first.timeMs());
   }
 
   /** The revision and log time at which a seat was taken. */
-  private record Receipt(long revision, long timeMs) {}
+  private record RaceReport(long revision, long timeMs) {}
 
-  private Receipt receipt(EventTable.LiveEvent event, String seatId) {
+  private RaceReport raceReport(EventTable.LiveEvent event, String seatId) {
     var seats = event.seats();
     if (seats.isHolderArchived(seatId)) {
       var sold = bookings.archive().holderOf(event, seatId);
-      return new Receipt(sold.soldRevision(), sold.booking().getCreateTimeMillis());
+      return new RaceReport(sold.soldRevision(), sold.booking().getCreateTimeMillis());
     }
     var holder = new ResourceKey(event.id(), seats.holder(seatId));
     long takenMs =
@@ -413,7 +413,7 @@ final class HoldHandler {
             .map(HoldRecord::getCreateTimeMillis)
             .or(() -> bookings.find(holder).map(BookingRecord::getCreateTimeMillis))
             .orElseThrow(() -> new IllegalStateException("seat " + seatId + " has no holder"));
-    return new Receipt(seats.changedRevision(seatId), takenMs);
+    return new RaceReport(seats.changedRevision(seatId), takenMs);
   }
 
   private void countUnused(HoldRecord hold, long timeMs) {

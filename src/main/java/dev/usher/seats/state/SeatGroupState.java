@@ -127,7 +127,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       holds.limitUsers();
     }
     if (version >= ClusterVersion.V3) {
-      holds.giveReceipts();
+      holds.giveRaceReports();
       holds.limitAllSeats();
     }
     if (version >= ClusterVersion.V5) {

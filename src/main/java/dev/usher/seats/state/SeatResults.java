@@ -94,7 +94,7 @@ final class SeatResults {
   }
 
   /**
-   * The same with a receipt for the buyer.
+   * The same with a race report for the buyer.
    *
    * @param winnerRevision at which the first of the seats was taken
    * @param laterMs time since then

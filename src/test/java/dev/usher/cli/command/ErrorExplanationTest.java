@@ -58,7 +58,7 @@ class ErrorExplanationTest {
         "61000 | Seat F-12 was taken 1 min before your request reached the log. Nothing was"
             + " charged.",
       })
-  void aLostSeatComesWithItsReceipt(String laterMillis, String sentence) {
+  void aLostSeatComesWithItsRaceReport(String laterMillis, String sentence) {
     assertThat(
             seatUnavailable(Map.of("seats", "F-12", "laterMillis", laterMillis, "final", "true"))
                 .text())
@@ -66,7 +66,7 @@ class ErrorExplanationTest {
   }
 
   @Test
-  void aReceiptDoesNotClaimALogEntryThatThereIsNot() {
+  void aRaceReportDoesNotClaimALogEntryThatThereIsNot() {
     assertThat(
             seatUnavailable(Map.of("seats", "F-1,F-2", "laterMillis", "1523", "preflight", "true"))
                 .details())

@@ -158,10 +158,12 @@ class CreditHandlerTest {
         .setMoveReturnEndTimeMillis(START_MS + Duration.ofDays(5).toMillis());
     group.after(Duration.ofHours(1)).done(move);
     group.after(Duration.ofHours(1)).confirmed("b2", "bob", "a-3", "a-4");
-    assertThat(group.done(giveBack("b2", "bob", "a-3")).getCredit().getRefundMinor()).isEqualTo(2350);
+    assertThat(group.done(giveBack("b2", "bob", "a-3")).getCredit().getRefundMinor())
+        .isEqualTo(2350);
 
     group.after(Duration.ofDays(3)).refused(ErrorReason.REFUND_WINDOW_CLOSED, cancel("b2", "bob"));
-    assertThat(group.done(giveBack("b1", "ann", "a-1")).getCredit().getRefundMinor()).isEqualTo(2500);
+    assertThat(group.done(giveBack("b1", "ann", "a-1")).getCredit().getRefundMinor())
+        .isEqualTo(2500);
 
     group.after(Duration.ofDays(3)).refused(ErrorReason.REFUND_WINDOW_CLOSED, cancel("b1", "ann"));
   }

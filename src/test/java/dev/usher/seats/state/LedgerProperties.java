@@ -180,7 +180,9 @@ class LedgerProperties {
       assertThat(explained).as("%s", booking).isGreaterThanOrEqualTo(booking.getCapturedMinor());
     }
     assertThat(booking.getRefundPending()).isEqualTo(outstanding > 0);
-    assertThat(booking.getRefundsList()).extracting(RefundRecord::getNumber).doesNotHaveDuplicates();
+    assertThat(booking.getRefundsList())
+        .extracting(RefundRecord::getNumber)
+        .doesNotHaveDuplicates();
   }
 
   private static boolean isGivenUp(RefundRecord refund) {
@@ -271,10 +273,12 @@ class LedgerProperties {
           inFlight.stream().skip(choice % 2).forEach(this::send);
         }
         case SEND_STALE -> inFlight.forEach(this::send);
-        case REFUND_BY_STAFF -> refund(100L + 50 * choice, 0);
+        case REFUND_BY_STAFF -> refund(100 + 50L * choice, 0);
         case ADVANCE -> advance(choice);
         case DISPUTE -> {
-          if (choice < 20 && left() > 0 && reversals.stream().noneMatch(LedgerProperties::isDispute)) {
+          if (choice < 20
+              && left() > 0
+              && reversals.stream().noneMatch(LedgerProperties::isDispute)) {
             reversals.add(SeatGroupStateFixture.reversal("du", State.STATE_DISPUTE_OPEN, left()));
           }
         }
@@ -332,7 +336,8 @@ class LedgerProperties {
     }
 
     private void read() {
-      replicas.propose(SeatGroupStateFixture.reversed(id, reversals.toArray(ReversalRecord[]::new)));
+      replicas.propose(
+          SeatGroupStateFixture.reversed(id, reversals.toArray(ReversalRecord[]::new)));
     }
 
     private long credited() {
@@ -360,7 +365,8 @@ class LedgerProperties {
               });
       assertThat(due()).isEmpty();
       assertNotOverpaid();
-      assertThat(paidBack(any -> true) + booking().getWrittenOffMinor() + BookingMoney.owed(booking()))
+      assertThat(
+              paidBack(any -> true) + booking().getWrittenOffMinor() + BookingMoney.owed(booking()))
           .isGreaterThanOrEqualTo(credited());
     }
   }

@@ -273,8 +273,7 @@ class SeatGroupStateProperties {
     }
     // G3: for a confirmed booking the full price was captured.
     if (kept) {
-      assertThat(captured)
-          .isEqualTo(booking.getLinesCount() * SeatGroupStateFixture.STALLS_PRICE);
+      assertThat(captured).isEqualTo(booking.getLinesCount() * SeatGroupStateFixture.STALLS_PRICE);
     }
     if (booking.getReversalsCount() > 0) {
       assertThat(refunded)

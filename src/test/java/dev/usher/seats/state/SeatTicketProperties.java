@@ -80,7 +80,8 @@ class SeatTicketProperties {
   private static String expected(
       SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, CancelBooking cancel) {
     var bookingId = cancel.getBookingId();
-    if (redeemed.keySet().stream().noneMatch(ticket -> ticket.bookingId().equals(bookingId) && !isReturned(group, ticket))) {
+    if (redeemed.keySet().stream()
+        .noneMatch(ticket -> ticket.bookingId().equals(bookingId) && !isReturned(group, ticket))) {
       return "";
     }
     if (!group.booking(bookingId).getUserId().equals(cancel.getUserId())) {

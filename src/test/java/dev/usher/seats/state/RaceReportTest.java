@@ -14,7 +14,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** What a buyer learns who comes too late. */
-class RefusalReceiptTest {
+class RaceReportTest {
   private static final Duration STEP = Duration.ofMillis(40);
 
   private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
@@ -26,7 +26,7 @@ class RefusalReceiptTest {
     var refusal =
         group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, commit("b2", "bob", 2500, "a-1"));
 
-    assertReceipt(refusal, won, 40);
+    assertRaceReport(refusal, won, 40);
     assertThat(refusal.toString()).doesNotContain("ann").doesNotContain("b1");
   }
 
@@ -34,7 +34,7 @@ class RefusalReceiptTest {
   void aLostHoldIsExplainedTheSameWay() {
     long won = group.done(hold("h1", "ann", "a-1")).getHold().getRevision();
 
-    assertReceipt(
+    assertRaceReport(
         group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1")), won, 40);
   }
 
@@ -44,7 +44,7 @@ class RefusalReceiptTest {
     long won = group.after(STEP).committed("b1", "cid", "a-3").getRevision();
     group.after(STEP).done(commitHold("b2", "ann", 2500, "h1"));
 
-    assertReceipt(
+    assertRaceReport(
         group
             .after(STEP)
             .refused(ErrorReason.SEAT_UNAVAILABLE, hold("h2", "bob", "a-1", "a-2", "a-3")),
@@ -53,7 +53,7 @@ class RefusalReceiptTest {
   }
 
   @Test
-  void aRepeatedRequestAndARestoredReplicaHaveTheSameReceipt() {
+  void aRepeatedRequestAndARestoredReplicaHaveTheSameRaceReport() {
     group.committed("b1", "ann", "a-1");
     var late = commit("b2", "bob", 2500, "a-1");
     var first = group.after(STEP).refused(ErrorReason.SEAT_UNAVAILABLE, late);
@@ -66,7 +66,7 @@ class RefusalReceiptTest {
   }
 
   @Test
-  void nodesOfAnOlderReleaseDecideWithoutAReceipt() {
+  void nodesOfAnOlderReleaseDecideWithoutARaceReport() {
     var old = new SeatGroupStateFixture(ClusterVersion.V2).with(event(SeatGroupStateFixture.EVENT));
     old.committed("b1", "ann", "a-1");
 
@@ -74,7 +74,7 @@ class RefusalReceiptTest {
         .containsOnlyKeys("seats", "revision");
   }
 
-  private void assertReceipt(Refusal refusal, long winnerRevision, long laterMillis) {
+  private void assertRaceReport(Refusal refusal, long winnerRevision, long laterMillis) {
     assertThat(details(refusal))
         .containsEntry("winnerRevision", Long.toString(winnerRevision))
         .containsEntry("revision", Long.toString(group.index()))
