@@ -133,6 +133,6 @@ function Legend({ sale, hasOwn }) {
         <li>${sign(access)}${w.access[access]}</li>`,
       )}
       <li><i class="booked" aria-hidden="true"></i>${w.notFree}</li>
-      ${hasOwn && html`<li><i class="own" aria-hidden="true">✓</i>${w.yourSeats}</li>`}
+      ${hasOwn && html`<li><i class="own" aria-hidden="true">✓</i>${w.ownSeats}</li>`}
     </ul>`;
 }

@@ -39,6 +39,7 @@ export const de = {
   wholeHall: 'Ganzer Saal',
   notFree: 'vergeben',
   own: { held: 'für Sie reserviert', booked: 'Ihre Karte' },
+  ownSeats: 'schon Ihre',
   ownCount: (n) => `${n} für Sie`,
   yours: 'Ihre Auswahl',
   nearStage: 'nah an der Bühne',

@@ -39,6 +39,7 @@ export const en = {
   wholeHall: 'Whole hall',
   notFree: 'taken',
   own: { held: 'reserved for you', booked: 'your ticket' },
+  ownSeats: 'yours already',
   ownCount: (n) => `${n} yours`,
   yours: 'your choice',
   nearStage: 'near the stage',

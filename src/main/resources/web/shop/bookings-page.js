@@ -1,10 +1,10 @@
 /** The buyer's own bookings and unfinished payments, the next event first. */
 import { html } from '../shared/preact.js';
 import { loadEvents } from './events-page.js';
-import { eventOf, hasSeats, isUnfinished, listPurchases } from './holds.js';
+import { eventOf, hasSeats, isUnfinished, listPurchases, reservations } from './holds.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
-import { useLoaded } from '../shared/store.js';
+import { useLoaded, useStore } from '../shared/store.js';
 import { clock, dayOfMonth, monthName, price, w, weekday } from '../shared/words.js';
 
 async function loadBookings() {
@@ -17,7 +17,9 @@ async function loadBookings() {
 }
 
 export function BookingsPage() {
-  const { value, error, reload } = useLoaded(loadBookings, []);
+  // Read again when the payment of a reservation begins or ends.
+  const paying = useStore(reservations).flatMap(({ booking }) => booking?.name ?? []);
+  const { value, error, reload } = useLoaded(loadBookings, [paying.join()]);
   const isDeclined = error instanceof SessionDeclined;
   return html`
     <div class="narrow">
