@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.util.Durations;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
@@ -12,13 +13,19 @@ import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.BestAvailable;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.cli.client.UsherClient;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** A new account, logged in in a browser window of its own, behind a {@link ClientProxy}. */
+/**
+ * A new account, logged in in a phone's browser window of its own, behind a {@link ClientProxy}.
+ */
 final class BrowserBuyer implements AutoCloseable {
   static final String GOOD_CARD = "4242424242424242";
   static final String CARD_WITH_3D_SECURE = "4000002500003155";
@@ -52,7 +59,10 @@ final class BrowserBuyer implements AutoCloseable {
     provider = new ProviderAccount(fixture.cluster().layout());
     proxy = new ClientProxy(fixture.cluster().layout());
     window =
-        browser.newWindow(options.setProxy(new Proxy(proxy.address()).setBypass("<-loopback>")));
+        browser.newWindow(
+            options
+                .setViewportSize(390, 700)
+                .setProxy(new Proxy(proxy.address()).setBypass("<-loopback>")));
     window.addCookies(List.of(new Cookie("usher_session", session.getToken()).setUrl(site)));
     window.addInitScript(
         "if (origin === '%s') localStorage['usher.logged-in'] = 1".formatted(site));
@@ -90,6 +100,17 @@ final class BrowserBuyer implements AutoCloseable {
     click(tab, "Reserve 2 seats");
     tab.locator(".countdown").waitFor();
     return tab;
+  }
+
+  /** Reserves the two best seats as on another device. Returns the hold's name. */
+  String reserveElsewhere(String event, Duration ttl) {
+    var request =
+        CreateHoldRequest.newBuilder()
+            .setParent(event)
+            .setBestAvailable(BestAvailable.newBuilder().setCount(2))
+            .setTtl(Durations.fromMillis(ttl.toMillis()))
+            .setRequestId(UUID.randomUUID().toString());
+    return client.call(BookingServiceGrpc.getCreateHoldMethod(), request.build()).getName();
   }
 
   /** The name of the hold or booking that a tab shows. */

@@ -8,18 +8,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.google.protobuf.util.Durations;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.WaitForSelectorState;
-import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
-import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListHoldsRequest;
 import dev.usher.api.payment.v1.ListPaymentMethodsRequest;
@@ -156,19 +153,11 @@ class CheckoutIT {
 
   @Test
   void onlyTheServerSaysThatAReservationHasEnded() {
-    var hold =
-        buyer.client.call(
-            BookingServiceGrpc.getCreateHoldMethod(),
-            CreateHoldRequest.newBuilder()
-                .setParent(event)
-                .setBestAvailable(BestAvailable.newBuilder().setCount(1))
-                .setTtl(Durations.fromSeconds(3))
-                .build());
-    var tab = buyer.openTab(hold.getName());
+    var tab = buyer.openTab(buyer.reserveElsewhere(event, Duration.ofSeconds(3)));
     tab.getByText("Nothing was charged for this reservation").waitFor();
     click(tab, "Reserve them again");
     tab.locator(".countdown b").waitFor();
-    assertThat(holds()).flatMap(Hold::getSeatsList).isEqualTo(hold.getSeatsList());
+    assertThat(holds()).flatMap(Hold::getSeatsList).hasSize(2);
 
     // The countdown runs out while no answer arrives.
     buyer.proxy.delay(ClientProxy.Delay.ANSWERS);

@@ -26,7 +26,13 @@ final class Chromium implements AutoCloseable {
           "--disable-gpu",
           "--disable-background-networking",
           "--disable-component-update",
-          "--disable-sync");
+          "--disable-sync",
+          // The address bar's popups double the cost of a window. This flag replaces Playwright's,
+          // so it also names the features that call outside services or change navigation.
+          "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,"
+              + "AimEnabled,DialMediaRouteProvider,LensOverlay,MediaRouter,OptimizationHints,"
+              + "NetworkTimeServiceQuerying,Translate,HttpsUpgrades,PaintHolding,"
+              + "DestroyProfileOnBrowserClose");
 
   private static final int TIMEOUT_MS = 60_000;
 
@@ -75,15 +81,14 @@ final class Chromium implements AutoCloseable {
 
   /** A browser window of its own, with its own session. */
   Page open(String address) {
-    var page = newWindow(new Browser.NewContextOptions()).newPage();
+    var page = newWindow(new Browser.NewContextOptions().setViewportSize(1280, 800)).newPage();
     page.navigate(address);
     return page;
   }
 
   /** A window without tabs. Its tabs share cookies and local storage. */
   BrowserContext newWindow(Browser.NewContextOptions options) {
-    var window =
-        browser.newContext(options.setLocale(Locale.UK.toLanguageTag()).setViewportSize(1280, 800));
+    var window = browser.newContext(options.setLocale(Locale.UK.toLanguageTag()));
     window.setDefaultTimeout(TIMEOUT_MS);
     return window;
   }

@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.e2e.ClientProxy.Delay;
 import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -99,7 +102,13 @@ class InterruptedPurchaseIT {
   @AfterEach
   void cleanUp(EndToEndFixture fixture) throws Exception {
     fixture.sale().sandbox().enableFault("none", Map.of());
-    purchases.forEach(purchase -> purchase.buyer.close());
+    for (var purchase : purchases) {
+      purchase.buyer.close();
+      // After a failure, other tests must not wait for its payments.
+      purchase.buyer.client.call(
+          BookingServiceGrpc.getDeleteHoldMethod(),
+          DeleteHoldRequest.newBuilder().setName(purchase.hold).build());
+    }
   }
 
   @AfterAll
@@ -177,9 +186,9 @@ class InterruptedPurchaseIT {
   private static final class Purchase {
     final BrowserBuyer buyer;
     final Step step;
+    final String hold;
     private final Interruption interruption;
     private final String card;
-    private final String hold;
     private final List<Page> tabs = new ArrayList<>();
     private int furtherPayments;
 
@@ -191,7 +200,11 @@ class InterruptedPurchaseIT {
       this.step = step;
       this.interruption = interruption;
       buyer.window.addInitScript(REPORT_FALSE_SENTENCES);
-      tabs.add(buyer.reserve(event));
+      // Only Back needs the way through the hall, which takes longer than the payment.
+      tabs.add(
+          interruption == Interruption.BACK
+              ? buyer.reserve(event)
+              : buyer.openTab(buyer.reserveElsewhere(event, Duration.ofMinutes(15))));
       hold = buyer.nameIn(tabs.getFirst());
     }
 
@@ -242,7 +255,10 @@ class InterruptedPurchaseIT {
       switch (interruption) {
         case RELOAD -> tabs.getFirst().reload();
         case BACK -> {
-          tabs.getFirst().goBack();
+          // The bank's frame adds its pages to the tab's history.
+          for (int i = 0; i < 3 && !hold.startsWith(buyer.nameIn(tabs.getFirst()) + "/"); i++) {
+            tabs.getFirst().goBack();
+          }
           tabs.getFirst().locator(".legend .own").waitFor();
         }
         case SECOND_TAB -> tabs.addFirst(buyer.openTab(hold));
