@@ -1,5 +1,9 @@
 package dev.usher.cli;
 
+import dev.usher.api.booking.v1.BookingLine;
+import dev.usher.api.booking.v1.UpdateHoldRequest;
+import dev.usher.api.booking.v1.TicketPrice;
+import java.util.stream.Stream;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
@@ -94,6 +98,8 @@ final class BookingCommands {
       @Nullable BestSeatsOptions best;
     }
 
+    @Mixin final KindOption kinds = new KindOption();
+
     @Mixin final PaymentOptions payment = new PaymentOptions();
 
     @Option(
@@ -121,8 +127,12 @@ final class BookingCommands {
         request.setHold(requirePayable(client, holdBest(client, parent, selection.best)).getName());
       } else if (selection.hold.isPresent()) {
         request.setHold(ShortNames.expandUnder(parent, "holds", selection.hold.get()));
+        if (kinds.isPresent()) {
+          setKinds(client, request.getHold());
+        }
       } else {
         request.getBookingBuilder().addAllSeats(seatNames(parent, selection.seats));
+        request.addAllKindIds(kinds.forSeats(selection.seats.size()));
       }
       Booking booking = book(client, request.build());
       print(booking, () -> text(booking));
@@ -146,10 +156,36 @@ final class BookingCommands {
           client.call(
               CatalogServiceGrpc.getGetEventMethod(),
               GetEventRequest.newBuilder().setName(parent).build());
-      if (found.getPricesList().stream().noneMatch(price -> isFree(price.getPrice()))) {
+      var ofKinds =
+          found.getTicketKindsList().stream().flatMap(kind -> kind.getPricesList().stream());
+      if (Stream.concat(found.getPricesList().stream(), ofKinds)
+          .noneMatch(price -> isFree(price.getPrice()))) {
         throw PaymentOptions.missing();
       }
       return "";
+    }
+
+    /** A hold that has ended or was booked is left to CreateBooking, which says what it means. */
+    private void setKinds(UsherClient client, String name) {
+      HoldCommands.find(client, name)
+          .filter(
+              hold ->
+                  hold.getState() == Hold.State.STATE_ACTIVE
+                      || hold.getState() == Hold.State.STATE_PAYING)
+          .ifPresent(
+              hold -> {
+                var wanted = kinds.forSeats(hold.getSeatsCount());
+                var has = hold.getTicketPricesList().stream().map(TicketPrice::getKindId).toList();
+                if (!wanted.equals(has)) {
+                  client.call(
+                      BookingServiceGrpc.getUpdateHoldMethod(),
+                      UpdateHoldRequest.newBuilder()
+                          .setName(name)
+                          .addAllKindIds(wanted)
+                          .setRequestId(newRequestId())
+                          .build());
+                }
+              });
     }
 
     /** Gives seats back that the cluster chose and that cannot be paid for. */
@@ -239,6 +275,7 @@ final class BookingCommands {
           CreateHoldRequest.newBuilder()
               .setParent(parent)
               .setBestAvailable(best.toProto())
+              .addAllKindIds(kinds.forSeats(best.toProto().getCount()))
               .setRequestId(requestId.id())
               .build();
       return requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request);
@@ -255,7 +292,8 @@ final class BookingCommands {
                       seatIds(booking.getSeatsList(), ", "),
                       price(booking.getTotal()),
                       booking.getName())
-              + remarks(booking);
+              + remarks(booking)
+              + KindOption.text(booking.getLinesList().stream().map(BookingLine::getSold).toList());
       return booking.getTicketsCount() == 0
           ? line
           : line + "\n→ Tickets: usher tickets " + booking.getName();

@@ -49,6 +49,7 @@ final class HoldCommands {
         "Examples:",
         "  usher hold hamlet --seats stalls-a-1,stalls-a-2 --minutes 5",
         "  usher hold hamlet --best 2 --section Balcony",
+        "  usher hold hamlet --best 2 --kind full,reduced",
         "  usher book hamlet --hold HOLD --test-card ok"
       })
   static final class PlaceHold extends ApiCommand {
@@ -72,6 +73,8 @@ final class HoldCommands {
       @Nullable BestSeatsOptions best;
     }
 
+    @Mixin final KindOption kinds = new KindOption();
+
     @Option(
         names = "--minutes",
         paramLabel = "N",
@@ -94,18 +97,21 @@ final class HoldCommands {
       } else {
         request.getHoldBuilder().addAllSeats(seatNames(parent, selection.seats));
       }
+      int count = selection.best == null ? selection.seats.size() : request.getBestAvailable().getCount();
+      request.addAllKindIds(kinds.forSeats(count));
       minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
       Hold hold =
           requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request.build());
       return print(
           hold,
           () ->
-              "Held %s%s for %s until %s%n→ Book them: usher book %s --hold %s%s"
+              "Held %s%s for %s until %s%s%n→ Book them: usher book %s --hold %s%s"
                   .formatted(
                       seatIds(hold.getSeatsList(), ", "),
                       hold.getAdjacent() ? "" : " (not adjacent)",
                       price(hold.getTotal()),
                       Times.text(hold.getExpireTime()),
+                      KindOption.text(hold.getTicketPricesList()),
                       ShortNames.id(parent),
                       ShortNames.id(hold.getName()),
                       isFree(hold.getTotal()) ? "" : " --card"));

@@ -1,5 +1,8 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.proto.PriceList;
+import java.util.Collections;
+import java.util.Arrays;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
@@ -19,6 +22,10 @@ import net.jqwik.api.Combinators;
 record RandomLogEntry(SeatCommand command, Duration delay) {
   private enum Kind {
     HOLD,
+    HOLD_KINDS,
+    UPDATE_HOLD,
+    COMMIT_KINDS,
+    REPRICE,
     EXTEND_HOLD,
     SHORTEN_HOLD,
     HOLD_BEST,
@@ -69,8 +76,29 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
             .toArray(String[]::new);
     long seatsTotal = SeatGroupStateFixture.total(seats);
     long money = amount < 6 ? seatsTotal : amount * (SeatGroupStateFixture.STALLS_PRICE / 2);
+    var kindIds = new String[seats.length];
+    Arrays.setAll(kindIds, i -> (amount >> i & 1) == 1 ? "reduced" : "");
+    long half = SeatGroupStateFixture.STALLS_PRICE / 2;
     var command =
         switch (kind) {
+          case HOLD_KINDS ->
+              TestPrices.ofKinds(SeatGroupStateFixture.hold(holdId, userId, seats), kindIds);
+          case UPDATE_HOLD -> TestPrices.updateHold(holdId, userId, kindIds);
+          case COMMIT_KINDS ->
+              TestPrices.ofKinds(
+                  SeatGroupStateFixture.commit(
+                      bookingId,
+                      userId,
+                      seatsTotal - half * Collections.frequency(List.of(kindIds), "reduced"),
+                      seats),
+                  kindIds);
+          case REPRICE -> {
+            var terms = PriceList.newBuilder().setFeeMinor(50L * hold).setVatRate(700 * user);
+            if (booking > 0) {
+              terms.addKinds(TestPrices.kind("reduced", booking < 4 ? half : 0));
+            }
+            yield TestPrices.reprice(amount < 9 ? 2 * half : 3 * half, terms);
+          }
           case HOLD ->
               SeatGroupStateFixture.hold(
                   holdId, userId, Duration.ofSeconds(30L + amount * 20L), seats);

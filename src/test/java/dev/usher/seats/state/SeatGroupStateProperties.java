@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.HoldStatus;
@@ -129,7 +130,7 @@ class SeatGroupStateProperties {
       // The refusal of a hold contains the revision, so it differs.
       boolean isHold =
           switch (step.command().getCommandCase()) {
-            case CREATE_HOLD, EXTEND_HOLD, SHORTEN_HOLD -> true;
+            case CREATE_HOLD, UPDATE_HOLD, EXTEND_HOLD, SHORTEN_HOLD -> true;
             default -> false;
           };
       if (!isHold || first.hasDone()) {
@@ -273,7 +274,7 @@ class SeatGroupStateProperties {
     }
     // G3: for a confirmed booking the full price was captured.
     if (kept) {
-      assertThat(captured).isEqualTo(booking.getLinesCount() * SeatGroupStateFixture.STALLS_PRICE);
+      assertThat(captured).isEqualTo(booking.getLinesList().stream().mapToLong(TicketLine::getPriceMinor).sum());
     }
     if (booking.getReversalsCount() > 0) {
       assertThat(refunded)

@@ -41,6 +41,22 @@ final class TestPrices {
     return event;
   }
 
+  /** Gives the event these terms, and this full price in Stalls. */
+  static SeatCommand.Builder reprice(long stallsMinor, PriceList.Builder terms) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getUpdateEventBuilder()
+        .setEventId(EVENT)
+        .getPricesBuilder()
+        .addAllFields(List.of("prices", "ticket_kinds", "fee", "vat_percent", "fee_vat_percent"))
+        .setValues(
+            terms
+                .clone()
+                .addPrices(price("Stalls", stallsMinor))
+                .addPrices(price("Balcony", SeatGroupStateFixture.BALCONY_PRICE)));
+    return command;
+  }
+
   /** A hold or commit with these kinds. */
   static SeatCommand.Builder ofKinds(SeatCommand.Builder command, String... kindIds) {
     if (command.hasCreateHold()) {
