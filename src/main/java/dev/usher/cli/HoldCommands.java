@@ -97,7 +97,8 @@ final class HoldCommands {
       } else {
         request.getHoldBuilder().addAllSeats(seatNames(parent, selection.seats));
       }
-      int count = selection.best == null ? selection.seats.size() : request.getBestAvailable().getCount();
+      int count =
+          selection.best == null ? selection.seats.size() : request.getBestAvailable().getCount();
       request.addAllKindIds(kinds.forSeats(count));
       minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
       Hold hold =

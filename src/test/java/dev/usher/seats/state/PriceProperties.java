@@ -3,7 +3,6 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.HoldRecord;
@@ -12,6 +11,7 @@ import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.storage.ScratchFile;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,10 +56,14 @@ class PriceProperties {
     /** Starts with two holds from before an edit, which random entries seldom make. */
     Run() {
       for (var id : List.of("0", "1")) {
-        var hold = SeatGroupStateFixture.hold("h" + id, "user-" + id, Duration.ofHours(1), id.equals("0") ? "a-4" : "a-5");
+        var hold =
+            SeatGroupStateFixture.hold(
+                "h" + id, "user-" + id, Duration.ofHours(1), id.equals("0") ? "a-4" : "a-5");
         check(group.done(hold).getHold());
       }
-      group.done(TestPrices.reprice(2500, PriceList.newBuilder().addKinds(TestPrices.kind("reduced", 1250))));
+      group.done(
+          TestPrices.reprice(
+              2500, PriceList.newBuilder().addKinds(TestPrices.kind("reduced", 1250))));
     }
 
     void play(RandomLogEntry step) {

@@ -1,12 +1,12 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.proto.PriceList;
-import java.util.Collections;
-import java.util.Arrays;
 import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitraries;

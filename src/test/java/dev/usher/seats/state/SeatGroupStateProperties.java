@@ -3,7 +3,6 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.HoldStatus;
@@ -15,6 +14,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -274,7 +274,8 @@ class SeatGroupStateProperties {
     }
     // G3: for a confirmed booking the full price was captured.
     if (kept) {
-      assertThat(captured).isEqualTo(booking.getLinesList().stream().mapToLong(TicketLine::getPriceMinor).sum());
+      assertThat(captured)
+          .isEqualTo(booking.getLinesList().stream().mapToLong(TicketLine::getPriceMinor).sum());
     }
     if (booking.getReversalsCount() > 0) {
       assertThat(refunded)
