@@ -104,6 +104,7 @@ class ArchitectureTest {
     allow("auth.audit");
     allow("auth", "raft", "replica..", "directory");
     allow("ticket");
+    allow("picture");
     allow("payment");
     allow("payment.stripe", "payment");
     allow("payment.sandbox", "payment", "payment.stripe");
@@ -173,9 +174,10 @@ class ArchitectureTest {
         "booking",
         "booking.audit",
         "grpc");
-    allow("grpc.web", "grpc", "grpc.limit", "grpc.policy");
+    allow("grpc.web", "picture", "grpc", "grpc.limit", "grpc.policy");
     allow(
         "grpc.service",
+        "picture",
         "replica..",
         "seats..",
         "directory",
@@ -206,6 +208,7 @@ class ArchitectureTest {
     allow("cli.term");
     allow("cli.local", "cli.client", "tls");
     allow("cli.command", "cli.client", "cli.term", "tls");
+    allow("cli.event", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");

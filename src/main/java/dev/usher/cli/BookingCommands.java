@@ -25,10 +25,10 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
-import dev.usher.cli.term.Times;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -324,7 +324,10 @@ final class BookingCommands {
       if (unfinishedOnly) {
         return print(
             unfinished,
-            () -> unfinished.isEmpty() ? "No unfinished payments." : text(List.of(), unfinished));
+            () ->
+                unfinished.isEmpty()
+                    ? "No unfinished payments."
+                    : text(List.of(), unfinished, new EventClock(client)));
       }
       var bookings = list(client, false);
       var names = bookings.stream().map(Booking::getName).collect(Collectors.toSet());
@@ -334,7 +337,7 @@ final class BookingCommands {
             .err()
             .println("Some payments have no outcome yet: usher bookings --unfinished");
       }
-      return print(bookings, () -> text(bookings, unfinished));
+      return print(bookings, () -> text(bookings, unfinished, new EventClock(client)));
     }
 
     private List<Booking> list(UsherClient client, boolean unfinished) {
@@ -350,21 +353,24 @@ final class BookingCommands {
           ListBookingsResponse::getNextPageToken);
     }
 
-    private static String text(List<Booking> bookings, List<Booking> unfinished) {
+    private static String text(List<Booking> bookings, List<Booking> unfinished, EventClock clock) {
       var all = new ArrayList<>(bookings);
       all.addAll(unfinished);
       if (all.isEmpty()) {
         return "No bookings.";
       }
-      var table = Table.of("BOOKING", "SEATS", "TOTAL", "CAPTURED", "REFUNDED", "CREATED", "STATE");
+      var table =
+          Table.of(
+              "BOOKING", "START", "SEATS", "TOTAL", "CAPTURED", "REFUNDED", "CREATED", "STATE");
       for (Booking booking : all) {
         table.row(
             booking.getName(),
+            clock.start(booking.getName()).orElse("-"),
             seatIds(booking.getSeatsList(), ","),
             price(booking.getTotal()),
             Amounts.text(booking.getCaptured()),
             Amounts.text(booking.getRefunded()),
-            Times.text(booking.getCreateTime()),
+            clock.text(booking.getCreateTime(), booking.getName()),
             BookingText.state(booking));
       }
       return table.render().stripTrailing()

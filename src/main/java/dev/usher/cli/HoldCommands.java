@@ -22,9 +22,9 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
-import dev.usher.cli.term.Times;
 import io.grpc.Status;
 import java.time.Instant;
 import java.util.List;
@@ -111,7 +111,7 @@ final class HoldCommands {
                       seatIds(hold.getSeatsList(), ", "),
                       hold.getAdjacent() ? "" : " (not adjacent)",
                       price(hold.getTotal()),
-                      Times.text(hold.getExpireTime()),
+                      new EventClock(client).text(hold.getExpireTime(), parent),
                       KindOption.text(hold.getTicketPricesList()),
                       ShortNames.id(parent),
                       ShortNames.id(hold.getName()),
@@ -145,10 +145,10 @@ final class HoldCommands {
                       nodeTime::set),
               ListHoldsResponse::getHoldsList,
               ListHoldsResponse::getNextPageToken);
-      return print(holds, () -> text(holds, nodeTime.get()));
+      return print(holds, () -> text(holds, nodeTime.get(), new EventClock(client)));
     }
 
-    private static String text(List<Hold> holds, @Nullable Instant nodeTime) {
+    private static String text(List<Hold> holds, @Nullable Instant nodeTime, EventClock clock) {
       if (holds.isEmpty()) {
         return "No holds.";
       }
@@ -159,7 +159,7 @@ final class HoldCommands {
             hold.getName(),
             seatIds(hold.getSeatsList(), ","),
             price(hold.getTotal()),
-            Times.text(hold.getExpireTime()),
+            clock.text(hold.getExpireTime(), hold.getName()),
             nodeTime == null ? "-" : timeLeft(hold, nodeTime),
             payment(hold));
         if (hold.getState() == Hold.State.STATE_PAYING) {

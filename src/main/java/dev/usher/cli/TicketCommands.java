@@ -20,6 +20,7 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
@@ -81,10 +82,10 @@ final class TicketCommands {
       if (prices) {
         return print(found.toBuilder().clearTickets().build(), () -> BookingText.account(found));
       }
-      return print(found.getTicketsList(), () -> text(found));
+      return print(found.getTicketsList(), () -> text(found, new EventClock(client)));
     }
 
-    private static String text(Booking booking) {
+    private static String text(Booking booking, EventClock clock) {
       return booking.getTicketsCount() == 0
               || booking.getTicketBlock() != Booking.TicketBlock.TICKET_BLOCK_UNSPECIFIED
           ? "No tickets. State of the booking: " + BookingText.state(booking) + "."
@@ -94,14 +95,16 @@ final class TicketCommands {
                       "%s: %s%n%s"
                           .formatted(
                               ShortNames.id(ticket.getName()),
-                              ticket.hasRedeemTime() ? redeemed(ticket) : "valid",
+                              state(ticket, clock),
                               ticket.getCode()))
               .collect(Collectors.joining("\n"));
     }
   }
 
-  private static String redeemed(Ticket ticket) {
-    return "redeemed at " + Times.text(ticket.getRedeemTime());
+  private static String state(Ticket ticket, EventClock clock) {
+    return ticket.hasRedeemTime()
+        ? "redeemed at " + clock.text(ticket.getRedeemTime(), ticket.getName())
+        : "valid" + clock.start(ticket.getName()).map(start -> " for " + start).orElse("");
   }
 
   @Command(
@@ -182,7 +185,11 @@ final class TicketCommands {
 
     private static String text(List<Ticket> redeemed) {
       return redeemed.stream()
-          .map(ticket -> ShortNames.id(ticket.getName()) + ": " + redeemed(ticket))
+          .map(
+              ticket ->
+                  ShortNames.id(ticket.getName())
+                      + ": redeemed at "
+                      + Times.text(ticket.getRedeemTime()))
           .collect(Collectors.joining("\n"));
     }
   }

@@ -8,6 +8,7 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
 import dev.usher.cli.operations.CertificateCommands;
@@ -183,7 +184,7 @@ public final class UsherCli {
     sections.put(
         "Events and bookings",
         List.of(
-            new EventCommands.ListEvents(cli),
+            CatalogCommands.events(cli),
             new EventCommands.ShowSeats(cli),
             new HoldCommands.PlaceHold(cli),
             new HoldCommands.ListHolds(cli),
@@ -199,8 +200,9 @@ public final class UsherCli {
     sections.put(
         "Organizers, ticket gates and finance",
         List.of(
-            EventCommands.venueGroup(cli),
-            EventCommands.eventGroup(cli),
+            CatalogCommands.venues(cli),
+            CatalogCommands.venueGroup(cli, new ImportVenueCommand(cli)),
+            CatalogCommands.eventGroup(cli),
             new TicketCommands.Redeem(cli),
             TicketCommands.group(cli),
             new PaymentCommands.ListPayments(cli),

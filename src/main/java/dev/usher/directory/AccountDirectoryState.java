@@ -92,6 +92,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case SAVE_SNAPSHOT -> journal.save(command.getSaveSnapshot());
       case DELETE_SNAPSHOTS -> journal.delete(timeMs, command.getDeleteSnapshots());
       case CREATE_TICKET_KEY -> ticketKeys.create(command.getCreateTicketKey());
+      case EXTEND_TICKET_KEYS -> ticketKeys.extend(command.getExtendTicketKeys());
       case ROTATE_TICKET_KEY -> ticketKeys.rotate(timeMs, command.getRotateTicketKey());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };

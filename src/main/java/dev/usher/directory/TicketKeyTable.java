@@ -5,6 +5,7 @@ import dev.usher.directory.AccountDirectoryView.TicketKeys;
 import dev.usher.directory.proto.CreateTicketKey;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
+import dev.usher.directory.proto.ExtendTicketKeys;
 import dev.usher.directory.proto.OldTicketKeyState;
 import dev.usher.directory.proto.RotateTicketKey;
 import dev.usher.error.ErrorReason;
@@ -60,6 +61,16 @@ final class TicketKeyTable {
       old.sort(Comparator.comparingLong(OldTicketKeyState::getExpireTimeMillis));
     }
     signing = CreateTicketKey.newBuilder().setPrivateKey(command.getPrivateKey()).build();
+    return DirectoryResults.done();
+  }
+
+  DirectoryResult extend(ExtendTicketKeys command) {
+    old.replaceAll(
+        key ->
+            key.toBuilder()
+                .setExpireTimeMillis(
+                    Math.max(key.getExpireTimeMillis(), command.getExpireTimeMillis()))
+                .build());
     return DirectoryResults.done();
   }
 

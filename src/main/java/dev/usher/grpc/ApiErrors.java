@@ -273,7 +273,7 @@ public final class ApiErrors {
       this.status = status;
     }
 
-    ErrorReason reason() {
+    public ErrorReason reason() {
       return reason;
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import com.google.protobuf.ByteString;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
@@ -45,6 +46,9 @@ public interface SeatGroupView {
   Optional<Event> event(String eventId);
 
   List<Event> events();
+
+  /** The content of a picture that an event of this group has. */
+  Optional<ByteString> picture(String pictureId);
 
   /** What an update would do if it were applied at {@code nowMs}. */
   EventPreview preview(UpdateEvent command, long nowMs);
@@ -152,8 +156,13 @@ public interface SeatGroupView {
    * Changes of an event's seats up to a revision.
    *
    * @param seats the current state of each changed seat, at most once each
+   * @param isEventDeleted then this is the last call of the watch
    */
-  record SeatChanges(long revision, List<Seat> seats) {}
+  record SeatChanges(long revision, List<Seat> seats, boolean isEventDeleted) {
+    public SeatChanges(long revision, List<Seat> seats) {
+      this(revision, seats, false);
+    }
+  }
 
   /** The kinds of settlement that can be pending for a booking. */
   enum SettlementKind {

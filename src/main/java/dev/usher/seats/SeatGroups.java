@@ -104,8 +104,28 @@ public final class SeatGroups {
     var proposal =
         isIdempotent(command.getCommandCase())
             ? Proposal.idempotent(Bytes.wrap(bytes))
-            : new Proposal(requestKey, sha256(bytes), Bytes.wrap(bytes));
+            : new Proposal(requestKey, fingerprint(command, bytes), Bytes.wrap(bytes));
     return group.propose(proposal, timeout).thenApply(SeatGroups::decode);
+  }
+
+  /** Proposes an {@linkplain #isIdempotent idempotent} command to one of {@link #all}. */
+  public CompletionStage<SeatOutcome> proposeTo(
+      Replica<SeatGroupView> group, SeatCommand command, Duration timeout) {
+    return propose(group, "", command, timeout);
+  }
+
+  /** Leaves out what depends on the state, and so may differ when a request is repeated. */
+  private static Bytes fingerprint(SeatCommand command, byte[] encoded) {
+    if (command.hasDeleteVenue()) {
+      return sha256(
+          command.getDeleteVenue().toBuilder().clearCheckedRevision().build().toByteArray());
+    }
+    if (command.hasSetEventPicture()) {
+      var stable = command.getSetEventPicture().toBuilder();
+      stable.getPictureBuilder().clearContent();
+      return sha256(stable.build().toByteArray());
+    }
+    return sha256(encoded);
   }
 
   private static CompletionStage<List<SeatOutcome>> recordCaptures(
@@ -134,6 +154,8 @@ public final class SeatGroups {
       case COMMIT_BOOKING,
           RECORD_CAPTURE,
           RECORD_CAPTURES,
+          COPY_VENUE_DETAILS,
+          USE_VENUE,
           RECORD_VOID,
           RECORD_REFUND,
           CANCEL_BOOKING,
@@ -150,6 +172,10 @@ public final class SeatGroups {
           CREATE_EVENT,
           PUBLISH_EVENT,
           UPDATE_EVENT,
+          SET_EVENT_PICTURE,
+          DELETE_EVENT,
+          UPDATE_VENUE,
+          DELETE_VENUE,
           CREATE_HOLD,
           UPDATE_HOLD,
           EXTEND_HOLD,
@@ -168,6 +194,11 @@ public final class SeatGroups {
       case CREATE_EVENT -> command.getCreateEvent().getEventId();
       case PUBLISH_EVENT -> command.getPublishEvent().getEventId();
       case UPDATE_EVENT -> command.getUpdateEvent().getEventId();
+      case SET_EVENT_PICTURE -> command.getSetEventPicture().getEventId();
+      case DELETE_EVENT -> command.getDeleteEvent().getEventId();
+      case UPDATE_VENUE -> command.getUpdateVenue().getVenueId();
+      case USE_VENUE -> command.getUseVenue().getVenueId();
+      case DELETE_VENUE -> command.getDeleteVenue().getVenueId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
       case UPDATE_HOLD -> command.getUpdateHold().getEventId();
@@ -188,7 +219,7 @@ public final class SeatGroups {
       case FENCE -> command.getFence().getEventId();
       case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
-      case RECORD_CAPTURES, COMMAND_NOT_SET ->
+      case RECORD_CAPTURES, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
           throw new IllegalArgumentException("no command for one group: " + command);
     };
   }

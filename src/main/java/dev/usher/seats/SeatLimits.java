@@ -47,6 +47,10 @@ public final class SeatLimits {
   /** An event's row, encoded. Exceeds the sum of the limits of its texts. */
   public static final int MAX_EVENT_BYTES = 32 << 10;
 
+  public static final int MAX_PICTURE_BYTES = 2 << 20;
+  public static final int MAX_PICTURES_PER_GROUP = 2000;
+  public static final long MAX_PICTURES_BYTES = 64L << 20;
+
   /** Characters in the name of a row or the number of a seat. */
   public static final int MAX_LABEL_LENGTH = 60;
 

@@ -36,12 +36,17 @@ public final class Times {
    * @throws IllegalArgumentException if the time is invalid
    */
   public static Timestamp parse(String text) {
+    return parse(text, ZoneId.systemDefault());
+  }
+
+  /** The same, with a time that has no offset taken to be in this zone. */
+  public static Timestamp parse(String text, ZoneId zone) {
     try {
       String iso = text.strip().replace(' ', 'T');
       Instant instant =
           iso.matches(".*(Z|[+-][0-9]{2}:?[0-9]{2})$") && iso.contains("T")
               ? OffsetDateTime.parse(iso).toInstant()
-              : LocalDateTime.parse(iso).atZone(ZoneId.systemDefault()).toInstant();
+              : LocalDateTime.parse(iso).atZone(zone).toInstant();
       return timestamp(instant.truncatedTo(ChronoUnit.SECONDS));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(

@@ -156,6 +156,10 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
 
     /** Called on the state machine's thread; never blocks. */
     private void offer(SeatChanges changes) {
+      if (changes.isEventDeleted()) {
+        failed.invoke(ApiErrors.notFound(ResourceNames.event(watchStart.eventId())));
+        return;
+      }
       buffer.add(changes);
       if (woken.compareAndSet(false, true)) {
         wake.invoke(true);
@@ -423,6 +427,10 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       var event = view.event(eventId).filter(e -> e.published() || withDrafts);
       if (event.isEmpty()) {
         return new NoSuchEvent();
+      }
+      if (mapOnly && after < event.get().row().getCreateRevision()) {
+        // The client has the plan of a deleted event with this id.
+        return new Compacted(view.revision());
       }
       var seats = withSnapshot && !mapOnly ? view.seats(eventId) : List.<Seat>of();
       var map =

@@ -11,6 +11,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.CreateTicketKey;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.ExtendTicketKeys;
 import dev.usher.directory.proto.RotateTicketKey;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -167,8 +168,53 @@ public final class TicketCodeService {
                         .build(),
                     call.timeout()))
         .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
-        .thenCompose(rotated -> ApiErrors.readBack(newestKeys(call.timeout())))
+        .thenCompose(rotated -> ApiErrors.readBack(followMoves(expireMs, call)))
+        .thenCompose(followed -> ApiErrors.readBack(newestKeys(call.timeout())))
         .thenApply(TicketCodeService::response);
+  }
+
+  /** An event may have moved while the key was being replaced. */
+  private CompletionStage<Void> followMoves(CompletionStage<Long> usedEndMs, CallContext call) {
+    return usedEndMs.thenCompose(
+        usedMs ->
+            usedMs == 0
+                ? CompletableFuture.completedStage(null)
+                : lastEventEndMs(call.timeout())
+                    .thenCompose(
+                        endMs ->
+                            endMs > usedMs
+                                ? keepOldKeysUntil(endMs, call)
+                                : CompletableFuture.completedStage(null)));
+  }
+
+  /** Keeps codes that were signed with replaced keys valid for an event with this start. */
+  public CompletionStage<Void> keepOldKeysFor(long startMs, CallContext call) {
+    return keepOldKeysUntil(startMs + MAX_EVENT_DURATION.toMillis(), call);
+  }
+
+  private CompletionStage<Void> keepOldKeysUntil(long endMs, CallContext call) {
+    return directory
+        .read(AccountDirectoryView::ticketKeys, call.timeout())
+        .thenCompose(
+            keys -> {
+              var old = keys.map(AccountDirectoryView.TicketKeys::old).orElse(List.of());
+              if (old.stream().allMatch(key -> key.expireTimeMs() >= endMs)) {
+                return CompletableFuture.completedStage(null);
+              }
+              if (directory.replica().clusterVersion() < ClusterVersion.V5) {
+                throw ApiErrors.of(
+                    ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+              }
+              var extend = ExtendTicketKeys.newBuilder().setExpireTimeMillis(endMs);
+              return directory
+                  .propose(
+                      REQUEST_KEY + "/" + random.nextLong(),
+                      Bytes.EMPTY,
+                      DirectoryCommand.newBuilder().setExtendTicketKeys(extend).build(),
+                      call.timeout())
+                  .thenAccept(
+                      outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+            });
   }
 
   /** 0 if there are no events, and therefore no tickets. */

@@ -1,8 +1,13 @@
 package dev.usher.grpc.service;
 
+import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CatalogServicePowerApi;
 import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.CreateRunRequest;
+import dev.usher.api.catalog.v1.CreateRunResponse;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
+import dev.usher.api.catalog.v1.DeleteEventRequest;
+import dev.usher.api.catalog.v1.DeleteVenueRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
@@ -13,23 +18,22 @@ import dev.usher.api.catalog.v1.ListVenuesRequest;
 import dev.usher.api.catalog.v1.ListVenuesResponse;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
+import dev.usher.api.catalog.v1.SetEventPictureRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.Plan;
 import java.time.Clock;
-import java.time.ZoneId;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,98 +42,53 @@ import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Venues and events. */
 final class CatalogGrpcService implements CatalogServicePowerApi {
-  private static final Paginator VENUE_PAGES = new Paginator("ListVenues", 50, 500);
-
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
-  private final RequestIds requestIds;
-  private final CatalogProposer proposer;
+  private final VenueRpcHandler venues;
   private final EventRpcHandler events;
-  private final ZoneId clusterZone;
+  private final RunRpcHandler runs;
+  private final PictureRpcHandler pictures;
 
   /**
    * @param clock in the cluster's zone
    */
   CatalogGrpcService(
-      CallAuthorizer authorizer, SeatGroups seats, RequestIds requestIds, Clock clock) {
+      CallAuthorizer authorizer,
+      SeatGroups seats,
+      RequestIds requestIds,
+      Clock clock,
+      TicketCodeService ticketCodes) {
     this.authorizer = authorizer;
     this.seats = seats;
-    this.requestIds = requestIds;
-    this.proposer = new CatalogProposer(seats);
-    this.events = new EventRpcHandler(seats, requestIds, clock);
-    this.clusterZone = clock.getZone();
+    this.venues = new VenueRpcHandler(seats, requestIds, clock.getZone());
+    this.events = new EventRpcHandler(seats, requestIds, clock, venues, ticketCodes);
+    this.runs = new RunRpcHandler(venues, events);
+    this.pictures = new PictureRpcHandler(seats, requestIds, events);
   }
 
   @Override
   public CompletionStage<Venue> createVenue(CreateVenueRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> createVenue(in, call));
-  }
-
-  private CompletionStage<Venue> createVenue(CreateVenueRequest in, CallContext call) {
-    var violations = new Violations();
-    var command = VenueImport.command(in, violations).toBuilder();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    if (in.getVenue().getTimeZone().isEmpty()
-        && seats.all().stream().allMatch(group -> group.clusterVersion() >= ClusterVersion.V5)) {
-      command.getCreateVenueBuilder().setDefaultTimeZone(clusterZone.getId());
-    }
-    return proposer
-        .propose(call, "CreateVenue", requestId, in.getVenueId(), command.build())
-        .thenCompose(done -> ApiErrors.readBack(venue(in.getVenueId(), call)));
+    return authorizer.unary(in, metadata, call -> venues.create(in, call));
   }
 
   @Override
   public CompletionStage<Venue> getVenue(GetVenueRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var violations = new Violations();
-          var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
-          violations.check();
-          return venue(venueId, call);
-        });
-  }
-
-  private CompletionStage<Venue> venue(String venueId, CallContext call) {
-    return seats
-        .groupOf(venueId)
-        .read(view -> view.venue(venueId), call.timeout())
-        .thenApply(
-            venue ->
-                venue
-                    .map(found -> VenueMapper.toProto(found, clusterZone))
-                    .orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))));
+    return authorizer.unary(in, metadata, call -> venues.get(in, call));
   }
 
   @Override
   public CompletionStage<ListVenuesResponse> listVenues(ListVenuesRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> listVenues(in, call));
+    return authorizer.unary(in, metadata, call -> venues.list(in, call));
   }
 
-  private CompletionStage<ListVenuesResponse> listVenues(ListVenuesRequest in, CallContext call) {
-    var violations = new Violations();
-    var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
-    return seats
-        .readAll(
-            SeatGroupView::venues,
-            Comparator.comparing(SeatGroupView.Venue::venueId),
-            call.timeout())
-        .thenApply(
-            all -> {
-              var page =
-                  VENUE_PAGES.page(
-                      all,
-                      window,
-                      venue -> venue.venueId().compareTo(window.after()) > 0,
-                      SeatGroupView.Venue::venueId);
-              var response = ListVenuesResponse.newBuilder().setNextPageToken(page.nextToken());
-              page.items()
-                  .forEach(venue -> response.addVenues(VenueMapper.toProto(venue, clusterZone)));
-              return response.build();
-            });
+  @Override
+  public CompletionStage<Venue> updateVenue(UpdateVenueRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> venues.update(in, call));
+  }
+
+  @Override
+  public CompletionStage<Empty> deleteVenue(DeleteVenueRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> venues.delete(in, call));
   }
 
   @Override
@@ -169,6 +128,21 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   @Override
   public CompletionStage<Event> createEvent(CreateEventRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> events.create(in, call));
+  }
+
+  @Override
+  public CompletionStage<CreateRunResponse> createRun(CreateRunRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> runs.create(in, call));
+  }
+
+  @Override
+  public CompletionStage<Event> setEventPicture(SetEventPictureRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> pictures.set(in, call));
+  }
+
+  @Override
+  public CompletionStage<Empty> deleteEvent(DeleteEventRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> events.delete(in, call));
   }
 
   @Override

@@ -53,6 +53,7 @@ import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
+import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.payment.DeclineLimiter;
@@ -200,6 +201,7 @@ public final class EdgeServices {
     var router =
         new WebRouter(
             new PaymentHttpRoutes(deps.payments().webhook(), system),
+            new PictureRoute(pictureId -> PictureRpcHandler.find(deps.seats(), pictureId)),
             new RequestRouter(
                 edge.handlers(watchSettings),
                 edge.drainControl,
@@ -241,7 +243,7 @@ public final class EdgeServices {
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
                 new CatalogGrpcService(
-                    authorizer(), deps.seats(), requestIds, deps.runtime().clock()),
+                    authorizer(), deps.seats(), requestIds, deps.runtime().clock(), ticketCodes()),
                 exceptionMapper,
                 system)
             ::apply,
@@ -291,9 +293,13 @@ public final class EdgeServices {
             .thenApply(response -> response);
   }
 
+  private TicketCodeService ticketCodes() {
+    return new TicketCodeService(
+        deps.payments().directory(), deps.seats(), deps.runtime().random());
+  }
+
   private RequestRouter.Handler bookings(SeatWatch.WatchSettings watchSettings) {
-    var ticketCodes =
-        new TicketCodeService(deps.payments().directory(), deps.seats(), deps.runtime().random());
+    var ticketCodes = ticketCodes();
     var service =
         new BookingGrpcService(
             authorizer(),

@@ -6,6 +6,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.web.PictureRoute;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.EventRecord;
@@ -93,6 +94,9 @@ public final class EventMapper {
             .setFreeSeatCount(event.freeSeatCount())
             .setRevision(row.getRevision())
             .setEtag(Etags.of(row.getRevision()));
+    if (!row.getPictureId().isEmpty()) {
+      out.setPictureUri(PictureRoute.PATH + row.getPictureId());
+    }
     if (row.getDurationMinutes() > 0) {
       out.setDuration(Durations.fromMinutes(row.getDurationMinutes()));
     }

@@ -1,6 +1,8 @@
 package dev.usher.grpc.service;
 
+import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.DeleteEventRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.ListEventsRequest;
@@ -13,12 +15,14 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.event.EventEdit;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.event.EventTimes;
 import dev.usher.seats.price.PriceLists;
+import dev.usher.seats.proto.DeleteEvent;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PublishEvent;
@@ -26,7 +30,9 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
 import java.time.Clock;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -40,15 +46,24 @@ final class EventRpcHandler {
   private final CatalogProposer proposer;
   private final RequestIds requestIds;
   private final Clock clock;
+  private final VenueRpcHandler venues;
+  private final TicketCodeService ticketCodes;
 
   /**
    * @param clock in the cluster's zone
    */
-  EventRpcHandler(SeatGroups seats, RequestIds requestIds, Clock clock) {
+  EventRpcHandler(
+      SeatGroups seats,
+      RequestIds requestIds,
+      Clock clock,
+      VenueRpcHandler venues,
+      TicketCodeService ticketCodes) {
     this.seats = seats;
     this.proposer = new CatalogProposer(seats);
     this.requestIds = requestIds;
     this.clock = clock;
+    this.venues = venues;
+    this.ticketCodes = ticketCodes;
   }
 
   CompletionStage<Event> create(CreateEventRequest in, CallContext call) {
@@ -75,9 +90,29 @@ final class EventRpcHandler {
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))))
         .thenCompose(
             venue ->
-                proposer.propose(
-                    call, "CreateEvent", requestId, eventId, createCommand(row, prices, venue)))
+                proposer
+                    .propose(
+                        call, "CreateEvent", requestId, eventId, createCommand(row, prices, venue))
+                    .thenCompose(done -> attach(eventId, venue.venue(), requestId, call)))
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+  }
+
+  /** Takes the new draft back if its venue was deleted meanwhile. */
+  private CompletionStage<Void> attach(
+      String eventId, SeatGroupView.Venue venue, String requestId, CallContext call) {
+    var undo =
+        SeatCommand.newBuilder().setDeleteEvent(DeleteEvent.newBuilder().setEventId(eventId));
+    return ApiErrors.readBack(venues.attach(eventId, venue, call))
+        .thenCompose(
+            exists ->
+                exists
+                    ? CompletableFuture.completedStage(null)
+                    : proposer
+                        .propose(call, "UndoCreateEvent", requestId, eventId, undo.build())
+                        .thenAccept(
+                            undone -> {
+                              throw ApiErrors.notFound(ResourceNames.venue(venue.venueId()));
+                            }));
   }
 
   /** The repeated create of an event that exists stays possible after its start. */
@@ -140,13 +175,49 @@ final class EventRpcHandler {
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     var command = SeatCommand.newBuilder().setUpdateEvent(update).build();
+    CatalogProposer.requireVersion(command, seats.groupOf(eventId).clusterVersion());
     if (in.getValidateOnly()) {
-      CatalogProposer.requireVersion(command, seats.groupOf(eventId).clusterVersion());
       return preview(update, call);
     }
-    return proposer
-        .propose(call, "UpdateEvent", requestId, eventId, command)
+    // Before the move, in case this node stops; and after it, in case a key is replaced meanwhile.
+    return keepTicketsValid(update, call)
+        .thenCompose(kept -> proposer.propose(call, "UpdateEvent", requestId, eventId, command))
+        .thenCompose(
+            done ->
+                ApiErrors.readBack(
+                    keepTicketsValid(update.toBuilder().clearRevision().build(), call)))
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+  }
+
+  /** Codes that were signed with a replaced key must last until the new start. */
+  private CompletionStage<Void> keepTicketsValid(UpdateEvent update, CallContext call) {
+    if (!update.getFieldsList().contains("start_time")) {
+      return CompletableFuture.completedStage(null);
+    }
+    long nowMs = clock.millis();
+    return seats
+        .groupOf(update.getEventId())
+        .read(view -> view.preview(update, nowMs), call.timeout())
+        .thenCompose(
+            preview ->
+                preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0
+                    ? ticketCodes.keepOldKeysFor(event.startTimeMs(), call)
+                    : CompletableFuture.completedStage(null));
+  }
+
+  CompletionStage<Empty> delete(DeleteEventRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var delete =
+        DeleteEvent.newBuilder()
+            .setEventId(eventId)
+            .setRevision(Etags.parse("etag", in.getEtag(), violations));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var command = SeatCommand.newBuilder().setDeleteEvent(delete).build();
+    return proposer
+        .propose(call, "DeleteEvent", requestId, eventId, command)
+        .thenApply(done -> Empty.getDefaultInstance());
   }
 
   private CompletionStage<Event> preview(UpdateEvent update, CallContext call) {
@@ -197,14 +268,27 @@ final class EventRpcHandler {
 
   CompletionStage<ListEventsResponse> list(ListEventsRequest in, CallContext call) {
     boolean withDrafts = call.canSeeDrafts();
-    var pages = new Paginator("ListEvents " + withDrafts, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
     var violations = new Violations();
+    boolean byStart = in.getOrderBy().equals("start_time");
+    if (!byStart && !Set.of("", "name").contains(in.getOrderBy())) {
+      violations.add("order_by", "must be name or start_time");
+    }
+    var run = in.getRun();
+    var scope = "ListEvents " + withDrafts + (byStart ? " by start" : "");
+    var pages =
+        new Paginator(run.isEmpty() ? scope : scope + "/" + run, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
     violations.check();
-    Function<SeatGroupView.Event, String> position = SeatGroupView.Event::eventId;
+    Function<SeatGroupView.Event, String> position =
+        byStart ? EventRpcHandler::positionByStart : SeatGroupView.Event::eventId;
     return seats
         .readAll(SeatGroupView::events, Comparator.comparing(position), call.timeout())
-        .thenApply(all -> all.stream().filter(e -> e.published() || withDrafts).toList())
+        .thenApply(
+            all ->
+                all.stream()
+                    .filter(e -> e.published() || withDrafts)
+                    .filter(e -> run.isEmpty() || e.row().getRun().equals(run))
+                    .toList())
         .thenApply(
             all -> {
               var page =
@@ -214,6 +298,11 @@ final class EventRpcHandler {
               page.items().forEach(event -> response.addEvents(toProto(event)));
               return response.build();
             });
+  }
+
+  /** Sorts as text like the start, and then the id. */
+  private static String positionByStart(SeatGroupView.Event event) {
+    return HexFormat.of().toHexDigits(event.startTimeMs() - Long.MIN_VALUE) + event.eventId();
   }
 
   private Event toProto(SeatGroupView.Event event) {

@@ -5,12 +5,38 @@ import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.VenueDetails;
 import java.time.ZoneId;
+import java.util.List;
 
 /** Converts between venues and plans of the public API and those of the log. */
 final class VenueMapper {
+  private static final int MAX_NAME_LENGTH = 200;
+
   private VenueMapper() {}
+
+  static boolean isEditable(String path) {
+    return !path.equals("revision") && VenueDetails.getDescriptor().findFieldByName(path) != null;
+  }
+
+  /** The named fields, each checked. */
+  static VenueDetails parse(Venue in, List<String> paths, Violations violations) {
+    var details = VenueDetails.newBuilder();
+    for (var path : paths) {
+      var field = "venue." + path;
+      var text = (String) in.getField(Venue.getDescriptor().findFieldByName(path));
+      switch (path) {
+        case "display_name" -> violations.required(field, text, MAX_NAME_LENGTH);
+        case "city" -> violations.limited(field, text, MAX_NAME_LENGTH);
+        case "time_zone" -> parseZone(field, text, violations);
+        default -> violations.limited(field, text, SeatLimits.MAX_TEXT_LENGTH);
+      }
+      details.setField(VenueDetails.getDescriptor().findFieldByName(path), text);
+    }
+    return details.build();
+  }
 
   static Venue toProto(SeatGroupView.Venue venue, ZoneId clusterZone) {
     var details = venue.details();
@@ -26,6 +52,7 @@ final class VenueMapper {
         .setSeatCount(venue.seatCount())
         .addAllRepairs(venue.repairs())
         .setRevision(venue.revision())
+        .setEtag(Etags.of(venue.revision()))
         .build();
   }
 

@@ -6,6 +6,7 @@ import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.PaymentHttpRoutes;
 import dev.usher.grpc.RequestRouter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ public final class WebRouter {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   private final PaymentHttpRoutes paymentRoutes;
+  private final PictureRoute pictures;
   private final RequestRouter grpc;
   private final ConnectProtocol connect;
   private final Cors cors = new Cors(this::isAllowedOrigin);
@@ -51,12 +53,14 @@ public final class WebRouter {
    */
   public WebRouter(
       PaymentHttpRoutes paymentRoutes,
+      PictureRoute pictures,
       RequestRouter grpc,
       List<ServiceDescription> services,
       ExceptionMapper exceptionMapper,
       WebSettings settings,
       ActorSystem<?> system) {
     this.paymentRoutes = paymentRoutes;
+    this.pictures = pictures;
     this.grpc = grpc;
     this.connect = new ConnectProtocol(services, grpc, exceptionMapper, system);
     this.settings = settings;
@@ -77,6 +81,12 @@ public final class WebRouter {
       request.discardEntityBytes(system);
       return CompletableFuture.completedFuture(cors.preflight(request));
     }
+    if (isRead(request) && request.getUri().path().startsWith(PictureRoute.PATH)) {
+      request.discardEntityBytes(system);
+      return overLimit(request)
+          .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
+          .orElseGet(() -> pictures.get(request.getUri().path()));
+    }
     var response =
         METHOD_PATH.matcher(request.getUri().path()).matches()
             ? connect.handle(request).thenApply(WebRouter::withCallHeaders)
@@ -95,7 +105,7 @@ public final class WebRouter {
 
   private HttpResponse page(HttpRequest request) {
     request.discardEntityBytes(system);
-    if (!request.method().equals(HttpMethods.GET) && !request.method().equals(HttpMethods.HEAD)) {
+    if (!isRead(request)) {
       return text(
           StatusCodes.METHOD_NOT_ALLOWED,
           "Pages can only be read. Calls have the path /package.Service/Method.\n");
@@ -106,11 +116,9 @@ public final class WebRouter {
     if (file.filter(WebFiles.WebFile::isImmutable).isPresent()) {
       return asset(request, file.get());
     }
-    var refusal = grpc.countRequest(request);
+    var refusal = overLimit(request);
     if (refusal.isPresent()) {
-      long seconds = refusal.get().retryAfter().plusMillis(999).toSeconds();
-      return text(StatusCodes.TOO_MANY_REQUESTS, refusal.get().message() + "\n")
-          .addHeader(RawHeader.create("Retry-After", Long.toString(seconds)));
+      return refusal.get();
     }
     if (path.equals(CONFIG_PATH)) {
       return HttpResponse.create()
@@ -119,6 +127,21 @@ public final class WebRouter {
     }
     return file.map(found -> response(request, found))
         .orElseGet(() -> text(StatusCodes.NOT_FOUND, "There is no file " + path + ".\n"));
+  }
+
+  private static boolean isRead(HttpRequest request) {
+    return request.method().equals(HttpMethods.GET) || request.method().equals(HttpMethods.HEAD);
+  }
+
+  /** Counts the request. */
+  private Optional<HttpResponse> overLimit(HttpRequest request) {
+    return grpc.countRequest(request)
+        .map(
+            refusal -> {
+              long seconds = refusal.retryAfter().plusMillis(999).toSeconds();
+              return text(StatusCodes.TOO_MANY_REQUESTS, refusal.message() + "\n")
+                  .addHeader(RawHeader.create("Retry-After", Long.toString(seconds)));
+            });
   }
 
   private static HttpResponse text(StatusCode status, String text) {

@@ -24,6 +24,7 @@ public final class EventEdit {
           "currency",
           "published",
           "revision",
+          "create_revision",
           "venue",
           "moved_from_time",
           "move_time",

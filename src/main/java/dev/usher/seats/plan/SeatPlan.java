@@ -73,7 +73,7 @@ public final class SeatPlan {
     return position;
   }
 
-  /** The plans of a seat group. A plan is kept for as long as the group exists. */
+  /** The plans of a seat group. A plan is kept while a venue or event has it. */
   public static final class Plans {
     /** For a seat of a plan with its indexes. */
     private static final long SEAT_BYTES = 500;
@@ -82,6 +82,11 @@ public final class SeatPlan {
 
     public SeatPlan share(Plan definition) {
       return plans.computeIfAbsent(definition, SeatPlan::new);
+    }
+
+    /** For a plan that no venue or event has any more. */
+    public void remove(Plan definition) {
+      plans.remove(definition);
     }
 
     public Optional<Plan> find(String id) {

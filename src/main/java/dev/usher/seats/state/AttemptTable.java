@@ -63,6 +63,10 @@ final class AttemptTable {
             .toList();
   }
 
+  boolean hasAny(String eventId) {
+    return rows.all().stream().anyMatch(attempt -> attempt.getOrder().getEventId().equals(eventId));
+  }
+
   boolean hasRoomFor(PaymentAttempt attempt) {
     return rows.hasRoomFor(attempt);
   }

@@ -55,7 +55,7 @@ final class EventTable {
   private final List<SeatPlan> restoredPlans = new ArrayList<>();
 
   private boolean followsFirstRelease;
-  private boolean venuesChange;
+  private boolean allowsChanges;
 
   EventTable(SeatPlan.Plans plans, SeatStateMachine.SeatWatches watches, Tables tables) {
     this.priceLists = new PriceListTable(tables, this);
@@ -72,9 +72,9 @@ final class EventTable {
     return followsFirstRelease;
   }
 
-  /** From cluster version 5 on, a repeated create may have copied a venue that has changed. */
-  void letVenuesChange() {
-    venuesChange = true;
+  /** From cluster version 5 on, venues can change and the id of an event can be used again. */
+  void allowChanges() {
+    allowsChanges = true;
   }
 
   SeatResult create(long index, CreateEvent command) {
@@ -85,7 +85,7 @@ final class EventTable {
     var eventId = command.getEventId();
     var existing = events.get(eventId);
     if (existing != null) {
-      return existing.isDefinedBy(command, venuesChange)
+      return existing.isDefinedBy(command, allowsChanges)
           ? SeatResults.done()
           : SeatResults.refused(
               ErrorReason.EVENT_EXISTS,
@@ -96,7 +96,11 @@ final class EventTable {
       return SeatResults.refused(SeatResults.groupFull("events", SeatLimits.MAX_EVENTS_PER_GROUP));
     }
     var definition = command.toBuilder().clearPlan().build();
-    add(definition, firstRow(definition, false, index), plans.share(command.getPlan()));
+    var row = firstRow(definition, false, index).toBuilder();
+    add(
+        definition,
+        row.setCreateRevision(allowsChanges ? index : 0).build(),
+        plans.share(command.getPlan()));
     return SeatResults.done();
   }
 
@@ -150,6 +154,23 @@ final class EventTable {
     event.row = row.toBuilder().setRevision(index).build();
     if (event.usualArchiveMs() != usualBeforeMs) {
       postponeArchive(event, event.usualArchiveMs());
+    }
+  }
+
+  /** Nothing may refer to the event. */
+  void remove(long index, LiveEvent event) {
+    priceLists.removeAll(event);
+    events.remove(event.id());
+    archiveQueue.remove(event.archiveMs, event.id());
+    watches.end(event.id(), index);
+  }
+
+  /** After a restore that has taken this replica from one revision to another. */
+  void endWatchesOfDeleted(long fromRevision, long toRevision) {
+    for (var eventId : watches.watchedEvents()) {
+      if (find(eventId).filter(e -> e.row.getCreateRevision() <= fromRevision).isEmpty()) {
+        watches.end(eventId, toRevision);
+      }
     }
   }
 

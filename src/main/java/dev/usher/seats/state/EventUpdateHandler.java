@@ -7,9 +7,9 @@ import dev.usher.seats.event.EventEdit;
 import dev.usher.seats.event.EventTimes;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.price.PriceLists;
+import dev.usher.seats.proto.CopyVenueDetails;
 import dev.usher.seats.proto.EventChange;
 import dev.usher.seats.proto.EventRecord;
-import dev.usher.seats.proto.LedgerEvent;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
@@ -64,6 +64,26 @@ final class EventUpdateHandler {
         .or(() -> checkTimes(event.row(), row, timeMs))
         .<EventPreview>map(SeatGroupView.Refused::new)
         .orElseGet(() -> event.view(row, prices));
+  }
+
+  SeatResult copyVenue(long index, long timeMs, CopyVenueDetails command) {
+    var details = command.getDetails();
+    var problem =
+        VenueTable.check(details)
+            .or(() -> SeatCommandChecks.text("staff_user_id", command.getStaffUserId()));
+    if (problem.isPresent()) {
+      return SeatResults.refused(problem.get());
+    }
+    for (var event : events.all()) {
+      var row = event.row();
+      if (row.getVenueId().equals(command.getVenueId())
+          && row.getVenue().getRevision() < details.getRevision()
+          && !event.isPastArchiveTime(timeMs)) {
+        var after = row.toBuilder().setVenue(details).build();
+        change(index, timeMs, event, after, List.of("venue"), command.getStaffUserId());
+      }
+    }
+    return SeatResults.done();
   }
 
   /**
@@ -123,12 +143,7 @@ final class EventUpdateHandler {
                 hasMoved
                     ? LedgerRecord.Type.TYPE_EVENT_MOVED
                     : LedgerRecord.Type.TYPE_EVENT_CHANGED)
-            .setEvent(
-                LedgerEvent.newBuilder()
-                    .setEventId(row.getEventId())
-                    .setDisplayName(row.getDisplayName())
-                    .setStartTimeMillis(row.getStartTimeMillis())
-                    .setCurrency(row.getCurrency()))
+            .setEvent(Bookkeeper.label(event))
             .setActor(LedgerRecord.Actor.ACTOR_STAFF)
             .setStaffUserId(staffUserId)
             .setChange(

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
@@ -62,6 +63,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final EventTable events = new EventTable(plans, watches, tables);
   private final Ledger ledger;
   private final EventUpdateHandler updates;
+  private final PictureTable pictures;
+  private final CatalogDeleteHandler deletions;
   private final BookingTable bookings;
   private final HoldHandler holds;
   private final AttemptTable attempts = new AttemptTable(tables);
@@ -110,6 +113,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.books = new Bookkeeper(events, bookings, ledger);
     this.credits = new CreditHandler(events, books);
     this.holds = new HoldHandler(events, bookings, tables);
+    this.pictures = new PictureTable(tables, events, updates);
+    this.deletions = new CatalogDeleteHandler(venues, events, plans, pictures, bookings, attempts);
     this.rejections = new BookingRejections(holds, bookings, attempts);
     this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections, books);
     this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
@@ -133,7 +138,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (version >= ClusterVersion.V5) {
       holds.endForGood();
       ledger.enable();
-      events.letVenuesChange();
+      events.allowChanges();
     }
   }
 
@@ -154,7 +159,13 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       bookings.purgeAbove(SeatLimits.MAX_REFUSED_BOOKINGS);
     }
     if (clusterVersion >= ClusterVersion.V2) {
-      events.findArchivable(timeMs).ifPresent(event -> bookings.archivePast(event, timeMs));
+      events
+          .findArchivable(timeMs)
+          .ifPresent(
+              event -> {
+                bookings.archivePast(event, timeMs);
+                pictures.removeIfArchived(index, event);
+              });
     }
     if (clusterVersion >= ClusterVersion.V4) {
       bookings.archiveAbove(maxSettledBookings);
@@ -193,6 +204,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CREATE_EVENT -> events.create(index, command.getCreateEvent());
       case PUBLISH_EVENT -> events.publish(index, command.getPublishEvent());
       case UPDATE_EVENT -> updates.update(index, timeMs, command.getUpdateEvent());
+      case SET_EVENT_PICTURE -> pictures.set(index, timeMs, command.getSetEventPicture());
+      case DELETE_EVENT -> deletions.deleteEvent(index, command.getDeleteEvent());
+      case UPDATE_VENUE -> venues.update(index, command.getUpdateVenue());
+      case COPY_VENUE_DETAILS -> updates.copyVenue(index, timeMs, command.getCopyVenueDetails());
+      case USE_VENUE -> venues.use(index, command.getUseVenue());
+      case DELETE_VENUE -> deletions.deleteVenue(command.getDeleteVenue());
       case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
       case UPDATE_HOLD -> unfinished.updateHold(index, command.getUpdateHold());
@@ -293,6 +310,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     timeMs = 0;
     FirstReleaseSnapshots.seats(pieces).forEachRemaining(piece -> restore(piece, parse(piece)));
     bookings.rebuildIndexes();
+    events.endWatchesOfDeleted(before, revision);
     events.markChangedAfter(before);
   }
 
@@ -424,6 +442,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public List<Event> events() {
       return events.all().stream().map(EventTable.LiveEvent::view).toList();
+    }
+
+    @Override
+    public Optional<ByteString> picture(String pictureId) {
+      return pictures.find(pictureId);
     }
 
     @Override

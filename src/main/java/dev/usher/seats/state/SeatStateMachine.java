@@ -14,6 +14,7 @@ import dev.usher.seats.storage.ScratchFile;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -81,6 +82,19 @@ public final class SeatStateMachine extends StateMachineActor<SeatGroupView> {
     void recordChange(String eventId, int position) {
       if (watches.containsKey(eventId)) {
         changedPositions.computeIfAbsent(eventId, id -> new TreeSet<>()).add(position);
+      }
+    }
+
+    Set<String> watchedEvents() {
+      return Set.copyOf(watches.keySet());
+    }
+
+    /** Tells the watches of a deleted event, and drops them. */
+    void end(String eventId, long revision) {
+      changedPositions.remove(eventId);
+      var ended = watches.remove(eventId);
+      if (ended != null) {
+        ended.forEach(watch -> watch.deliver(new SeatChanges(revision, List.of(), true)));
       }
     }
 

@@ -10,18 +10,19 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.UpdateVenue;
+import dev.usher.seats.proto.UseVenue;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.VenueState;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The venues of the group with their seating plans. */
 final class VenueTable {
-  private record Row(CreateVenue venue, long revision) {}
-
-  private final TreeMap<String, Row> venues = new TreeMap<>();
+  private final TreeMap<String, VenueState> venues = new TreeMap<>();
   private final SeatPlan.Plans plans;
 
   VenueTable(SeatPlan.Plans plans) {
@@ -36,7 +37,7 @@ final class VenueTable {
     var existing = venues.get(venue.getVenueId());
     if (existing != null) {
       var name = SeatResourceName.venue(venue.getVenueId());
-      return withoutDefaults(existing.venue()).equals(withoutDefaults(venue))
+      return withoutDefaults(existing.getVenue()).equals(withoutDefaults(venue))
           ? SeatResults.done()
           : SeatResults.refused(
               ErrorReason.VENUE_EXISTS,
@@ -46,7 +47,7 @@ final class VenueTable {
     if (venues.size() >= SeatLimits.MAX_VENUES_PER_GROUP) {
       return SeatResults.refused(SeatResults.groupFull("venues", SeatLimits.MAX_VENUES_PER_GROUP));
     }
-    put(venue, index);
+    restore(VenueState.newBuilder().setVenue(venue).setRevision(index).build());
     return SeatResults.done();
   }
 
@@ -54,9 +55,65 @@ final class VenueTable {
     return venue.toBuilder().clearDefaultTimeZone().build();
   }
 
-  private void put(CreateVenue venue, long revision) {
-    var plan = plans.share(venue.getPlan()).definition();
-    venues.put(venue.getVenueId(), new Row(venue.toBuilder().setPlan(plan).build(), revision));
+  /** An update that changes nothing leaves the revision as it is. */
+  SeatResult update(long index, UpdateVenue command) {
+    var name = SeatResourceName.venue(command.getVenueId());
+    var row = venues.get(command.getVenueId());
+    if (row == null) {
+      return SeatResults.refused(SeatResults.notFound(name));
+    }
+    var before = details(row);
+    var after = before.toBuilder();
+    for (var path : command.getFieldsList()) {
+      var field = VenueDetails.getDescriptor().findFieldByName(path);
+      if (field == null || field.getNumber() == VenueDetails.REVISION_FIELD_NUMBER) {
+        return SeatResults.refused(
+            SeatResults.malformed("fields", "one of them cannot be changed"));
+      }
+      after.setField(field, command.getValues().getField(field));
+    }
+    var problem =
+        SeatCommandChecks.revision(name, command.getRevision(), row.getRevision())
+            .or(() -> check(after.build()));
+    if (problem.isPresent()) {
+      return SeatResults.refused(problem.get());
+    }
+    if (!after.build().equals(before)) {
+      venues.put(
+          command.getVenueId(),
+          row.toBuilder().setDetails(after.setRevision(index)).setRevision(index).build());
+    }
+    return SeatResults.done();
+  }
+
+  /** Does nothing if the venue is deleted. */
+  SeatResult use(long index, UseVenue command) {
+    venues.computeIfPresent(
+        command.getVenueId(), (id, row) -> row.toBuilder().setUseRevision(index).build());
+    return SeatResults.done();
+  }
+
+  boolean wasUsedAfter(String venueId, long revision) {
+    var row = venues.get(venueId);
+    return row != null && row.getUseRevision() > revision;
+  }
+
+  /** Returns the plan of the venue, which must exist. */
+  Plan remove(String venueId) {
+    return Objects.requireNonNull(venues.remove(venueId)).getVenue().getPlan();
+  }
+
+  boolean hasPlan(Plan plan) {
+    return venues.values().stream().anyMatch(row -> row.getVenue().getPlan().equals(plan));
+  }
+
+  static Optional<Refusal> check(VenueDetails details) {
+    return details.getAllFields().entrySet().stream()
+        .flatMap(
+            field ->
+                SeatCommandChecks.text(field.getKey().getName(), field.getValue().toString())
+                    .stream())
+        .findFirst();
   }
 
   private static Optional<Refusal> check(CreateVenue venue) {
@@ -73,6 +130,7 @@ final class VenueTable {
                     .flatMap(repair -> SeatCommandChecks.text("repairs", repair).stream())
                     .findFirst())
         .or(() -> SeatCommandChecks.info(venue.getInfo()))
+        .or(() -> check(firstDetails(venue)))
         .or(() -> SeatCommandChecks.plan(venue.getPlan()));
   }
 
@@ -85,21 +143,25 @@ final class VenueTable {
   }
 
   Optional<Plan> plan(String venueId) {
-    return Optional.ofNullable(venues.get(venueId)).map(row -> row.venue().getPlan());
+    return Optional.ofNullable(venues.get(venueId)).map(row -> row.getVenue().getPlan());
   }
 
-  private static SeatGroupView.Venue view(Row row) {
-    var venue = row.venue();
+  private static SeatGroupView.Venue view(VenueState row) {
+    var venue = row.getVenue();
     return new SeatGroupView.Venue(
         venue.getVenueId(),
-        details(venue),
+        details(row),
         List.copyOf(venue.getPlan().getCategoriesList()),
         venue.getPlan().getSeatsCount(),
         List.copyOf(venue.getRepairsList()),
-        row.revision());
+        row.getRevision());
   }
 
-  private static VenueDetails details(CreateVenue venue) {
+  private static VenueDetails details(VenueState row) {
+    return row.hasDetails() ? row.getDetails() : firstDetails(row.getVenue());
+  }
+
+  private static VenueDetails firstDetails(CreateVenue venue) {
     return VenueDetails.newBuilder()
         .setDisplayName(venue.getDisplayName())
         .setCity(venue.getCity())
@@ -113,16 +175,13 @@ final class VenueTable {
 
   Stream<SeatSnapshotPiece> snapshot() {
     return List.copyOf(venues.values()).stream()
-        .map(
-            row ->
-                SeatSnapshotPiece.newBuilder()
-                    .setVenue(
-                        VenueState.newBuilder().setVenue(row.venue()).setRevision(row.revision()))
-                    .build());
+        .map(row -> SeatSnapshotPiece.newBuilder().setVenue(row).build());
   }
 
   void restore(VenueState state) {
-    put(state.getVenue(), state.getRevision());
+    var plan = plans.share(state.getVenue().getPlan()).definition();
+    var venue = state.getVenue().toBuilder().setPlan(plan);
+    venues.put(venue.getVenueId(), state.toBuilder().setVenue(venue).build());
   }
 
   void clear() {
@@ -131,6 +190,11 @@ final class VenueTable {
 
   void digest(StateDigest digest) {
     digest.add(venues.size());
-    venues.values().forEach(row -> digest.add(row.venue()).add(row.revision()));
+    for (var row : venues.values()) {
+      digest.add(row.getVenue()).add(row.getRevision());
+      if (row.hasDetails() || row.getUseRevision() > 0) {
+        digest.add(row.getDetails()).add(row.getUseRevision());
+      }
+    }
   }
 }

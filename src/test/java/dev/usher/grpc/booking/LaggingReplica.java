@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import com.google.protobuf.ByteString;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
@@ -112,6 +113,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<Event> events() {
       return empty ? List.of() : now.events();
+    }
+
+    @Override
+    public Optional<ByteString> picture(String pictureId) {
+      return now.picture(pictureId);
     }
 
     @Override

@@ -12,6 +12,9 @@ import dev.usher.api.booking.v1.ListTicketKeysResponse;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAuthActor;
@@ -20,6 +23,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.QrCode;
 import dev.usher.ticket.TicketCode;
 import io.grpc.Status.Code;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -119,6 +123,35 @@ class RedeemTicketTest {
     assertThat(refused(scanned(printed, "scan-3")).reason()).isEqualTo("TICKET_FORGED");
     assertThat(redeem(scanned(get(booked).getTickets(1).getCode(), "scan-4")).getName())
         .isEqualTo(ticket(booked, "A-2"));
+  }
+
+  @Test
+  void aReplacedKeyLastsUntilAnEventThatHasMoved() {
+    var printed = book("A-1").getTickets(0).getCode();
+    rotate(false);
+    var move = UpdateEventRequest.newBuilder();
+    move.getEventBuilder()
+        .setName(plays.event())
+        .getStartTimeBuilder()
+        .setSeconds(Instant.now().plus(Duration.ofDays(400)).getEpochSecond());
+    plays.edge.client.call(
+        CatalogService.name + "/UpdateEvent",
+        move.build(),
+        Event.getDefaultInstance(),
+        TestAuthActor.ORGANIZER);
+
+    var keys =
+        plays.call(
+            "ListTicketKeys",
+            ListTicketKeysRequest.getDefaultInstance(),
+            ListTicketKeysResponse.getDefaultInstance(),
+            TestAuthActor.GATE);
+
+    assertThat(keys.getTicketKeysList().subList(1, keys.getTicketKeysCount()))
+        .isNotEmpty()
+        .allMatch(
+            key -> key.getExpireTime().getSeconds() > move.getEvent().getStartTime().getSeconds());
+    assertThat(redeem(scanned(printed, "scan-1")).hasRedeemTime()).isTrue();
   }
 
   private static ListTicketKeysResponse rotate(boolean revoke) {

@@ -44,6 +44,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     WRITTEN_OFF,
     RETURN,
     CREDIT,
+    CATALOG,
     FENCE,
     RELEASE,
     REDEEM
@@ -150,6 +151,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   ? TestCredits.giveBack(bookingId, userId, seats[0])
                   : TestCredits.takeBack(bookingId, amount == 9, seats);
           case CREDIT -> TestCredits.credit(bookingId, amount * 250L, seats[0]);
+          case CATALOG -> TestCatalog.any(amount, hold);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);

@@ -133,7 +133,11 @@ class SeatGroupStateProperties {
             case CREATE_HOLD, UPDATE_HOLD, EXTEND_HOLD, SHORTEN_HOLD -> true;
             default -> false;
           };
-      if (!isHold || first.hasDone()) {
+      // A repeated deletion finds nothing; the request table has its first result.
+      boolean isDeletion = step.command().hasDeleteEvent() || step.command().hasDeleteVenue();
+      if (isDeletion && first.hasDone()) {
+        assertThat(second.getRefusal().getReason()).isEqualTo("RESOURCE_NOT_FOUND");
+      } else if (!isHold || first.hasDone()) {
         assertThat(second).isEqualTo(first);
       }
     }

@@ -1,0 +1,158 @@
+package dev.usher.cli.event;
+
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.CreateRunRequest;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.term.ShortNames;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher event create}. */
+@Command(
+    name = "create",
+    header = "Create an event, or a run of performances.",
+    description = {
+      "",
+      "The event is a draft until it is published. Every price category of the venue needs a"
+          + " price. With several dates, each becomes an event such as hamlet-20300301-2000;"
+          + " --doors, --sale-end and --refund-end are those of the first --start. Repeating the"
+          + " command creates what is missing."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  usher event create hamlet --venue playhouse --name Hamlet --start 2030-03-01T20:00 \\",
+      "      --price 45 --price Economy=30.50 --publish",
+      "  usher event create lear --venue playhouse --name 'King Lear' --price 25 \\",
+      "      --start 2030-03-01T20:00 --until 2030-04-30 --on fri,sat"
+    })
+final class CreateEventCommand extends ApiCommand {
+  /** Few enough for one call to end within its time limit. */
+  private static final int DATES_PER_CALL = 10;
+
+  @Parameters(paramLabel = "ID", description = "Id of the event or run: a-z, 0-9 and -.")
+  String id = "";
+
+  @Option(
+      names = "--venue",
+      paramLabel = "VENUE",
+      required = true,
+      description = "Venue, for example playhouse.",
+      order = 1)
+  String venue = "";
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      required = true,
+      description = "Display name.",
+      order = 2)
+  String name = "";
+
+  @Option(
+      names = "--currency",
+      paramLabel = "CODE",
+      description = "Currency of the prices, ISO 4217 (default: ${DEFAULT-VALUE}).",
+      order = 19)
+  String currency = "EUR";
+
+  @Option(names = "--publish", description = "Put the event on sale immediately.", order = 40)
+  boolean publish;
+
+  @Mixin final RunDates dates = new RunDates();
+  @Mixin final PriceOptions prices = new PriceOptions();
+  @Mixin final EventOptions options = new EventOptions();
+
+  CreateEventCommand(CliContext cli) {
+    super(cli);
+  }
+
+  @Override
+  protected int run(UsherClient client) {
+    if (prices.prices.isEmpty()) {
+      throw CliException.usage("--price is required, for example --price 45");
+    }
+    // Finds most mistakes before the first call.
+    EventOptions.parsed(() -> event(List.of(), ZoneOffset.UTC));
+    var picture = options.readPicture();
+    var catalog = new CatalogCalls(client);
+    var at = catalog.venue(venue);
+    var zone = options.zone(at.getTimeZone(), at::getTimeZone);
+    var event = EventOptions.parsed(() -> event(at.getCategoriesList(), zone));
+    var starts = EventOptions.parsed(() -> dates.expand(zone));
+    UnaryOperator<Event> finish =
+        draft -> {
+          var shown = picture.map(content -> catalog.setPicture(draft, content)).orElse(draft);
+          return publish ? catalog.publish(draft.getName()) : shown;
+        };
+    if (dates.isRun()) {
+      var progress = new RunProgress(cli);
+      var drafts = createRun(client, event, starts, progress);
+      var events =
+          publish || picture.isPresent()
+              ? progress.each(publish ? "Published" : "Set the picture of", drafts, finish)
+              : drafts;
+      var next = publish ? "" : "→ Put them on sale: usher event publish " + id + " --run";
+      print(events, () -> RunProgress.summary(events) + (events.isEmpty() ? "" : next));
+      return progress.exitCode();
+    }
+    var request =
+        CreateEventRequest.newBuilder().setEventId(id).setEvent(event).setRequestId(newRequestId());
+    var created =
+        finish.apply(client.call(CatalogServiceGrpc.getCreateEventMethod(), request.build()));
+    return print(
+        created,
+        () ->
+            created.getState() == Event.State.STATE_DRAFT
+                ? "Created draft %s%n%s→ Put it on sale: usher event publish %s"
+                    .formatted(id, EventText.details(created), id)
+                : EventText.withSale(created));
+  }
+
+  private Event event(List<String> categories, ZoneId zone) {
+    var event =
+        Event.newBuilder()
+            .setDisplayName(name)
+            .setVenue(ShortNames.expand("venues", venue))
+            .setStartTime(dates.first(zone));
+    options.apply(event, zone);
+    prices.apply(event, categories, currency);
+    return event.build();
+  }
+
+  private List<Event> createRun(
+      UsherClient client, Event event, List<ZonedDateTime> starts, RunProgress progress) {
+    var created = new ArrayList<String>();
+    for (int from = 0; from < starts.size(); from += DATES_PER_CALL) {
+      var request = CreateRunRequest.newBuilder().setRunId(id).setEvent(event);
+      starts.stream()
+          .skip(from)
+          .limit(DATES_PER_CALL)
+          .forEach(start -> request.addLocalStartTimes(start.toOffsetDateTime().toString()));
+      var response = client.call(CatalogServiceGrpc.getCreateRunMethod(), request.build());
+      for (var result : response.getResultsList()) {
+        if (result.getErrorReason().isEmpty()) {
+          created.add(result.getName());
+        } else {
+          progress.refuse(result.getName(), result.getErrorMessage());
+        }
+      }
+      progress.done("Created %d of %d performances".formatted(created.size(), starts.size()));
+    }
+    return new CatalogCalls(client)
+        .events(id).stream().filter(each -> created.contains(each.getName())).toList();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.usher.cli.event;
+
+import com.google.protobuf.Timestamp;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.cli.client.CallFailedException;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.term.Times;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Shows times in the zone of their event. Reads each event once. */
+public final class EventClock {
+  private static final DateTimeFormatter FORMAT =
+      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm", Locale.ENGLISH);
+
+  private final CatalogCalls catalog;
+  private final Map<String, Optional<Event>> events = new HashMap<>();
+
+  public EventClock(UsherClient client) {
+    this.catalog = new CatalogCalls(client);
+  }
+
+  /** Nodes of an older version name no zone; then it is this machine's. */
+  static ZoneId zone(String name) {
+    try {
+      return name.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(name);
+    } catch (DateTimeException e) {
+      throw CliException.usage("unknown time zone " + name + "; use a name such as Europe/Berlin");
+    }
+  }
+
+  /** For example {@code Fri 2030-03-01 20:00 Europe/Berlin}. */
+  public static String text(Timestamp time, Event event) {
+    var zone = zone(event.getTimeZone());
+    return FORMAT.format(Times.instant(time).atZone(zone)) + " " + zone.getId();
+  }
+
+  /**
+   * In this machine's zone if the event cannot be read.
+   *
+   * @param resource the name of an event, or of one of its holds, bookings or tickets
+   */
+  public String text(Timestamp time, String resource) {
+    return event(resource).map(event -> text(time, event)).orElseGet(() -> Times.text(time));
+  }
+
+  /** Empty if the event cannot be read. */
+  public Optional<String> start(String resource) {
+    return event(resource).map(event -> text(event.getStartTime(), event));
+  }
+
+  private Optional<Event> event(String resource) {
+    return events.computeIfAbsent(
+        resource.replaceFirst("^(events/[^/]+)/.*", "$1"),
+        name -> {
+          try {
+            return Optional.of(catalog.event(name));
+          } catch (CallFailedException e) {
+            return Optional.empty();
+          }
+        });
+  }
+}

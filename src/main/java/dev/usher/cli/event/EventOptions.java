@@ -1,0 +1,174 @@
+package dev.usher.cli.event;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Durations;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.term.Times;
+import dev.usher.picture.PictureFormat;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/** The options that {@code event create} and {@code event update} share, apart from prices. */
+final class EventOptions {
+  /** Returns a field to its default. */
+  static final String NONE = "none";
+
+  private static final int MAX_PICTURE_BYTES = 2 << 20;
+
+  @Option(
+      names = "--description",
+      paramLabel = "TEXT",
+      description = "Plain text for buyers.",
+      order = 20)
+  Optional<String> description = Optional.empty();
+
+  @Option(
+      names = "--picture",
+      paramLabel = "FILE",
+      description = "JPEG, PNG or WebP, at most 2 MiB, or none.",
+      order = 21)
+  Optional<String> picture = Optional.empty();
+
+  @Option(
+      names = "--doors",
+      paramLabel = "TIME",
+      description = "Time the doors open, in the same format as --start, or none.",
+      order = 22)
+  Optional<String> doors = Optional.empty();
+
+  @Option(
+      names = "--minutes",
+      paramLabel = "N",
+      description = "Length of the performance, including intervals.",
+      order = 23)
+  Optional<Integer> minutes = Optional.empty();
+
+  @Option(
+      names = "--sale-start",
+      paramLabel = "TIME",
+      description = "Start of the sale, or none for the publication.",
+      order = 24)
+  Optional<String> saleStart = Optional.empty();
+
+  @Option(
+      names = "--sale-end",
+      paramLabel = "TIME",
+      description = "End of the sale, or none for the start of the event.",
+      order = 25)
+  Optional<String> saleEnd = Optional.empty();
+
+  @Option(
+      names = "--refund-end",
+      paramLabel = "TIME",
+      description = "End of returns by buyers, or none for the start of the event.",
+      order = 26)
+  Optional<String> refundEnd = Optional.empty();
+
+  @Option(
+      names = "--keep-fee",
+      negatable = true,
+      description = "Keep the fee when buyers return a ticket themselves.",
+      order = 27)
+  Optional<Boolean> keepFee = Optional.empty();
+
+  @Option(
+      names = "--seat-limit",
+      paramLabel = "N",
+      description = "Maximum number of seats per booking (default: 10).",
+      order = 28)
+  Optional<Integer> seatLimit = Optional.empty();
+
+  @Option(
+      names = "--seats-per-person",
+      paramLabel = "N",
+      description = "Maximum number of seats that one account can have.",
+      order = 29)
+  Optional<Integer> seatsPerPerson = Optional.empty();
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "Time zone such as Europe/Berlin, or none for the venue's.",
+      order = 30)
+  Optional<String> zone = Optional.empty();
+
+  /** Whether a time is given that only fits one performance. */
+  boolean hasTimeOfOnePerformance() {
+    return List.of(doors, saleEnd, refundEnd).stream()
+        .anyMatch(time -> time.filter(text -> !text.equals(NONE)).isPresent());
+  }
+
+  /** The zone of the times that are given. */
+  ZoneId zone(String current, Supplier<String> ofVenue) {
+    return EventClock.zone(
+        zone.map(name -> name.equals(NONE) ? ofVenue.get() : name).orElse(current));
+  }
+
+  /**
+   * Sets the fields that are given.
+   *
+   * @return their paths
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  List<String> apply(Event.Builder event, ZoneId timeZone) {
+    var fields = new LinkedHashMap<String, Optional<?>>();
+    fields.put("description", description.map(event::setDescription));
+    fields.put("seat_limit_per_booking", seatLimit.map(event::setSeatLimitPerBooking));
+    fields.put("seat_limit_per_user", seatsPerPerson.map(event::setSeatLimitPerUser));
+    fields.put("keep_fee_on_return", keepFee.map(event::setKeepFeeOnReturn));
+    fields.put("time_zone", zone.map(name -> event.setTimeZone(name.equals(NONE) ? "" : name)));
+    fields.put(
+        "duration",
+        minutes.map(
+            n -> n == 0 ? event.clearDuration() : event.setDuration(Durations.fromMinutes(n))));
+    fields.put("doors_open_time", doors.map(t -> event.setDoorsOpenTime(time(t, timeZone))));
+    fields.put("sale_start_time", saleStart.map(t -> event.setSaleStartTime(time(t, timeZone))));
+    fields.put("sale_end_time", saleEnd.map(t -> event.setSaleEndTime(time(t, timeZone))));
+    fields.put("refund_end_time", refundEnd.map(t -> event.setRefundEndTime(time(t, timeZone))));
+    fields.values().removeIf(Optional::isEmpty);
+    return List.copyOf(fields.keySet());
+  }
+
+  static Timestamp time(String text, ZoneId zone) {
+    return text.equals(NONE) ? Timestamp.getDefaultInstance() : Times.parse(text, zone);
+  }
+
+  /** The checked content of the picture; empty content to remove it. */
+  Optional<ByteString> readPicture() {
+    return picture.map(file -> file.equals(NONE) ? ByteString.EMPTY : read(file));
+  }
+
+  private static ByteString read(String file) {
+    ByteString content;
+    try (var in = Files.newInputStream(Path.of(file))) {
+      content = ByteString.copyFrom(in.readNBytes(MAX_PICTURE_BYTES + 1));
+    } catch (IOException e) {
+      throw CliException.usage("cannot read the picture " + file);
+    }
+    if (content.size() > MAX_PICTURE_BYTES) {
+      throw CliException.usage(file + " is larger than 2 MiB");
+    }
+    if (PictureFormat.of(content).isEmpty()) {
+      throw CliException.usage(file + " is not a complete JPEG, PNG or WebP file");
+    }
+    return content;
+  }
+
+  /** Reports an invalid option as wrong usage. */
+  static <T> T parsed(Supplier<T> parser) {
+    try {
+      return parser.get();
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage(String.valueOf(e.getMessage()));
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package dev.usher.cli.event;
+
+import com.google.protobuf.Timestamp;
+import dev.usher.cli.term.Times;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The options that give the start of a new event, or the starts of a run. */
+final class RunDates {
+  private static final int MAX_EVENTS = 400;
+
+  @Option(
+      names = "--start",
+      paramLabel = "TIME",
+      required = true,
+      description =
+          "Time at the venue such as 2030-03-01T20:00, or with an offset. Repeat it for a run.",
+      order = 3)
+  List<String> starts = List.of();
+
+  @Option(
+      names = "--until",
+      paramLabel = "DATE",
+      description = "Repeat each --start weekly up to this day, such as 2030-04-30.",
+      order = 4)
+  Optional<String> until = Optional.empty();
+
+  @Option(
+      names = "--on",
+      paramLabel = "DAY",
+      split = ",",
+      description = "With --until: on these weekdays instead, such as fri,sat, or daily.",
+      order = 5)
+  List<String> days = List.of();
+
+  boolean isRun() {
+    return starts.size() > 1 || until.isPresent();
+  }
+
+  /** The first that was typed. The other times of the command belong to it. */
+  Timestamp first(ZoneId zone) {
+    return Times.parse(starts.getFirst(), zone);
+  }
+
+  /**
+   * Earliest first. A repetition keeps its local time when the clocks change.
+   *
+   * @throws IllegalArgumentException if an option is invalid
+   */
+  List<ZonedDateTime> expand(ZoneId zone) {
+    if (until.isEmpty() && !days.isEmpty()) {
+      throw new IllegalArgumentException("--on needs --until");
+    }
+    var all = new ArrayList<ZonedDateTime>();
+    for (var text : starts) {
+      var start = Times.instant(Times.parse(text, zone)).atZone(zone);
+      if (until.isEmpty()) {
+        all.add(start);
+      } else {
+        repeat(start, all);
+      }
+    }
+    var distinct = all.stream().distinct().sorted().toList();
+    if (distinct.isEmpty() || distinct.size() > MAX_EVENTS) {
+      throw new IllegalArgumentException(
+          distinct.isEmpty()
+              ? "there is no such day from --start to --until"
+              : "a run has at most " + MAX_EVENTS + " performances");
+    }
+    return distinct;
+  }
+
+  private void repeat(ZonedDateTime start, List<ZonedDateTime> all) {
+    var weekdays = days.isEmpty() ? Set.of(start.getDayOfWeek()) : weekdays();
+    var zone = start.getZone();
+    start
+        .toLocalDate()
+        .datesUntil(lastDay(start.toLocalDate()).plusDays(1))
+        .filter(day -> weekdays.contains(day.getDayOfWeek()))
+        .limit(MAX_EVENTS + 1)
+        .map(day -> day.atTime(start.toLocalTime()))
+        .forEach(
+            local -> {
+              if (zone.getRules().getValidOffsets(local).size() != 1) {
+                throw new IllegalArgumentException(
+                    "the clocks change at %s in %s; give that performance a --start with an offset"
+                        .formatted(local, zone));
+              }
+              all.add(local.atZone(zone));
+            });
+  }
+
+  private LocalDate lastDay(LocalDate first) {
+    try {
+      var last = LocalDate.parse(until.orElseThrow().strip());
+      if (last.isBefore(first)) {
+        throw new IllegalArgumentException("--until is before --start");
+      }
+      return last;
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException("invalid --until; expected a date such as 2030-04-30", e);
+    }
+  }
+
+  private Set<DayOfWeek> weekdays() {
+    var weekdays = EnumSet.noneOf(DayOfWeek.class);
+    for (var text : days) {
+      var name = text.strip().toUpperCase(Locale.ROOT);
+      var matches =
+          Arrays.stream(DayOfWeek.values())
+              .filter(
+                  day -> name.equals("DAILY") || (name.length() > 1 && day.name().startsWith(name)))
+              .toList();
+      if (matches.isEmpty()) {
+        throw new IllegalArgumentException("invalid weekday '" + text + "'; expected mon to sun");
+      }
+      weekdays.addAll(matches);
+    }
+    return weekdays;
+  }
+}

@@ -1,0 +1,232 @@
+package dev.usher.grpc.service;
+
+import com.google.protobuf.Empty;
+import dev.usher.api.catalog.v1.CreateVenueRequest;
+import dev.usher.api.catalog.v1.DeleteVenueRequest;
+import dev.usher.api.catalog.v1.GetVenueRequest;
+import dev.usher.api.catalog.v1.ListVenuesRequest;
+import dev.usher.api.catalog.v1.ListVenuesResponse;
+import dev.usher.api.catalog.v1.UpdateVenueRequest;
+import dev.usher.api.catalog.v1.Venue;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.CopyVenueDetails;
+import dev.usher.seats.proto.DeleteVenue;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.UpdateVenue;
+import dev.usher.seats.proto.UseVenue;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Creates, changes, deletes and reads venues. A venue's events may be in any group, so an update
+ * and a deletion involve all groups.
+ */
+final class VenueRpcHandler {
+  private static final Paginator VENUE_PAGES = new Paginator("ListVenues", 50, 500);
+
+  private final SeatGroups seats;
+  private final CatalogProposer proposer;
+  private final RequestIds requestIds;
+  private final ZoneId clusterZone;
+
+  VenueRpcHandler(SeatGroups seats, RequestIds requestIds, ZoneId clusterZone) {
+    this.seats = seats;
+    this.proposer = new CatalogProposer(seats);
+    this.requestIds = requestIds;
+    this.clusterZone = clusterZone;
+  }
+
+  private boolean canChange() {
+    return seats.all().stream().allMatch(group -> group.clusterVersion() >= ClusterVersion.V5);
+  }
+
+  private void requireVersionEverywhere(SeatCommand command) {
+    seats.all().forEach(group -> CatalogProposer.requireVersion(command, group.clusterVersion()));
+  }
+
+  CompletionStage<Venue> create(CreateVenueRequest in, CallContext call) {
+    var violations = new Violations();
+    var command = VenueImport.command(in, violations).toBuilder();
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    if (in.getVenue().getTimeZone().isEmpty() && canChange()) {
+      command.getCreateVenueBuilder().setDefaultTimeZone(clusterZone.getId());
+    }
+    return proposer
+        .propose(call, "CreateVenue", requestId, in.getVenueId(), command.build())
+        .thenCompose(done -> ApiErrors.readBack(read(in.getVenueId(), call)));
+  }
+
+  CompletionStage<Venue> get(GetVenueRequest in, CallContext call) {
+    var violations = new Violations();
+    var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
+    violations.check();
+    return read(venueId, call);
+  }
+
+  CompletionStage<Venue> read(String venueId, CallContext call) {
+    return seats
+        .groupOf(venueId)
+        .read(view -> view.venue(venueId), call.timeout())
+        .thenApply(
+            venue ->
+                venue
+                    .map(found -> VenueMapper.toProto(found, clusterZone))
+                    .orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))));
+  }
+
+  CompletionStage<ListVenuesResponse> list(ListVenuesRequest in, CallContext call) {
+    var violations = new Violations();
+    var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), violations);
+    violations.check();
+    return seats
+        .readAll(
+            SeatGroupView::venues,
+            Comparator.comparing(SeatGroupView.Venue::venueId),
+            call.timeout())
+        .thenApply(
+            all -> {
+              var page =
+                  VENUE_PAGES.page(
+                      all,
+                      window,
+                      venue -> venue.venueId().compareTo(window.after()) > 0,
+                      SeatGroupView.Venue::venueId);
+              var response = ListVenuesResponse.newBuilder().setNextPageToken(page.nextToken());
+              page.items()
+                  .forEach(venue -> response.addVenues(VenueMapper.toProto(venue, clusterZone)));
+              return response.build();
+            });
+  }
+
+  /** Repeating the call completes one that has not reached all events. */
+  CompletionStage<Venue> update(UpdateVenueRequest in, CallContext call) {
+    var violations = new Violations();
+    var venue = in.getVenue();
+    var venueId = ResourceNames.parse(venue.getName(), "venues", "venue.name", violations);
+    var paths = UpdateMasks.paths(in.getUpdateMask(), venue, VenueMapper::isEditable, violations);
+    var update =
+        UpdateVenue.newBuilder()
+            .setVenueId(venueId)
+            .addAllFields(paths)
+            .setValues(VenueMapper.parse(venue, paths, violations))
+            .setRevision(Etags.parse("venue.etag", venue.getEtag(), violations));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var command = SeatCommand.newBuilder().setUpdateVenue(update).build();
+    requireVersionEverywhere(command);
+    return proposer
+        .propose(call, "UpdateVenue", requestId, venueId, command)
+        .thenCompose(done -> ApiErrors.readBack(find(venueId, call)))
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(venue.getName())))
+        .thenCompose(
+            updated ->
+                ApiErrors.readBack(copyToEvents(updated, call))
+                    .thenApply(copied -> VenueMapper.toProto(updated, clusterZone)));
+  }
+
+  private CompletionStage<Optional<SeatGroupView.Venue>> find(String venueId, CallContext call) {
+    return seats.groupOf(venueId).read(view -> view.venue(venueId), call.timeout());
+  }
+
+  private CompletionStage<Void> copyToEvents(SeatGroupView.Venue venue, CallContext call) {
+    var copy =
+        CopyVenueDetails.newBuilder()
+            .setVenueId(venue.venueId())
+            .setDetails(venue.details())
+            .setStaffUserId(call.userId());
+    var command = SeatCommand.newBuilder().setCopyVenueDetails(copy).build();
+    return CompletableFuture.allOf(
+        seats.all().stream()
+            .map(group -> proposeTo(group, command, call).toCompletableFuture())
+            .toArray(CompletableFuture[]::new));
+  }
+
+  private CompletionStage<Void> proposeTo(
+      Replica<SeatGroupView> group, SeatCommand command, CallContext call) {
+    return seats
+        .proposeTo(group, command, call.timeout())
+        .thenAccept(outcome -> ApiErrors.requireApplied(outcome, group.leader()));
+  }
+
+  /**
+   * After an event is created: keeps a deletion of its venue that is under way from succeeding, and
+   * makes up for an update that the event has missed.
+   *
+   * @param copied the venue as the event has copied it
+   * @return false if the venue is deleted
+   */
+  CompletionStage<Boolean> attach(String eventId, SeatGroupView.Venue copied, CallContext call) {
+    if (!canChange()) {
+      return CompletableFuture.completedStage(true);
+    }
+    var venueId = copied.venueId();
+    var group = seats.groupOf(venueId);
+    var use = SeatCommand.newBuilder().setUseVenue(UseVenue.newBuilder().setVenueId(venueId));
+    CompletionStage<Void> used =
+        group.equals(seats.groupOf(eventId))
+            ? CompletableFuture.completedStage(null)
+            : proposeTo(group, use.build(), call);
+    return used.thenCompose(done -> find(venueId, call))
+        .thenCompose(
+            venue ->
+                venue.isEmpty() || venue.get().details().equals(copied.details())
+                    ? CompletableFuture.completedStage(venue.isPresent())
+                    : copyToEvents(venue.get(), call).thenApply(done -> true));
+  }
+
+  CompletionStage<Empty> delete(DeleteVenueRequest in, CallContext call) {
+    var violations = new Violations();
+    var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
+    var delete =
+        DeleteVenue.newBuilder()
+            .setVenueId(venueId)
+            .setRevision(Etags.parse("etag", in.getEtag(), violations));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    requireVersionEverywhere(SeatCommand.newBuilder().setDeleteVenue(delete).build());
+    return seats
+        .groupOf(venueId)
+        .read(SeatGroupView::revision, call.timeout())
+        .thenCompose(
+            revision ->
+                requireNoEvents(venueId, call)
+                    .thenApply(none -> delete.setCheckedRevision(revision)))
+        .thenApply(checked -> SeatCommand.newBuilder().setDeleteVenue(checked).build())
+        .thenCompose(command -> proposer.propose(call, "DeleteVenue", requestId, venueId, command))
+        .thenApply(done -> Empty.getDefaultInstance());
+  }
+
+  private CompletionStage<Void> requireNoEvents(String venueId, CallContext call) {
+    return seats
+        .readAll(
+            view -> view.events().stream().filter(e -> e.venueId().equals(venueId)).toList(),
+            Comparator.comparing(SeatGroupView.Event::eventId),
+            call.timeout())
+        .thenAccept(
+            events -> {
+              if (!events.isEmpty()) {
+                var name = ResourceNames.venue(venueId);
+                throw ApiErrors.of(
+                    ErrorReason.RESOURCE_IN_USE,
+                    "%s has events, such as %s, and cannot be deleted."
+                        .formatted(name, events.getFirst().eventId()),
+                    Map.of("name", name));
+              }
+            });
+  }
+}

@@ -1,0 +1,50 @@
+package dev.usher.picture;
+
+import com.google.protobuf.ByteString;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** The formats of pictures that nodes serve. None of them can hold a script, as SVG can. */
+public enum PictureFormat {
+  JPEG(".jpg", "image/jpeg"),
+  PNG(".png", "image/png"),
+  WEBP(".webp", "image/webp");
+
+  private final String extension;
+  private final String mediaType;
+
+  PictureFormat(String extension, String mediaType) {
+    this.extension = extension;
+    this.mediaType = mediaType;
+  }
+
+  public String extension() {
+    return extension;
+  }
+
+  public String mediaType() {
+    return mediaType;
+  }
+
+  public static Optional<PictureFormat> ofName(String name) {
+    return Arrays.stream(values()).filter(format -> name.endsWith(format.extension)).findFirst();
+  }
+
+  /** Recognizes a file by its signature and its end marker or length. Does not decode it. */
+  public static Optional<PictureFormat> of(ByteString content) {
+    var bytes = content.toString(StandardCharsets.ISO_8859_1);
+    if (bytes.startsWith("\377\330\377") && bytes.contains("\377\331")) {
+      return Optional.of(JPEG);
+    }
+    if (bytes.startsWith("\211PNG\r\n\032\n") && bytes.startsWith("IHDR", 12)) {
+      return bytes.contains("IEND") ? Optional.of(PNG) : Optional.empty();
+    }
+    if (bytes.startsWith("RIFF") && bytes.startsWith("WEBPVP8", 8)) {
+      int rest = content.asReadOnlyByteBuffer().slice().order(ByteOrder.LITTLE_ENDIAN).getInt(4);
+      return rest > 0 && rest <= content.size() - 8 ? Optional.of(WEBP) : Optional.empty();
+    }
+    return Optional.empty();
+  }
+}
