@@ -219,6 +219,7 @@ refusals:
   PAYMENT_THROTTLED: "In der letzten Stunde wurden zu viele Ihrer Karten abgelehnt. Abgebucht wurde nichts. Bitte versuchen Sie es später noch einmal oder fragen Sie an der Kasse."
   SALE_NOT_STARTED: "Der Verkauf für diese Veranstaltung hat noch nicht begonnen. Abgebucht wurde nichts. Bitte kommen Sie wieder, wenn er beginnt."
   SALE_PAUSED: "Der Verkauf für diese Veranstaltung ist unterbrochen. Abgebucht wurde nichts. Bitte versuchen Sie es später noch einmal."
+  EVENT_CANCELLED: "Diese Veranstaltung ist abgesagt. Abgebucht wurde nichts, und frühere Buchungen werden erstattet."
   SALE_ENDED: "Der Verkauf für diese Veranstaltung ist beendet. Abgebucht wurde nichts. Vielleicht hat die Abendkasse noch Plätze."
   REFUND_WINDOW_CLOSED: "Um diese Buchung hier zu stornieren, ist es zu spät. Bitte fragen Sie die Theaterkasse."
   TICKET_ALREADY_REDEEMED: "Eine Karte dieser Buchung wurde schon benutzt, deshalb kann ich sie nicht stornieren. Bitte fragen Sie die Theaterkasse."

@@ -219,6 +219,7 @@ refusals:
   PAYMENT_THROTTLED: "Too many of your cards were declined in the last hour. Nothing was charged. Please try again later, or ask the people at the box office."
   SALE_NOT_STARTED: "The sale of this event hasn't started yet. Nothing was charged. Please come back when it does."
   SALE_PAUSED: "The sale of this event is paused. Nothing was charged. Please try again later."
+  EVENT_CANCELLED: "This event is cancelled. Nothing was charged, and earlier bookings are refunded."
   SALE_ENDED: "The sale of this event has ended. Nothing was charged. The box office may still have seats at the door."
   REFUND_WINDOW_CLOSED: "It is too late to cancel this booking here. Please ask the people at the box office."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."

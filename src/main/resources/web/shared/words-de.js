@@ -264,6 +264,10 @@ export const de = {
       text: 'Wählen Sie die Plätze noch einmal, um den neuen Preis zu sehen.',
     },
     SALE_PAUSED: { title: 'Der Verkauf ist unterbrochen', text: 'Bitte kommen Sie später wieder.' },
+    EVENT_CANCELLED: {
+      title: 'Die Veranstaltung ist abgesagt',
+      text: 'Alle Buchungen werden erstattet.',
+    },
     SALE_ENDED: {
       title: 'Der Verkauf ist beendet',
       text: 'Vielleicht gibt es noch Karten an der Abendkasse.',

@@ -253,6 +253,7 @@ export const en = {
       text: 'Please choose your seats again to see the new price.',
     },
     SALE_PAUSED: { title: 'The sale is paused', text: 'Please come back later.' },
+    EVENT_CANCELLED: { title: 'The event is cancelled', text: 'All bookings are refunded.' },
     SALE_ENDED: {
       title: 'The sale for this event has ended',
       text: 'Tickets may be left at the door.',

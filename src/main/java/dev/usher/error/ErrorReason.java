@@ -54,6 +54,8 @@ public enum ErrorReason {
   SALE_NOT_STARTED(Code.FAILED_PRECONDITION),
   /** The organizer has paused the sale; name. */
   SALE_PAUSED(Code.FAILED_PRECONDITION),
+  /** The event is cancelled, so nothing is held, sold or admitted; name. */
+  EVENT_CANCELLED(Code.FAILED_PRECONDITION),
   /** The event is cancelled or archived, so it cannot be changed; name. */
   EVENT_CLOSED(Code.FAILED_PRECONDITION),
   /** The event has or had bookings or holds, or the venue has events; name. */

@@ -1,6 +1,8 @@
 package dev.usher.seats;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.proto.CancellationSums;
+import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
@@ -115,6 +117,16 @@ public interface SeatGroupView {
    */
   List<BookingRecord> pendingSettlements(Set<String> except, int limit);
 
+  /** Like {@link #pendingSettlements(Set, int)}, without those that only have refunds pending. */
+  List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit);
+
+  /**
+   * What a cancellation at {@code nowMs} would credit for one page of the event's bookings.
+   *
+   * @param afterBookingId empty for the first page
+   */
+  CancellationPreview previewCancellation(CancelEvent command, String afterBookingId, long nowMs);
+
   /** Bookings with {@link BookingMoney#open open reversals}, by event and id. */
   List<BookingRecord> withOpenReversals(int limit);
 
@@ -204,9 +216,17 @@ public interface SeatGroupView {
    */
   record Offer(long totalMinor, String currency, long holdExpireMs) implements Quote {}
 
-  record Refused(Refusal refusal) implements Quote, EventPreview {}
+  record Refused(Refusal refusal) implements CancellationPreview, Quote, EventPreview {}
 
   sealed interface EventPreview {}
+
+  sealed interface CancellationPreview {}
+
+  /**
+   * @param lastBookingId empty on the last page
+   */
+  record CancellationPage(CancellationSums sums, String lastBookingId)
+      implements CancellationPreview {}
 
   enum SeatState {
     FREE,

@@ -176,6 +176,7 @@ public final class SeatGroups {
           DELETE_EVENT,
           UPDATE_VENUE,
           DELETE_VENUE,
+          CANCEL_EVENT,
           CREATE_HOLD,
           UPDATE_HOLD,
           EXTEND_HOLD,
@@ -199,6 +200,7 @@ public final class SeatGroups {
       case UPDATE_VENUE -> command.getUpdateVenue().getVenueId();
       case USE_VENUE -> command.getUseVenue().getVenueId();
       case DELETE_VENUE -> command.getDeleteVenue().getVenueId();
+      case CANCEL_EVENT -> command.getCancelEvent().getEventId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
       case UPDATE_HOLD -> command.getUpdateHold().getEventId();

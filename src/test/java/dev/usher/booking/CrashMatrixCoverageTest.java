@@ -64,7 +64,8 @@ class CrashMatrixCoverageTest {
           Row.in(22, TicketRedemptionRaceTest.class, "row22WhicheverIsFirstInTheLogWins"),
           Row.at(23, SagaStep.StepKind.REFUSE),
           Row.in(23, CrashMatrixTest.class, "row23ARefusalAtAnotherNodeStopsTheAttemptThatWaits"),
-          Row.at(24, SagaStep.StepKind.FIND_REFUSED));
+          Row.at(24, SagaStep.StepKind.FIND_REFUSED),
+          Row.in(25, EventCancellationRaceTest.class, "row25TheBuyerPaysNothingWhicheverIsFirst"));
 
   /**
    * Row 18 is about the log: {@code ReplicationTest.logTimeNeverDecreases}. Row 20 is about the
@@ -74,7 +75,7 @@ class CrashMatrixCoverageTest {
 
   @Test
   void everyRowIsTestedSomewhere() {
-    assertThat(IntStream.rangeClosed(1, 24).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
+    assertThat(IntStream.rangeClosed(1, 25).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
         .allMatch(number -> ROWS.stream().anyMatch(row -> row.number() == number));
     assertThat(ROWS.stream().flatMap(row -> row.elsewhere().stream()))
         .allSatisfy(

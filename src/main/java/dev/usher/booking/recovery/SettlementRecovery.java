@@ -1,5 +1,8 @@
 package dev.usher.booking.recovery;
 
+import java.util.LinkedHashMap;
+import dev.usher.seats.SeatGroupView;
+import java.util.function.Function;
 import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.seats.SeatGroups;
@@ -32,14 +35,29 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
     return timing;
   }
 
+  /** Captures and voids come first, so that they do not wait for a cancelled event's refunds. */
   @Override
   public CompletionStage<List<BookingRecord>> find(Set<String> waiting) {
+    return readLed(view -> view.pendingCapturesAndVoids(waiting, MAX_SETTLEMENTS_PER_READ))
+        .thenCombine(
+            readLed(view -> view.pendingSettlements(waiting, MAX_SETTLEMENTS_PER_READ)),
+            (urgent, oldest) -> {
+              var byKey = new LinkedHashMap<String, BookingRecord>();
+              Stream.concat(urgent.stream(), oldest.stream())
+                  .forEach(booking -> byKey.put(key(booking), booking));
+              return List.copyOf(byKey.values());
+            });
+  }
+
+  /** Reads the groups that this node leads. */
+  private CompletionStage<List<BookingRecord>> readLed(
+      Function<SeatGroupView, List<BookingRecord>> query) {
     CompletionStage<List<BookingRecord>> all = CompletableFuture.completedFuture(List.of());
     for (var group : seats.all()) {
       if (group.isLeader()) {
         all =
             all.thenCombine(
-                group.readStale(view -> view.pendingSettlements(waiting, MAX_SETTLEMENTS_PER_READ)),
+                group.readStale(query),
                 (before, found) -> Stream.concat(before.stream(), found.stream()).toList());
       }
     }

@@ -19,13 +19,14 @@ public final class CatalogCommands {
   public static CommandGroup eventGroup(CliContext cli) {
     return CommandGroup.of(
         "event",
-        "Create, publish and change events.",
+        "Create, publish, change and cancel events.",
         new CreateEventCommand(cli),
         new EventReadCommands.Show(cli),
         new UpdateEventCommand(cli),
         new EventStateCommands.Publish(cli),
         new EventStateCommands.Pause(cli),
         new EventStateCommands.Resume(cli),
+        new CancelEventCommand(cli),
         new EventStateCommands.Delete(cli));
   }
 

@@ -1,6 +1,8 @@
 package dev.usher.grpc.service;
 
 import com.google.protobuf.Empty;
+import dev.usher.api.catalog.v1.CancelEventResponse;
+import dev.usher.api.catalog.v1.CancelEventRequest;
 import dev.usher.api.catalog.v1.CatalogServicePowerApi;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.CreateRunRequest;
@@ -48,6 +50,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   private final EventRpcHandler events;
   private final RunRpcHandler runs;
   private final PictureRpcHandler pictures;
+  private final CancelEventRpcHandler cancellations;
 
   /**
    * @param clock in the cluster's zone
@@ -64,6 +67,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
     this.events = new EventRpcHandler(seats, requestIds, clock, venues, ticketCodes);
     this.runs = new RunRpcHandler(venues, events);
     this.pictures = new PictureRpcHandler(seats, requestIds, events);
+    this.cancellations = new CancelEventRpcHandler(seats, requestIds, clock);
   }
 
   @Override
@@ -153,6 +157,11 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   @Override
   public CompletionStage<ListEventsResponse> listEvents(ListEventsRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> events.list(in, call));
+  }
+
+  @Override
+  public CompletionStage<CancelEventResponse> cancelEvent(CancelEventRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> cancellations.cancel(in, call));
   }
 
   @Override

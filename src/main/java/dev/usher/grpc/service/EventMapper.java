@@ -106,6 +106,14 @@ public final class EventMapper {
     if (row.getMovedFromTimeMillis() != row.getStartTimeMillis()) {
       setTime(row.getMovedFromTimeMillis(), out::setMovedFromTime);
     }
+    if (row.hasCancellation()) {
+      var cancellation = row.getCancellation();
+      out.getCancellationBuilder()
+          .setReason(cancellation.getReason())
+          .setCancelTime(Timestamps.fromMillis(cancellation.getCancelTimeMillis()))
+          .setComplete(cancellation.getComplete())
+          .setBookingCount(cancellation.getSums().getBookingCount());
+    }
     EventPrices.toProto(event, out);
     return out.build();
   }

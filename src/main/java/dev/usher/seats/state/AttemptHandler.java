@@ -262,6 +262,12 @@ final class AttemptHandler {
             SeatResourceName.booking(AttemptTable.keyOf(open.getLast().getOrder()))));
   }
 
+  /** Rejects all attempts at an event, and ends its holds. */
+  void endAll(long index, long timeMs, String eventId, Refusal refusal) {
+    attempts.ofEvent(eventId).forEach(attempt -> rejections.end(index, timeMs, attempt, refusal));
+    holds.endAll(index, timeMs, eventId);
+  }
+
   /** A hold outlives its attempts, so one that has an attempt is not shortened. */
   SeatResult shortenHold(long index, long timeMs, ShortenHold command) {
     var hold = new ResourceKey(command.getEventId(), command.getHoldId());

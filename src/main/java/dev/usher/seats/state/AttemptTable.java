@@ -67,6 +67,11 @@ final class AttemptTable {
     return rows.all().stream().anyMatch(attempt -> attempt.getOrder().getEventId().equals(eventId));
   }
 
+  /** By booking id. Reads the whole table. */
+  List<PaymentAttempt> ofEvent(String eventId) {
+    return rows.all().stream().filter(each -> each.getOrder().getEventId().equals(eventId)).toList();
+  }
+
   boolean hasRoomFor(PaymentAttempt attempt) {
     return rows.hasRoomFor(attempt);
   }

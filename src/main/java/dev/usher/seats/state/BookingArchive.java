@@ -266,6 +266,25 @@ final class BookingArchive {
     return page.values().stream().map(booking -> Codec.decode(events.get(key.eventId()), booking));
   }
 
+  /** Includes the blocks of events whose ids have the same hash. */
+  int blockCount(String eventId) {
+    return byEvent.find(eventId.hashCode()).length;
+  }
+
+  /**
+   * The event's bookings in one of its blocks.
+   *
+   * @param number below {@link #blockCount}, in the order of archiving
+   */
+  List<ResourceKey> keysInBlock(String eventId, int number) {
+    var block = readBlock(byEvent.find(eventId.hashCode())[number]);
+    return block.getEventId().equals(eventId)
+        ? block.getBookingsList().stream()
+            .map(booking -> new ResourceKey(eventId, Codec.decodeId(booking.getBookingId())))
+            .toList()
+        : List.of();
+  }
+
   /** The first event from this one on that has archived bookings. */
   Optional<String> nextEvent(String eventId) {
     return Optional.ofNullable(eventIds.ceiling(eventId));

@@ -139,6 +139,8 @@ final class BookingTable {
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   private final TreeSet<Pending> pendingSettlements =
       new TreeSet<>(Comparator.comparingLong(Pending::sinceRevision).thenComparing(Pending::key));
+  private final TreeSet<Pending> pendingCapturesAndVoids =
+      new TreeSet<>(pendingSettlements.comparator());
   // Includes archived bookings.
   private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BY_EVENT);
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
@@ -264,7 +266,16 @@ final class BookingTable {
 
   /** Oldest first. */
   List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
-    return pendingSettlements.stream()
+    return oldest(pendingSettlements, except, limit);
+  }
+
+  /** Oldest first. */
+  List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
+    return oldest(pendingCapturesAndVoids, except, limit);
+  }
+
+  private List<BookingRecord> oldest(TreeSet<Pending> pending, Set<String> except, int limit) {
+    return pending.stream()
         .map(Pending::key)
         .filter(key -> !except.contains(SeatResourceName.booking(key)))
         .limit(limit)
@@ -323,7 +334,22 @@ final class BookingTable {
     return page;
   }
 
-  private List<BookingRecord> pageOfEvent(ResourceKey after, int limit) {
+  /** The next sold bookings of the same event, by id, without those that are only archived. */
+  List<ResourceKey> soldInHeapAfter(ResourceKey after, int limit) {
+    var keys = new ArrayList<ResourceKey>();
+    for (var row : rows.tailMap(after, false).values()) {
+      if (keys.size() == limit || !row.key().eventId().equals(after.eventId())) {
+        break;
+      }
+      if (row.soldRevision() > 0) {
+        keys.add(row.key());
+      }
+    }
+    return keys;
+  }
+
+  /** Like {@link #pageAfter}, but ends with the event. */
+  List<BookingRecord> pageOfEvent(ResourceKey after, int limit) {
     var page = new TreeMap<String, BookingRecord>();
     archive
         .pageAfter(after, limit)
@@ -408,10 +434,19 @@ final class BookingTable {
     if (isNewlySold) {
       addSold(booking.getUserId(), row);
     }
+    indexPending(new Pending(Math.max(pendingSince, open.pendingSinceRevision()), key), booking);
+  }
+
+  private void indexPending(Pending pending, BookingRecord booking) {
     if (hasPendingSettlement(booking)) {
-      pendingSettlements.add(new Pending(open.pendingSinceRevision(), key));
+      pendingSettlements.add(pending);
     } else {
-      pendingSettlements.remove(new Pending(pendingSince, key));
+      pendingSettlements.remove(pending);
+    }
+    if (booking.getCapturePending() || booking.getVoidPending()) {
+      pendingCapturesAndVoids.add(pending);
+    } else {
+      pendingCapturesAndVoids.remove(pending);
     }
   }
 
@@ -599,7 +634,7 @@ final class BookingTable {
         .filter(row -> row.open().pendingSinceRevision() > 0)
         .forEach(
             row ->
-                pendingSettlements.add(new Pending(row.open().pendingSinceRevision(), row.key())));
+                indexPending(new Pending(row.open().pendingSinceRevision(), row.key()), row.booking()));
   }
 
   void clear() {
@@ -611,6 +646,7 @@ final class BookingTable {
     byUser.clear();
     soldById.clear();
     pendingSettlements.clear();
+    pendingCapturesAndVoids.clear();
     openReversals.clear();
     purgeQueue.clear();
   }

@@ -344,8 +344,11 @@ final class BookingTransitions {
             "booking_id", command.getBookingId(),
             "seat_id", command.getSeatId(),
             "redemption_id", command.getRedemptionId());
-    if (malformed.isPresent()) {
-      return SeatResults.refused(malformed.get());
+    var refusal =
+        malformed.or(
+            () -> events.find(command.getEventId()).flatMap(EventTable.LiveEvent::checkNotCancelled));
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
     }
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     var ticket = SeatResourceName.ticket(key, command.getSeatId());

@@ -178,6 +178,11 @@ final class Bookkeeper {
             .setTimeMillis(timeMs));
   }
 
+  /** Appends a record about an event itself. */
+  void append(long index, long timeMs, EventTable.LiveEvent event, LedgerRecord.Builder record) {
+    ledger.append(index, timeMs, record.setEvent(label(event)));
+  }
+
   /** The event as a record names it. */
   static LedgerEvent label(EventTable.LiveEvent event) {
     return LedgerEvent.newBuilder()

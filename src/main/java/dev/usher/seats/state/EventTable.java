@@ -243,6 +243,10 @@ final class EventTable {
       return SeatResults.refused(
           SeatResults.notFound(SeatResourceName.event(command.getEventId())));
     }
+    var cancelled = event.get().checkNotCancelled();
+    if (cancelled.isPresent()) {
+      return SeatResults.refused(cancelled.get());
+    }
     event.get().publish(index);
     return SeatResults.done();
   }
@@ -490,6 +494,9 @@ final class EventTable {
 
     /** For a new hold, or a booking without one, at log time {@code timeMs}. */
     Optional<Refusal> checkOnSale(long timeMs) {
+      if (row.hasCancellation()) {
+        return checkNotCancelled();
+      }
       return switch (EventRows.saleState(row, timeMs)) {
         case OPEN -> Optional.empty();
         case NOT_STARTED ->
@@ -500,6 +507,12 @@ final class EventTable {
                 ? Optional.empty()
                 : Optional.of(refusal(ErrorReason.SALE_ENDED, "The sale of %s has ended."));
       };
+    }
+
+    Optional<Refusal> checkNotCancelled() {
+      return row.hasCancellation()
+          ? Optional.of(refusal(ErrorReason.EVENT_CANCELLED, "%s is cancelled."))
+          : Optional.empty();
     }
 
     /** For the booking of a hold, which a pause does not stop. */

@@ -379,6 +379,14 @@ final class HoldHandler {
     return SeatResults.done();
   }
 
+  /** Ends the live holds of an event and frees their seats. */
+  void endAll(long index, long timeMs, String eventId) {
+    for (var hold : holds.ofEvent(eventId)) {
+      events.get(eventId).seats().free(hold.getSeatIdsList(), hold.getHoldId(), index);
+      holds.end(hold.toBuilder().setExpireTimeMillis(timeMs).setRevision(index).build());
+    }
+  }
+
   /**
    * Refuses seats that are taken. With a race report, the buyer learns when the first of them was
    * taken, and nothing about who has it. The seats need no memory for that: each has the revision

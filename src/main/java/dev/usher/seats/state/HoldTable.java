@@ -66,6 +66,11 @@ final class HoldTable {
     return byUser.find(userId).toList();
   }
 
+  /** The live holds of an event, by id. Reads all live holds. */
+  List<HoldRecord> ofEvent(String eventId) {
+    return live.all().stream().filter(hold -> hold.getEventId().equals(eventId)).toList();
+  }
+
   /** Seats in the user's live holds. */
   int heldSeats(String eventId, String userId) {
     return byEventAndUser

@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.proto.CancelEvent;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
@@ -50,7 +51,7 @@ import java.util.stream.Stream;
  * log is applied in three steps:
  *
  * <ol>
- *   <li>{@link #advance} advances log time, expires attempts and holds, and archives bookings;
+ *   <li>{@link #advance} advances log time, expires attempts and holds, credits bookings of cancelled events, and archives bookings;
  *   <li>{@link #apply} executes the command, if the entry has one;
  *   <li>{@link #publishChanges} notifies watches of all changes together.
  * </ol>
@@ -74,6 +75,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final BookingTransitions transitions;
   private final Bookkeeper books;
   private final CreditHandler credits;
+  private final EventCancellationHandler cancellations;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
 
@@ -119,6 +121,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections, books);
     this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
     this.transitions = new BookingTransitions(events, bookings, books);
+    this.cancellations =
+        new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
     this.maxSettledBookings = maxSettledBookings;
   }
 
@@ -154,6 +158,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.timeMs = timeMs;
     unfinished.expire(index, timeMs);
     holds.expire(index, timeMs);
+    cancellations.advance(index, timeMs);
     bookings.purgeDue(timeMs);
     if (clusterVersion >= ClusterVersion.V5) {
       bookings.purgeAbove(SeatLimits.MAX_REFUSED_BOOKINGS);
@@ -161,6 +166,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (clusterVersion >= ClusterVersion.V2) {
       events
           .findArchivable(timeMs)
+          .filter(event -> !cancellations.hasWalk(event.id()))
           .ifPresent(
               event -> {
                 bookings.archivePast(event, timeMs);
@@ -210,6 +216,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case COPY_VENUE_DETAILS -> updates.copyVenue(index, timeMs, command.getCopyVenueDetails());
       case USE_VENUE -> venues.use(index, command.getUseVenue());
       case DELETE_VENUE -> deletions.deleteVenue(command.getDeleteVenue());
+      case CANCEL_EVENT -> cancellations.cancel(index, timeMs, command.getCancelEvent());
       case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
       case UPDATE_HOLD -> unfinished.updateHold(index, command.getUpdateHold());
@@ -251,6 +258,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   @Override
   public OptionalLong nextDeadlineMs() {
+    if (cancellations.hasWalks()) {
+      return OptionalLong.of(timeMs);
+    }
     return LongStream.concat(
             holds.table().nextExpiryMs().stream(), attempts.nextDeadlineMs().stream())
         .min();
@@ -536,6 +546,17 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
       return upgraded(bookings.pendingSettlements(except, limit));
+    }
+
+    @Override
+    public List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
+      return upgraded(bookings.pendingCapturesAndVoids(except, limit));
+    }
+
+    @Override
+    public CancellationPreview previewCancellation(
+        CancelEvent command, String afterBookingId, long nowMs) {
+      return cancellations.preview(Math.max(timeMs, nowMs), command, afterBookingId);
     }
 
     @Override

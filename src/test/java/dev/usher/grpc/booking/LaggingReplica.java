@@ -1,6 +1,7 @@
 package dev.usher.grpc.booking;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.proto.CancelEvent;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
@@ -193,6 +194,17 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
       return empty ? List.of() : now.bookingsOf(query);
+    }
+
+    @Override
+    public List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
+      return empty ? List.of() : now.pendingCapturesAndVoids(except, limit);
+    }
+
+    @Override
+    public CancellationPreview previewCancellation(
+        CancelEvent command, String afterBookingId, long nowMs) {
+      return now.previewCancellation(command, afterBookingId, nowMs);
     }
 
     @Override

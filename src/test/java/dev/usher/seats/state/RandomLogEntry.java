@@ -40,6 +40,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     ATTEMPT_HOLD,
     REFUSE,
     CANCEL_UNFINISHED,
+    CANCEL_EVENT,
     REVERSED,
     WRITTEN_OFF,
     RETURN,
@@ -134,6 +135,12 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   SeatGroupStateFixture.commit(bookingId, userId, money, seats),
                   "PAYMENT_DECLINED");
           case CANCEL_UNFINISHED -> SeatGroupStateFixture.cancelUnfinished(bookingId, userId);
+          case CANCEL_EVENT -> {
+            // It ends the sale, so most are refused for their revision.
+            var cancel = SeatGroupStateFixture.cancelEvent(SeatGroupStateFixture.EVENT);
+            cancel.getCancelEventBuilder().setRevision(amount == 11 ? 0 : Long.MAX_VALUE);
+            yield cancel;
+          }
           case REVERSED -> {
             int state = 1 + amount % 6;
             var id = (state <= 3 ? "re_" : "du_") + hold;

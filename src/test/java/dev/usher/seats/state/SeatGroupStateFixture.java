@@ -132,6 +132,13 @@ public final class SeatGroupStateFixture {
     }
   }
 
+  /** Applies entries without a command while a deadline is due, as an idle leader does. */
+  void idle() {
+    while (model.nextDeadlineMs().orElse(Long.MAX_VALUE) <= timeMs) {
+      advanceTime(Duration.ZERO);
+    }
+  }
+
   /** Moves the log time of the next entry. */
   SeatGroupStateFixture after(Duration time) {
     timeMs += time.toMillis();
@@ -348,6 +355,12 @@ public final class SeatGroupStateFixture {
   static SeatCommand.Builder cancel(String bookingId, String userId) {
     var command = SeatCommand.newBuilder();
     command.getCancelBookingBuilder().setEventId(EVENT).setBookingId(bookingId).setUserId(userId);
+    return command;
+  }
+
+  public static SeatCommand.Builder cancelEvent(String eventId) {
+    var command = SeatCommand.newBuilder();
+    command.getCancelEventBuilder().setEventId(eventId).setStaffUserId("olga").setReason("Storm");
     return command;
   }
 

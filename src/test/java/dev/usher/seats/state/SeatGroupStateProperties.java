@@ -94,6 +94,7 @@ class SeatGroupStateProperties {
     var group = SeatGroupStateFixture.withEvent();
     for (var step : log) {
       play(group, step);
+      finishCancellation(group, step);
       var ends =
           LongStream.concat(
                   holds(group).stream().mapToLong(HoldRecord::getExpireTimeMillis),
@@ -124,6 +125,7 @@ class SeatGroupStateProperties {
         // The request table keeps these from being applied twice.
         continue;
       }
+      finishCancellation(group, step);
       var before = state(group);
       var second = group.propose(step.command().toBuilder());
       assertThat(state(group)).isEqualTo(before);
@@ -201,6 +203,12 @@ class SeatGroupStateProperties {
 
   private static SeatResult play(SeatGroupStateFixture group, RandomLogEntry step) {
     return group.after(step.delay()).propose(step.command().toBuilder());
+  }
+
+  private static void finishCancellation(SeatGroupStateFixture group, RandomLogEntry step) {
+    if (step.command().hasCancelEvent()) {
+      group.idle();
+    }
   }
 
   private static List<BookingRecord> bookings(SeatGroupStateFixture group) {

@@ -71,6 +71,9 @@ class SeatTicketProperties {
   /** The result according to the reference model; empty when it has none. */
   private static String expectation(
       SeatGroupStateFixture group, Map<Ticket, TicketRedemption> redeemed, SeatCommand command) {
+    if (group.view().event(EVENT).orElseThrow().row().hasCancellation()) {
+      return command.hasRedeemTicket() ? "EVENT_CANCELLED" : "";
+    }
     if (command.hasRedeemTicket()) {
       return expected(group, redeemed, command.getRedeemTicket());
     }

@@ -1,0 +1,125 @@
+package dev.usher.cli.event;
+
+import dev.usher.api.catalog.v1.CancelEventRequest;
+import dev.usher.api.catalog.v1.CancelEventResponse;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ProgressDisplay;
+import dev.usher.cli.term.ShortNames;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher event cancel}. */
+@Command(
+    name = "cancel",
+    header = "Call an event off and refund all its bookings.",
+    description = {
+      "",
+      "Shows the sums, asks, and waits until every booking is credited. This cannot be undone, and"
+          + " goes on if the command is interrupted. Requires the role organizer."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  usher event cancel hamlet --reason 'Storm warning' --dry-run",
+      "  usher event cancel hamlet --reason 'Storm warning'"
+    })
+final class CancelEventCommand extends ApiCommand {
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+  @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
+  String event = "";
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      required = true,
+      description = "Shown to buyers and kept for good. Name no person.")
+  String reason = "";
+
+  @Option(names = "--yes", description = "Do not ask.")
+  boolean yes;
+
+  @Option(names = "--dry-run", description = "Only show the sums.")
+  boolean dryRun;
+
+  CancelEventCommand(CliContext cli) {
+    super(cli);
+  }
+
+  @Override
+  protected int run(UsherClient client) {
+    var name = ShortNames.expand("events", event);
+    var request = CancelEventRequest.newBuilder().setName(name).setReason(reason).build();
+    var preview = call(client, request.toBuilder().setValidateOnly(true));
+    if (dryRun) {
+      return print(preview, () -> sums(preview) + "\nNothing was changed.");
+    }
+    if (!preview.getEvent().hasCancellation()) {
+      cli.terminal().err().println(sums(preview));
+      confirm(name);
+      call(client, request.toBuilder().setEtag(preview.getEvent().getEtag()));
+    }
+    awaitCredits(client, name, preview.getBookingCount());
+    // A repeated call changes nothing, and has the final sums.
+    var result = call(client, request.toBuilder());
+    return print(
+        result,
+        () ->
+            "%s is cancelled.\n%s\n→ Refunds are sent in the background. Those that are left: usher settlement list"
+                .formatted(name, sums(result)));
+  }
+
+  private static CancelEventResponse call(UsherClient client, CancelEventRequest.Builder request) {
+    return client.call(
+        CatalogServiceGrpc.getCancelEventMethod(), request.setRequestId(newRequestId()).build());
+  }
+
+  private void confirm(String name) {
+    if (yes) {
+      return;
+    }
+    var answer = cli.terminal().ask("Cancel " + name + " for good? [y/N] ").orElse("");
+    if (!List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+      throw CliException.usage("nothing was changed; answer yes, or give --yes");
+    }
+  }
+
+  private void awaitCredits(UsherClient client, String name, int expected) {
+    var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
+    progress.begin("Crediting bookings");
+    var request = GetEventRequest.newBuilder().setName(name).build();
+    try {
+      while (true) {
+        var state = client.call(CatalogServiceGrpc.getGetEventMethod(), request).getCancellation();
+        if (state.getComplete()) {
+          return;
+        }
+        int done = state.getBookingCount();
+        progress.update(done + " of " + Math.max(done, expected));
+        cli.clock().sleep(POLL_INTERVAL);
+      }
+    } finally {
+      progress.clear();
+    }
+  }
+
+  private static String sums(CancelEventResponse sums) {
+    var text =
+        "Bookings: %s\nTickets: %s\nRefunds to cards: %s"
+            .formatted(
+                sums.getBookingCount(), sums.getTicketCount(), Amounts.text(sums.getRefund()));
+    return Amounts.minor(sums.getVoided()) == 0
+        ? text
+        : text + "\nVoided before capture: " + Amounts.text(sums.getVoided());
+  }
+}

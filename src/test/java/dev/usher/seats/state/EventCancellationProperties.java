@@ -1,0 +1,99 @@
+package dev.usher.seats.state;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.PlanSeat;
+import dev.usher.seats.storage.ScratchFile;
+import java.util.List;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+import net.jqwik.api.constraints.IntRange;
+
+/**
+ * G15. The event is cancelled somewhere in a random log, which goes on during the walk while
+ * bookings move between heap and archive. One replica restarts from its snapshot at random points.
+ */
+@Tag("slow")
+class EventCancellationProperties {
+  /** Enough for several steps. Their ids are before, between and after those of random entries. */
+  private static final int EXTRA_BOOKINGS = 70;
+
+  @Provide
+  Arbitrary<List<RandomLogEntry>> logs() {
+    return RandomLogEntry.logs();
+  }
+
+  @Property(tries = 100, edgeCases = EdgeCasesMode.NONE)
+  void afterTheWalkNoTicketIsValidAndNothingIsKept(
+      @ForAll("logs") List<RandomLogEntry> log,
+      @ForAll int position,
+      @ForAll @IntRange(min = 1, max = 80) int inHeap) {
+    var restarting = withBookings(inHeap);
+    var steady = withBookings(inHeap);
+    var both = List.of(restarting, steady);
+    for (int i = 0; i < log.size(); i++) {
+      if (i == Math.floorMod(position, log.size())) {
+        both.forEach(group -> group.done(SeatGroupStateFixture.cancelEvent(EVENT)));
+      }
+      var entry = log.get(i);
+      assertThat(restarting.after(entry.delay()).propose(entry.command().toBuilder()))
+          .isEqualTo(steady.after(entry.delay()).propose(entry.command().toBuilder()));
+      if (entry.delay().toSeconds() % 4 == 1) {
+        restarting.restart();
+      }
+    }
+    both.forEach(SeatGroupStateFixture::idle);
+
+    assertThat(restarting.model.digest()).isEqualTo(steady.model.digest());
+    var view = restarting.view();
+    var event = view.event(EVENT).orElseThrow();
+    assertThat(event.row().getCancellation().getComplete()).isTrue();
+    assertThat(event.freeSeatCount()).isEqualTo(event.seatCount());
+    assertThat(restarting.model.nextDeadlineMs()).isEmpty();
+    assertThat(view.bookingsAfter("", "", 1000))
+        .noneMatch(BookingTable::hasSeats)
+        .allMatch(booking -> BookingMoney.value(booking) == 0)
+        .allMatch(booking -> BookingMoney.surplus(booking) <= 0);
+    var records = view.ledger().range(1, Long.MAX_VALUE).toList();
+    assertThat(TicketLines.gross(records.stream().flatMap(r -> r.getLinesList().stream()).toList()))
+        .isZero();
+    assertThat(
+            records.stream()
+                .map(LedgerRecord::getType)
+                .dropWhile(type -> type != LedgerRecord.Type.TYPE_EVENT_CANCELLED))
+        .isNotEmpty()
+        .doesNotContain(LedgerRecord.Type.TYPE_REDEMPTION);
+  }
+
+  private static SeatGroupStateFixture withBookings(int inHeap) {
+    var event = TestPrices.event();
+    var plan = event.getCreateEventBuilder().getPlanBuilder();
+    for (int i = 0; i < EXTRA_BOOKINGS; i++) {
+      plan.addSeats(PlanSeat.newBuilder().setSeatId("x-" + i).setRow("x").setCategory("Balcony"));
+    }
+    var files = ScratchFile.Factory.inTemporaryDirectory();
+    var group = new SeatGroupStateFixture(ClusterVersion.NEWEST, files, inHeap).with(event);
+    group.done(TestCredits.keepingFees());
+    group.confirmed("b0", "user-0", "a-1", "a-2");
+    group.confirmed("b3", "user-1", "a-3");
+    for (int i = 0; i < EXTRA_BOOKINGS; i++) {
+      var id = "abc".charAt(i % 3) + "1-" + i;
+      group.confirmed(id, "buyer", "x-" + i);
+      if (i % 5 == 0) {
+        // Settled, with its fee kept.
+        long due = BookingMoney.due(group.done(TestCredits.giveBack(id, "buyer")).getBooking());
+        group.done(SeatGroupStateFixture.refunded(id, due));
+      }
+    }
+    return group;
+  }
+}
