@@ -1,11 +1,11 @@
 package dev.usher.seats;
 
 import com.google.protobuf.ByteString;
-import dev.usher.seats.proto.CancellationSums;
-import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CancelEvent;
+import dev.usher.seats.proto.CancellationSums;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;

@@ -1,17 +1,17 @@
 package dev.usher.booking.recovery;
 
-import java.util.LinkedHashMap;
-import dev.usher.seats.SeatGroupView;
-import java.util.function.Function;
 import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.PendingSettlementExecutor;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Makes the settlements that are pending in the log of a seat group, on the group's leader. */

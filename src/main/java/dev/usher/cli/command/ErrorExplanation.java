@@ -30,7 +30,8 @@ public record ErrorExplanation(
               "HOLD_EXPIRED",
               "Check that the hold was not booked: usher bookings. Then hold seats again: usher"
                   + " hold EVENT --best N"),
-          Map.entry("EVENT_CANCELLED", "Its bookings are refunded. Choose another event: usher events"),
+          Map.entry(
+              "EVENT_CANCELLED", "Its bookings are refunded. Choose another event: usher events"),
           Map.entry("SALE_PAUSED", "Try again later. Organizers: usher event resume EVENT"),
           Map.entry("EVENT_CLOSED", "Create a new event: usher event create"),
           Map.entry(

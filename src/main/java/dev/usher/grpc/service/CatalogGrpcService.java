@@ -1,8 +1,8 @@
 package dev.usher.grpc.service;
 
 import com.google.protobuf.Empty;
-import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.catalog.v1.CancelEventRequest;
+import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.catalog.v1.CatalogServicePowerApi;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.CreateRunRequest;
@@ -160,7 +160,8 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   }
 
   @Override
-  public CompletionStage<CancelEventResponse> cancelEvent(CancelEventRequest in, Metadata metadata) {
+  public CompletionStage<CancelEventResponse> cancelEvent(
+      CancelEventRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> cancellations.cancel(in, call));
   }
 

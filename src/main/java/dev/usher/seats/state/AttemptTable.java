@@ -69,7 +69,9 @@ final class AttemptTable {
 
   /** By booking id. Reads the whole table. */
   List<PaymentAttempt> ofEvent(String eventId) {
-    return rows.all().stream().filter(each -> each.getOrder().getEventId().equals(eventId)).toList();
+    return rows.all().stream()
+        .filter(each -> each.getOrder().getEventId().equals(eventId))
+        .toList();
   }
 
   boolean hasRoomFor(PaymentAttempt attempt) {

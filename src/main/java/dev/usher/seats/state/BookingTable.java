@@ -634,7 +634,8 @@ final class BookingTable {
         .filter(row -> row.open().pendingSinceRevision() > 0)
         .forEach(
             row ->
-                indexPending(new Pending(row.open().pendingSinceRevision(), row.key()), row.booking()));
+                indexPending(
+                    new Pending(row.open().pendingSinceRevision(), row.key()), row.booking()));
   }
 
   void clear() {

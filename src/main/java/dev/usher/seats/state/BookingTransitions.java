@@ -346,7 +346,8 @@ final class BookingTransitions {
             "redemption_id", command.getRedemptionId());
     var refusal =
         malformed.or(
-            () -> events.find(command.getEventId()).flatMap(EventTable.LiveEvent::checkNotCancelled));
+            () ->
+                events.find(command.getEventId()).flatMap(EventTable.LiveEvent::checkNotCancelled));
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }

@@ -1,7 +1,6 @@
 package dev.usher.seats.state;
 
 import com.google.protobuf.ByteString;
-import dev.usher.seats.proto.CancelEvent;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
@@ -19,6 +18,7 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.ArchivedBookings;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingState;
+import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
@@ -51,7 +51,8 @@ import java.util.stream.Stream;
  * log is applied in three steps:
  *
  * <ol>
- *   <li>{@link #advance} advances log time, expires attempts and holds, credits bookings of cancelled events, and archives bookings;
+ *   <li>{@link #advance} advances log time, expires attempts and holds, credits bookings of
+ *       cancelled events, and archives bookings;
  *   <li>{@link #apply} executes the command, if the entry has one;
  *   <li>{@link #publishChanges} notifies watches of all changes together.
  * </ol>

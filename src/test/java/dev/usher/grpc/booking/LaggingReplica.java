@@ -1,7 +1,6 @@
 package dev.usher.grpc.booking;
 
 import com.google.protobuf.ByteString;
-import dev.usher.seats.proto.CancelEvent;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
@@ -11,6 +10,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;

@@ -12,7 +12,6 @@ import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static dev.usher.seats.state.SeatGroupStateFixture.redeem;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.proto.SeatCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
@@ -24,6 +23,7 @@ import dev.usher.seats.proto.EventCancellationRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -83,8 +83,7 @@ class SeatGroupStateProperties {
               bookings(group).stream()
                   .filter(
                       booking ->
-                          booking.getState() != State.STATE_REJECTED
-                              && !BookingMoney.open(booking).isEmpty())
+                          BookingTable.isSold(booking) && !BookingMoney.open(booking).isEmpty())
                   .toList());
     }
   }
