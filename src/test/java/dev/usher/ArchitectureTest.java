@@ -219,7 +219,7 @@ class ArchitectureTest {
     allow("tools.bench", "cli..", "tools.scenario", "node", "payment.sandbox");
     allow("tools.raftbench", "cli..", "tools.scenario", "node", "raft..", "replica..", "tls");
     allow("tools.statebench", "cli..", "seats..", "raft", "replica..");
-    allow("", "cli", "cli.command", "node", "tools..");
+    allow("", "cli", "cli.command", "cli.local", "node", "tools..");
 
     // Earlier releases, and the places that read or print what they stored or offered
     allow("upgrade", "raft", "raft.log", "replica.statemachine", "seats.proto", "directory.proto");
