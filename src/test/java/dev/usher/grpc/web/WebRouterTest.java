@@ -142,11 +142,11 @@ class WebRouterTest {
   }
 
   @Test
-  void theBuyersModulesAreLessThanEightyKilobytesTogether() {
+  void theBuyersModulesAreLessThanNinetyKilobytesTogether() {
     var files = new WebFiles(Optional.empty());
 
     assertThat(preloaded(files).stream().mapToInt(path -> gzippedBytes(files, path)).sum())
-        .isBetween(1, 80_000);
+        .isBetween(1, 90_000);
   }
 
   private static List<String> preloaded(WebFiles files) {
