@@ -66,15 +66,16 @@ export const price = (amount) => (isFree(amount) ? w.free : money(amount));
 
 let timeZone;
 
-/** Events are announced in the time of their venue, wherever the reader is. */
+/** For the events of a node that is too old to name their zones. */
 export function setTimeZone(name) {
   timeZone = name;
   language.set(language.value);
 }
 
-const date = (options) => (time) => {
+/** Events are announced in the time of their venue, wherever the reader is. */
+const date = (options) => (time, zone) => {
   try {
-    return formatter('DateTimeFormat', { timeZone, ...options }).format(new Date(time));
+    return formatter('DateTimeFormat', { timeZone: zone || timeZone, ...options }).format(new Date(time));
   } catch {
     // This browser does not know the time zone and keeps its own.
     return formatter('DateTimeFormat', options).format(new Date(time));
@@ -86,12 +87,19 @@ export const shortDate = date({ weekday: 'short', day: 'numeric', month: 'short'
 export const clock = date({ hour: '2-digit', minute: '2-digit' });
 export const dayOfMonth = date({ day: 'numeric' });
 /** With the year, unless it is this one. */
-export const monthName = (time) =>
+export const monthName = (time, zone) =>
   date(
     new Date(time).getFullYear() === new Date().getFullYear()
       ? { month: 'short' }
       : { month: 'short', year: 'numeric' },
-  )(time);
+  )(time, zone);
+/** Names the zone if the reader's own clock shows another time. */
+export function zonedClock(time, zone) {
+  const options = { hour: '2-digit', minute: '2-digit' };
+  const isOwn = clock(time, zone) === formatter('DateTimeFormat', options).format(new Date(time));
+  return isOwn ? clock(time, zone) : date({ ...options, timeZoneName: 'short' })(time, zone);
+}
+export const dateAndTime = (time, zone) => `${longDate(time, zone)}, ${zonedClock(time, zone)}`;
 export const weekday = date({ weekday: 'short' });
 export const number = (value) => formatter('NumberFormat').format(value);
 export const list = (items) => formatter('ListFormat', { type: 'conjunction' }).format(items);

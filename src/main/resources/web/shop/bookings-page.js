@@ -1,11 +1,12 @@
 /** The buyer's own bookings and unfinished payments, the next event first. */
 import { html } from '../shared/preact.js';
+import { isCancelled } from './event-status.js';
 import { loadEvents } from './events-page.js';
 import { eventOf, hasSeats, isUnfinished, listPurchases, reservations } from './holds.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { clock, dayOfMonth, monthName, price, w, weekday } from '../shared/words.js';
+import { dayOfMonth, monthName, price, w, weekday, zonedClock } from '../shared/words.js';
 
 async function loadBookings() {
   const [bookings, events] = await Promise.all([withSession(listPurchases), loadEvents()]);
@@ -40,7 +41,8 @@ export function BookingsPage() {
     </div>`;
 }
 
-function statusOf(booking) {
+function statusOf(booking, event) {
+  if (isCancelled(event)) return w.eventCancelledShort;
   if (isUnfinished(booking)) return w.paymentUnfinished;
   if (booking.ticketBlock) return w.notValid;
   if (hasSeats(booking)) return w.tickets(booking.seats.length);
@@ -48,16 +50,16 @@ function statusOf(booking) {
 }
 
 const BookingLink = ({ booking, event }) => html`
-  <a href="/${booking.name}" class=${(hasSeats(booking) && !booking.ticketBlock) || isUnfinished(booking) ? '' : 'over'}>
+  <a href="/${booking.name}" class=${(hasSeats(booking) && !booking.ticketBlock && !isCancelled(event)) || isUnfinished(booking) ? '' : 'over'}>
     <time datetime=${event.startTime}>
-      <b>${dayOfMonth(event.startTime)}</b><span>${monthName(event.startTime)}</span>
+      <b>${dayOfMonth(event.startTime, event.timeZone)}</b><span>${monthName(event.startTime, event.timeZone)}</span>
     </time>
     <span class="what">
       <strong>${event.displayName}</strong>
-      <span>${weekday(event.startTime)} ${clock(event.startTime)} · ${event.venueDisplayName}</span>
+      <span>${weekday(event.startTime, event.timeZone)} ${zonedClock(event.startTime, event.timeZone)} · ${event.venueDisplayName}</span>
     </span>
     <span class="price">
-      ${statusOf(booking)}
+      ${statusOf(booking, event)}
       <small>${price(booking.total)}</small>
     </span>
   </a>`;

@@ -26,6 +26,8 @@ export function calendarFile(event, booking) {
     'BEGIN:VEVENT',
     `UID:${booking.name.replaceAll('/', '.')}`,
     `DTSTAMP:${time(Date.now())}`,
+    // A calendar replaces an entry only by one with a higher number.
+    `SEQUENCE:${Number(event.revision ?? 0) % 2 ** 31}`,
     `DTSTART:${time(startMs)}`,
     ...(event.duration ? [`DTEND:${time(startMs + 1_000 * parseFloat(event.duration))}`] : []),
     `SUMMARY:${escape(event.displayName)}`,

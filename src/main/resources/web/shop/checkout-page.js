@@ -8,12 +8,13 @@ import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
-import { describeSeats, duration, isFree, price, w } from '../shared/words.js';
+import { duration, isFree, price, w } from '../shared/words.js';
 import { EventFacts, useSale } from './event-page.js';
 import { isUnfinished, timeLeftMs, useTimeLeft } from './holds.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { Purchase } from './purchase.js';
+import { HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
@@ -47,7 +48,6 @@ export function CheckoutPage({ id, hold: holdId }) {
 
 /** @param {{ sale: Sale, hold: HoldJson, purchase: Purchase }} props */
 function Checkout({ sale, hold, purchase }) {
-  const seats = useMemo(() => sale.seatsOf(hold.seats ?? []), [sale]);
   const giveBack = useAction(async () => {
     const { state } = await purchase.giveBack();
     if (state !== 'STATE_BOOKED') navigate(`/${sale.name}`);
@@ -58,7 +58,8 @@ function Checkout({ sale, hold, purchase }) {
     <section class="order">
       <h2>${sale.event.displayName}</h2>
       <${EventFacts} event=${sale.event} />
-      <ul>${describeSeats(seats).map((text) => html`<li>${text}</li>`)}</ul>
+      <${HeldTickets} sale=${sale} hold=${hold} isLocked=${Boolean(hold.booking || purchase.value.isOrdering)}
+        onChange=${() => purchase.refresh()} />
       <p class="total"><span>${w.total}</span><b>${price(hold.total)}</b></p>
     </section>
     <${Payment} purchase=${purchase} ...${purchase.value} />

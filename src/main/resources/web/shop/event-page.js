@@ -5,6 +5,7 @@
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { findSeats } from './best-seats.js';
 import { setChoice, useChoice } from './choice.js';
+import { ClosedSale, EventAbout, isCancelled, isOnSale } from './event-status.js';
 import { refreshReservations, releaseHold } from './holds.js';
 import { HallView } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
@@ -16,7 +17,7 @@ import { Sale } from '../shared/sale.js';
 import { SeatList } from '../shared/seat-list.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, describeSeats, isFree, longDate, money, nanos, price, sum, w } from '../shared/words.js';
+import { dateAndTime, describeSeats, isFree, money, nanos, price, sum, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 
@@ -34,8 +35,17 @@ export function useSale(name) {
 export function EventPage({ id }) {
   const { value: sale, error, reload } = useSale(`events/${id}`);
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
+  if (sale && !isOnSale(sale.event)) return html`<${NotOnSale} event=${sale.event} onChange=${reload} />`;
   return sale ? html`<${Choosing} sale=${sale} />` : html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
 }
+
+const NotOnSale = ({ event, onChange }) => html`
+  <div class="narrow closed">
+    <${Title}>${event.displayName}<//>
+    <${EventFacts} event=${event}>${!isCancelled(event) && html`<b>${priceRange(event)}</b>`}<//>
+    <${ClosedSale} event=${event} onChange=${onChange} />
+    <${EventAbout} event=${event} />
+  </div>`;
 
 /** The date follows the first frame: a browser's first date takes as long to format as the hall to paint. */
 export function EventFacts({ event, children }) {
@@ -46,7 +56,7 @@ export function EventFacts({ event, children }) {
   const { startTime } = event;
   return html`
     <p class="facts">
-      <time datetime=${startTime}>${isPainted ? `${longDate(startTime)}, ${clock(startTime)}` : '\u00a0'}</time>
+      <time datetime=${startTime}>${isPainted ? dateAndTime(startTime, event.timeZone) : '\u00a0'}</time>
       <span>${[event.venueDisplayName, event.city].filter(Boolean).join(', ')}</span>
       ${children}
     </p>`;
@@ -120,6 +130,7 @@ function Choosing({ sale }) {
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
         <${Choice} sale=${sale} chosen=${chosen} replaces=${replaces} isReserving=${isReserving} onRemove=${toggle}
           onLost=${lose} />
+        <${EventAbout} event=${sale.event} />
       </section>
       <section class="hall" aria-label=${w.hall}>
         <div class="switch" role="group" aria-label=${w.showAs}>

@@ -1,9 +1,10 @@
 /** What is on: all events that can be booked, the next one first. */
 import { html } from '../shared/preact.js';
+import { isOnSale, saleStatus } from './event-status.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, dayOfMonth, isFree, money, monthName, nanos, w, weekday } from '../shared/words.js';
+import { dayOfMonth, isFree, money, monthName, nanos, w, weekday, zonedClock } from '../shared/words.js';
 
 export async function loadEvents() {
   const events = [];
@@ -36,18 +37,18 @@ function EventLink({ event }) {
   const sorted = prices.map(({ price }) => price).sort((a, b) => nanos(a) - nanos(b));
   // Companions of wheelchair users often pay nothing. That is not what others pay.
   const cheapest = sorted.find((price) => nanos(price) > 0) ?? sorted[0];
-  const isFewLeft = freeSeatCount > 0 && freeSeatCount < seatCount / 10;
+  const isFewLeft = isOnSale(event) && freeSeatCount > 0 && freeSeatCount < seatCount / 10;
   return html`
     <a href="/${event.name}">
       <time datetime=${startTime}>
-        <b>${dayOfMonth(startTime)}</b><span>${monthName(startTime)}</span>
+        <b>${dayOfMonth(startTime, event.timeZone)}</b><span>${monthName(startTime, event.timeZone)}</span>
       </time>
       <span class="what">
         <strong>${displayName}</strong>
-        <span>${weekday(startTime)} ${clock(startTime)} · ${[venueDisplayName, city].filter(Boolean).join(', ')}</span>
+        <span>${weekday(startTime, event.timeZone)} ${zonedClock(startTime, event.timeZone)} · ${[venueDisplayName, city].filter(Boolean).join(', ')}</span>
       </span>
       <span class="price">
-        ${freeSeatCount === 0 ? w.soldOut : cheapest && (isFree(cheapest) ? w.free : w.from(money(cheapest)))}
+        ${saleStatus(event) || (freeSeatCount === 0 ? w.soldOut : cheapest && (isFree(cheapest) ? w.free : w.from(money(cheapest))))}
         ${isFewLeft && html`<small>${w.fewLeft(freeSeatCount)}</small>`}
       </span>
     </a>`;

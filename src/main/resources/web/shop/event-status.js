@@ -1,0 +1,97 @@
+/** What a buyer must know about an event before anything else: whether it is on sale, has moved or is cancelled. */
+import { Note } from '../shared/parts.js';
+import { html, useEffect } from '../shared/preact.js';
+import { call, serverNow } from '../shared/rpc.js';
+import { dateAndTime, shortDate, w } from '../shared/words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+const CHECK_MS = 15_000;
+const SPREAD_MS = 1_000;
+
+/** @param {EventJson} event */
+export const isCancelled = (event) => event.state === 'STATE_CANCELLED';
+
+/** An older node does not name the state, and refuses a reservation instead. */
+export const isOnSale = (/** @type {EventJson} */ { saleState = 'SALE_STATE_OPEN' }) => saleState === 'SALE_STATE_OPEN';
+
+/**
+ * In place of the price in a list; empty while the event is on sale.
+ *
+ * @param {EventJson} event
+ */
+export function saleStatus(event) {
+  const { saleState, saleStartTime, timeZone } = event;
+  if (isCancelled(event)) return w.eventCancelledShort;
+  if (saleState === 'SALE_STATE_PAUSED') return w.salePausedShort;
+  if (saleState === 'SALE_STATE_ENDED') return w.saleEndedShort;
+  if (saleState !== 'SALE_STATE_NOT_STARTED') return '';
+  return saleStartTime ? w.saleStartsShort(shortDate(saleStartTime, timeZone)) : w.notOnSaleShort;
+}
+
+/** @param {{ event: EventJson }} props */
+export function CancelledNote({ event }) {
+  const reason = event.cancellation?.reason;
+  return html`<${Note} title=${w.eventCancelled}>${reason && html`<p>${reason}</p>`}<p>${w.eventCancelledText}</p><//>`;
+}
+
+/**
+ * Says why nothing can be chosen, and calls `onChange` when that is no longer so.
+ *
+ * @param {{ event: EventJson, onChange: () => void }} props
+ */
+export function ClosedSale({ event, onChange }) {
+  useEffect(() => {
+    if (isCancelled(event)) return;
+    let timer = 0;
+    const check = async () => {
+      const now = await call('catalog.CatalogService', 'GetEvent', { name: event.name }).catch(() => event);
+      if (now.saleState !== event.saleState || now.revision !== event.revision) onChange();
+      else if (timer) checkLater();
+    };
+    const checkLater = () => {
+      const untilStartMs = Date.parse(event.saleStartTime ?? '') - serverNow();
+      const isNear = Math.abs(untilStartMs) < CHECK_MS;
+      // Everybody who waits would ask in the same millisecond.
+      timer = setTimeout(check, (isNear ? Math.max(untilStartMs, SPREAD_MS) : CHECK_MS) + Math.random() * SPREAD_MS);
+    };
+    checkLater();
+    return () => {
+      clearTimeout(timer);
+      timer = 0;
+    };
+  }, [event]);
+
+  if (isCancelled(event)) return html`<${CancelledNote} event=${event} />`;
+  const { saleState, saleStartTime, timeZone } = event;
+  const { SALE_PAUSED, SALE_ENDED, SALE_NOT_STARTED } = w.refusals;
+  const { title, text } =
+    saleState === 'SALE_STATE_PAUSED' ? SALE_PAUSED : saleState === 'SALE_STATE_ENDED' ? SALE_ENDED : SALE_NOT_STARTED;
+  const starts = saleState === 'SALE_STATE_NOT_STARTED' && saleStartTime;
+  return html`<${Note} title=${title}><p>${starts ? w.saleStarts(dateAndTime(starts, timeZone)) : text}</p><//>`;
+}
+
+/**
+ * For the holder of tickets.
+ *
+ * @param {{ event: EventJson }} props
+ */
+export function MovedNote({ event: { movedFromTime, moveReturnEndTime = '', timeZone } }) {
+  if (!movedFromTime) return null;
+  const canReturn = Date.parse(moveReturnEndTime) > serverNow();
+  return html`
+    <${Note} title=${w.eventMoved}>
+      <p>${w.eventMovedText(dateAndTime(movedFromTime, timeZone))}</p>
+      ${canReturn && html`<p class="no-print">${w.eventMovedReturn(dateAndTime(moveReturnEndTime, timeZone))}</p>`}
+    <//>`;
+}
+
+/** @param {{ event: EventJson }} props */
+export function EventAbout({ event: { pictureUri, description } }) {
+  if (!pictureUri && !description) return null;
+  return html`
+    <div class="about">
+      ${pictureUri && html`<img src=${pictureUri} alt="" loading="lazy" />`}
+      ${description && html`<p>${description}</p>`}
+    </div>`;
+}
