@@ -1,17 +1,18 @@
 package dev.usher.e2e;
 
-import dev.usher.api.catalog.v1.CatalogServiceGrpc;
-import dev.usher.api.catalog.v1.Event;
-import dev.usher.api.catalog.v1.TicketKind;
-import dev.usher.api.catalog.v1.UpdateEventRequest;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.FieldMaskUtil;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import com.microsoft.playwright.Page;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.TicketKind;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,12 +27,15 @@ class ChangingEventIT {
   void thePagesStayRightFromTheAnnouncementToTheEnd(EndToEndFixture fixture) throws IOException {
     var found = Chromium.find();
     assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
-    try (var browser = found.get(); var buyer = new BrowserBuyer(fixture, browser)) {
+    try (var browser = found.get();
+        var buyer = new BrowserBuyer(fixture, browser)) {
       var event = DemoPageIT.saleOfTheatre(fixture, "changing").event();
 
       var tab = waitForTheSale(fixture, event, buyer);
       buyOneReduced(tab);
-      assertThat(buyer.charges()).singleElement().satisfies(charge -> assertThat(charge.path("amount").asLong()).isEqualTo(6500));
+      assertThat(buyer.charges())
+          .singleElement()
+          .satisfies(charge -> assertThat(charge.path("amount").asLong()).isEqualTo(6500));
       returnOne(tab);
       move(fixture, event, tab);
       pause(fixture, event, buyer);
@@ -41,8 +45,14 @@ class ChangingEventIT {
   }
 
   private static Page waitForTheSale(EndToEndFixture fixture, Event event, BrowserBuyer buyer) {
-    var reduced = TicketKind.newBuilder().setKindId("reduced").setDisplayName("Student <b>").setNeedsProof(true);
-    event.getPricesList().forEach(price -> reduced.addPrices(price.toBuilder().setPrice(euros(20))));
+    var reduced =
+        TicketKind.newBuilder()
+            .setKindId("reduced")
+            .setDisplayName("Student <b>")
+            .setNeedsProof(true);
+    event
+        .getPricesList()
+        .forEach(price -> reduced.addPrices(price.toBuilder().setPrice(euros(20))));
     update(
         fixture,
         event.toBuilder()
@@ -53,12 +63,20 @@ class ChangingEventIT {
             .setFee(euros(2))
             .setKeepFeeOnReturn(true)
             .setSaleStartTime(time(Instant.now().plus(Duration.ofDays(1)))),
-        "time_zone", "start_time", "description", "ticket_kinds", "fee", "keep_fee_on_return", "sale_start_time");
+        "time_zone",
+        "start_time",
+        "description",
+        "ticket_kinds",
+        "fee",
+        "keep_fee_on_return",
+        "sale_start_time");
 
     var tab = buyer.openTab(event.getName());
     tab.getByText("The sale has not started yet").waitFor();
     tab.getByText("1 March 2040, 20:00").waitFor();
-    assertThat(tab.locator("main").innerText()).contains("<i>Sung in German.</i>").doesNotContain("Find the best");
+    assertThat(tab.locator("main").innerText())
+        .contains("<i>Sung in German.</i>")
+        .doesNotContain("Find the best");
     assertThat(Chromium.barriers(tab)).isEmpty();
 
     update(fixture, event.toBuilder(), "sale_start_time");
@@ -85,7 +103,10 @@ class ChangingEventIT {
   }
 
   private static void move(EndToEndFixture fixture, Event event, Page tab) {
-    update(fixture, event.toBuilder().setStartTime(time(Instant.parse("2040-03-08T11:00:00Z"))), "start_time");
+    update(
+        fixture,
+        event.toBuilder().setStartTime(time(Instant.parse("2040-03-08T11:00:00Z"))),
+        "start_time");
 
     tab.reload();
     tab.getByText("This event has moved").waitFor();
@@ -104,7 +125,10 @@ class ChangingEventIT {
   }
 
   private static void update(EndToEndFixture fixture, Event.Builder event, String... fields) {
-    var request = UpdateEventRequest.newBuilder().setEvent(event.clearEtag()).setUpdateMask(FieldMaskUtil.fromStringList(List.of(fields)));
+    var request =
+        UpdateEventRequest.newBuilder()
+            .setEvent(event.clearEtag())
+            .setUpdateMask(FieldMaskUtil.fromStringList(List.of(fields)));
     fixture.sale().operator().call(CatalogServiceGrpc.getUpdateEventMethod(), request.build());
   }
 
