@@ -36,6 +36,8 @@ class ErrorReasonPhrasesTest {
           ErrorReason.MEMBER_NOT_POSSIBLE,
           ErrorReason.MEMBER_NOT_YET,
           ErrorReason.ETAG_MISMATCH,
+          ErrorReason.EVENT_CLOSED,
+          ErrorReason.RESOURCE_IN_USE,
           ErrorReason.MESSAGE_TOO_LARGE,
           ErrorReason.LOGIN_THROTTLED,
           ErrorReason.GROUP_FULL,

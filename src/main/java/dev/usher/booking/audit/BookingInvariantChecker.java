@@ -37,7 +37,11 @@ public final class BookingInvariantChecker {
     ONE_ANSWER("G7", "one request id has payments or bookings of two orders"),
     ALL_SEATS_OR_NONE("G8", "a booking does not have its seats"),
     MONEY_ADDS_UP("G9", "captured, refunded and kept money do not add up"),
-    REDEEMED_MEANS_KEPT("G11", "a ticket was redeemed whose booking is not confirmed and paid");
+    REDEEMED_MEANS_KEPT("G11", "a ticket was redeemed whose booking is not confirmed and paid"),
+    REFUNDS_MATCH("G12", "the refunds in the log are not those at the provider"),
+    LEDGER_ADDS_UP("G13", "a booking is not the sum of its records, or a number is missing"),
+    SEATS_AND_PRICES_STAY("G14", "the count of an event's seats or a booking's price has changed"),
+    CANCELLED_MEANS_CREDITED("G15", "a cancelled event has a valid ticket, or has kept money");
 
     private final String number;
     private final String meaning;
@@ -56,7 +60,7 @@ public final class BookingInvariantChecker {
   /**
    * A violated guarantee.
    *
-   * @param name of the booking or seat
+   * @param name of the booking, seat, event or group
    */
   public record Difference(Promise promise, String name, String description) {}
 
@@ -242,6 +246,7 @@ public final class BookingInvariantChecker {
     bookings.forEach(
         (name, booking) -> {
           var payment = Optional.ofNullable(payments.get(booking.getPaymentId()));
+          differences.addAll(LedgerInvariantChecker.checkMoney(booking));
           differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
           BookingMoney.open(booking).forEach(reversal -> reportOpen(name, booking, reversal));
           if (booking.getRefundPending() && booking.getRefundFailed()) {
@@ -312,10 +317,18 @@ public final class BookingInvariantChecker {
   }
 
   private void checkCancelled(String name, BookingRecord booking, Optional<Payment> payment) {
+    long refunded = payment.map(Payment::refundedMinor).orElse(0L);
     if (hasPendingSettlement(booking)) {
+      // The provider may be ahead of the log, but not behind it.
+      long recorded = BookingMoney.refundedOrPending(booking);
+      if (refunded < recorded) {
+        add(
+            Promise.REFUNDS_MATCH,
+            name,
+            "recorded as refunded " + recorded + ", at the provider " + refunded);
+      }
       return;
     }
-    long refunded = payment.map(Payment::refundedMinor).orElse(0L);
     boolean open = payment.filter(p -> p.state() == PaymentState.AUTHORIZED).isPresent();
     if (open
         || BookingMoney.refundable(booking) > BookingMoney.value(booking)
@@ -364,7 +377,7 @@ public final class BookingInvariantChecker {
     return "events/" + eventId + "/seats/" + seatId;
   }
 
-  private static String bookingName(BookingRecord booking) {
+  static String bookingName(BookingRecord booking) {
     return BookingRefusals.bookingName(booking.getEventId(), booking.getBookingId());
   }
 

@@ -1,5 +1,7 @@
 package dev.usher.booking.audit;
 
+import dev.usher.seats.proto.ReceiptNumber;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
 import dev.usher.booking.ReversalRecorder;
@@ -41,8 +43,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Reads payments, pending sagas, bookings and seats page by page and compares them with {@link
- * BookingInvariantChecker}: the seats event by event, the payments in the parts of an {@link
+ * Reads payments, pending sagas, ledgers, bookings and seats page by page and compares them with {@link
+ * BookingInvariantChecker} and {@link LedgerInvariantChecker}: the seats event by event, the payments in the parts of an {@link
  * ReconciliationSpillFile}. Only one event or part is in memory at a time. Data may change while it
  * is read, so a difference is reported only if a second run finds it as well. A recent
  * authorization counts as a pending saga: its saga may run on any node, without a record in the
@@ -53,6 +55,8 @@ public final class PaymentReconciliation {
 
   /** Each read scans all archived bookings of an event, so small reads would repeat much work. */
   private static final int BOOKINGS_PER_READ = 2_000;
+
+  private static final int RECORDS_PER_READ = 1_000;
 
   private static final int MAX_SAGAS = 100_000;
 
@@ -251,6 +255,9 @@ public final class PaymentReconciliation {
     /** Bookings with a listed reversal that the log lacks. It explains why their sums differ. */
     private final Set<String> unrecorded = new HashSet<>();
 
+    /** Bookings that changed after their group's ledger was read. */
+    private final Set<String> changed = new HashSet<>();
+
     private int paymentCount;
     private int bookingCount;
     private int bookedSeatCount;
@@ -286,17 +293,21 @@ public final class PaymentReconciliation {
     private boolean isExplained(Difference difference) {
       return unrecorded.contains(difference.name())
           && (difference.promise() == Promise.MONEY_ADDS_UP
+              || difference.promise() == Promise.REFUNDS_MATCH
               || difference.promise() == Promise.CONFIRMED_MEANS_PAID);
     }
 
     /** Reads the bookings, which are sorted by event, and compares each event's with its seats. */
     void readGroup(Replica<SeatGroupView> group, BooleanSupplier isExpired) {
-      List<String> eventIds =
-          await(
-              group.read(
-                  view -> view.events().stream().map(SeatGroupView.Event::eventId).toList(),
-                  timeout));
-      var eventsWithoutBookings = new TreeSet<>(eventIds);
+      long ledgerRevision = readLedger(group, isExpired);
+      var eventsWithoutBookings = new TreeSet<String>();
+      var creditedEvents = new HashSet<String>();
+      for (var event : await(group.read(SeatGroupView::events, timeout))) {
+        eventsWithoutBookings.add(event.eventId());
+        if (event.row().getCancellation().getComplete()) {
+          creditedEvents.add(event.eventId());
+        }
+      }
       var sold = new ArrayList<BookingRecord>();
       var last = BookingRecord.getDefaultInstance();
       List<BookingRecord> page;
@@ -310,6 +321,12 @@ public final class PaymentReconciliation {
             eventsWithoutBookings.remove(booking.getEventId());
           }
           addBooking(booking);
+          if (booking.getRevision() > ledgerRevision) {
+            changed.add(BookingInvariantChecker.bookingName(booking));
+          }
+          if (creditedEvents.contains(booking.getEventId())) {
+            addDifferences(LedgerInvariantChecker.checkCredited(booking));
+          }
           if (BookingInvariantChecker.hasSeats(booking)) {
             sold.add(booking);
           }
@@ -318,6 +335,30 @@ public final class PaymentReconciliation {
       } while (page.size() == BOOKINGS_PER_READ);
       compareSeats(group, last.getEventId(), sold);
       eventsWithoutBookings.forEach(eventId -> compareSeats(group, eventId, List.of()));
+    }
+
+    /** Returns the revision up to which the records were read. */
+    private long readLedger(Replica<SeatGroupView> group, BooleanSupplier isExpired) {
+      var end = await(group.read(LedgerCounters::of, timeout));
+      var numbering =
+          new LedgerInvariantChecker.Numbering(
+              "groups/" + group.group(), gap -> addDifferences(List.of(gap)));
+      for (long next = 1; next <= end.number(); next += RECORDS_PER_READ) {
+        requireWaiting(isExpired);
+        long first = next;
+        long last = Math.min(end.number(), first + RECORDS_PER_READ - 1);
+        List<LedgerRecord> page =
+            await(group.read(view -> view.ledger().range(first, last).toList(), timeout));
+        for (var record : page) {
+          numbering.add(record);
+          if (!record.getBookingId().isEmpty()
+              && record.getType() != LedgerRecord.Type.TYPE_REDEMPTION) {
+            file.add(record);
+          }
+        }
+      }
+      numbering.end(end.number(), end.receipt());
+      return end.revision();
     }
 
     private List<BookingRecord> readBookings(Replica<SeatGroupView> group, BookingRecord after) {
@@ -338,7 +379,17 @@ public final class PaymentReconciliation {
 
     private void compareSeats(
         Replica<SeatGroupView> group, String eventId, List<BookingRecord> sold) {
-      var booked = Set.copyOf(await(group.read(view -> bookedSeatNames(view, eventId), timeout)));
+      var read =
+          await(
+              group.read(view -> new EventSeats(view.event(eventId), view.seats(eventId)), timeout));
+      read.event()
+          .ifPresent(
+              event -> addDifferences(LedgerInvariantChecker.checkCounts(event, read.seats())));
+      var booked =
+          read.seats().stream()
+              .filter(seat -> seat.state() == SeatState.BOOKED)
+              .map(seat -> BookingInvariantChecker.seatName(eventId, seat.seatId()))
+              .collect(Collectors.toSet());
       bookedSeatCount += booked.size();
       addDifferences(BookingInvariantChecker.checkSeats(sold, booked));
     }
@@ -346,13 +397,7 @@ public final class PaymentReconciliation {
     Report finish(Set<String> savedSagas, long sinceMs) {
       var pendingSagas = new HashSet<>(savedSagas);
       pendingSagas.addAll(runningSagas);
-      file.parts()
-          .map(
-              part ->
-                  new AuditInput(part.payments(), pendingSagas, part.bookings(), Set.of(), sinceMs))
-          .map(BookingInvariantChecker::checkRequests)
-          .map(found -> found.stream().filter(each -> !isExplained(each)).toList())
-          .forEach(this::addDifferences);
+      file.parts().forEach(part -> comparePart(part, pendingSagas, sinceMs));
       return new Report(
           paymentCount,
           bookingCount,
@@ -363,6 +408,16 @@ public final class PaymentReconciliation {
           omittedCount);
     }
 
+    private void comparePart(
+        ReconciliationSpillFile.Part part, Set<String> pendingSagas, long sinceMs) {
+      var input = new AuditInput(part.payments(), pendingSagas, part.bookings(), Set.of(), sinceMs);
+      addDifferences(
+          BookingInvariantChecker.checkRequests(input).stream()
+              .filter(each -> !isExplained(each))
+              .toList());
+      addDifferences(LedgerInvariantChecker.checkRecords(part.bookings(), part.records(), changed));
+    }
+
     private void addDifferences(List<Difference> found) {
       int room = Math.min(found.size(), MAX_DIFFERENCES - differences.size());
       differences.addAll(found.subList(0, room));
@@ -370,11 +425,13 @@ public final class PaymentReconciliation {
     }
   }
 
-  private static List<String> bookedSeatNames(SeatGroupView view, String eventId) {
-    return view.seats(eventId).stream()
-        .filter(seat -> seat.state() == SeatState.BOOKED)
-        .map(seat -> BookingInvariantChecker.seatName(eventId, seat.seatId()))
-        .toList();
+  private record EventSeats(Optional<SeatGroupView.Event> event, List<SeatGroupView.Seat> seats) {}
+
+  /** The counters of a ledger at a revision. */
+  private record LedgerCounters(long revision, long number, ReceiptNumber receipt) {
+    static LedgerCounters of(SeatGroupView view) {
+      return new LedgerCounters(view.revision(), view.ledger().lastNumber(), view.ledger().lastReceipt());
+    }
   }
 
   private static <T> T await(CompletionStage<T> stage) {

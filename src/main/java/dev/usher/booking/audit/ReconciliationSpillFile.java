@@ -1,5 +1,6 @@
 package dev.usher.booking.audit;
 
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
@@ -20,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Payments and bookings in a temporary file, split by booking id into {@value #PARTS} parts: the
+ * Payments, bookings and ledger records in a temporary file, split by booking id into {@value #PARTS} parts: the
  * payments of a booking are in its part, and only one part has to be in memory. First add
  * everything, then read the parts. The operating system deletes the file when it is closed or the
  * process ends. Not thread-safe.
@@ -31,8 +32,12 @@ final class ReconciliationSpillFile implements AutoCloseable {
   /** A part is written to disk once it has buffered this many bytes. */
   private static final int BLOCK_BYTES = 16 << 10;
 
-  /** All payments and bookings of some booking ids. */
-  record Part(List<Payment> payments, List<BookingRecord> bookings) {}
+  private static final int PAYMENT = 1;
+  private static final int BOOKING = 2;
+  private static final int RECORD = 3;
+
+  /** All that was added for some booking ids, in that order. */
+  record Part(List<Payment> payments, List<BookingRecord> bookings, List<LedgerRecord> records) {}
 
   private record Block(long position, int size) {}
 
@@ -69,7 +74,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
     add(
         payment.bookingId(),
         out -> {
-          out.writeBoolean(true);
+          out.writeByte(PAYMENT);
           write(payment, out);
         });
   }
@@ -78,8 +83,17 @@ final class ReconciliationSpillFile implements AutoCloseable {
     add(
         booking.getBookingId(),
         out -> {
-          out.writeBoolean(false);
+          out.writeByte(BOOKING);
           booking.writeDelimitedTo(out);
+        });
+  }
+
+  void add(LedgerRecord record) {
+    add(
+        record.getBookingId(),
+        out -> {
+          out.writeByte(RECORD);
+          record.writeDelimitedTo(out);
         });
   }
 
@@ -111,7 +125,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
   }
 
   private Part read(PartWriter written) {
-    var part = new Part(new ArrayList<>(), new ArrayList<>());
+    var part = new Part(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     try {
       for (var block : written.blocks) {
         var bytes = ByteBuffer.allocate(block.size());
@@ -132,10 +146,11 @@ final class ReconciliationSpillFile implements AutoCloseable {
   private static void read(byte[] bytes, Part part) throws IOException {
     var in = new DataInputStream(new ByteArrayInputStream(bytes));
     while (in.available() > 0) {
-      if (in.readBoolean()) {
-        part.payments().add(readPayment(in));
-      } else {
-        part.bookings().add(BookingRecord.parseDelimitedFrom(in));
+      switch (in.readByte()) {
+        case PAYMENT -> part.payments().add(readPayment(in));
+        case BOOKING -> part.bookings().add(BookingRecord.parseDelimitedFrom(in));
+        case RECORD -> part.records().add(LedgerRecord.parseDelimitedFrom(in));
+        default -> throw new IOException("the temporary file is damaged");
       }
     }
   }
