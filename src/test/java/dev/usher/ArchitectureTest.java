@@ -119,7 +119,16 @@ class ArchitectureTest {
         "auth",
         "payment");
     allow("booking.recovery", "raft..", "replica..", "sharding", "seats", "payment", "booking");
-    allow("booking.audit", "raft", "replica..", "seats", "seats.ledger", "seats.price", "payment", "booking", "booking.recovery");
+    allow(
+        "booking.audit",
+        "raft",
+        "replica..",
+        "seats",
+        "seats.ledger",
+        "seats.price",
+        "payment",
+        "booking",
+        "booking.recovery");
     allow("chat.language");
     allow("chat.model", "chat.language");
     allow("chat.understanding", "chat.language", "chat.model", "seats");

@@ -1,7 +1,5 @@
 package dev.usher.booking.audit;
 
-import dev.usher.seats.proto.ReceiptNumber;
-import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
 import dev.usher.booking.ReversalRecorder;
@@ -23,6 +21,8 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.ReceiptNumber;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,12 +43,12 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Reads payments, pending sagas, ledgers, bookings and seats page by page and compares them with {@link
- * BookingInvariantChecker} and {@link LedgerInvariantChecker}: the seats event by event, the payments in the parts of an {@link
- * ReconciliationSpillFile}. Only one event or part is in memory at a time. Data may change while it
- * is read, so a difference is reported only if a second run finds it as well. A recent
- * authorization counts as a pending saga: its saga may run on any node, without a record in the
- * journal. Safe for any thread.
+ * Reads payments, pending sagas, ledgers, bookings and seats page by page and compares them with
+ * {@link BookingInvariantChecker} and {@link LedgerInvariantChecker}: the seats event by event, the
+ * payments in the parts of an {@link ReconciliationSpillFile}. Only one event or part is in memory
+ * at a time. Data may change while it is read, so a difference is reported only if a second run
+ * finds it as well. A recent authorization counts as a pending saga: its saga may run on any node,
+ * without a record in the journal. Safe for any thread.
  */
 public final class PaymentReconciliation {
   private static final int PAYMENTS_PER_PAGE = 100;
@@ -381,7 +381,8 @@ public final class PaymentReconciliation {
         Replica<SeatGroupView> group, String eventId, List<BookingRecord> sold) {
       var read =
           await(
-              group.read(view -> new EventSeats(view.event(eventId), view.seats(eventId)), timeout));
+              group.read(
+                  view -> new EventSeats(view.event(eventId), view.seats(eventId)), timeout));
       read.event()
           .ifPresent(
               event -> addDifferences(LedgerInvariantChecker.checkCounts(event, read.seats())));
@@ -430,7 +431,8 @@ public final class PaymentReconciliation {
   /** The counters of a ledger at a revision. */
   private record LedgerCounters(long revision, long number, ReceiptNumber receipt) {
     static LedgerCounters of(SeatGroupView view) {
-      return new LedgerCounters(view.revision(), view.ledger().lastNumber(), view.ledger().lastReceipt());
+      return new LedgerCounters(
+          view.revision(), view.ledger().lastNumber(), view.ledger().lastReceipt());
     }
   }
 

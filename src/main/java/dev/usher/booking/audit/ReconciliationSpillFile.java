@@ -1,9 +1,9 @@
 package dev.usher.booking.audit;
 
-import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Payments, bookings and ledger records in a temporary file, split by booking id into {@value #PARTS} parts: the
- * payments of a booking are in its part, and only one part has to be in memory. First add
- * everything, then read the parts. The operating system deletes the file when it is closed or the
- * process ends. Not thread-safe.
+ * Payments, bookings and ledger records in a temporary file, split by booking id into {@value
+ * #PARTS} parts: the payments of a booking are in its part, and only one part has to be in memory.
+ * First add everything, then read the parts. The operating system deletes the file when it is
+ * closed or the process ends. Not thread-safe.
  */
 final class ReconciliationSpillFile implements AutoCloseable {
   static final int PARTS = 256;

@@ -1,0 +1,377 @@
+package dev.usher.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.FieldMask;
+import com.google.protobuf.Timestamp;
+import com.google.type.Money;
+import dev.usher.api.auth.v1.AuthServiceGrpc;
+import dev.usher.api.auth.v1.CreateUserRequest;
+import dev.usher.api.auth.v1.Role;
+import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ReceiptSummary;
+import dev.usher.api.booking.v1.Refund;
+import dev.usher.api.booking.v1.ReturnTicketsRequest;
+import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.catalog.v1.CancelEventRequest;
+import dev.usher.api.catalog.v1.CancelEventResponse;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.CategoryPrice;
+import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.api.catalog.v1.PublishEventRequest;
+import dev.usher.api.catalog.v1.TicketKind;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
+import dev.usher.api.payment.v1.WriteOffSettlementRequest;
+import dev.usher.cli.client.PageFetcher;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.local.SandboxClient;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.tools.scenario.Buyer;
+import dev.usher.tools.scenario.OrganizerClient;
+import dev.usher.tools.scenario.Parallel;
+import dev.usher.tools.scenario.Poll;
+import dev.usher.tools.scenario.SeatSupply;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A house sells, takes back, moves and cancels through the public API. Sums are in cents. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class SeasonIT {
+  private static final int CONCURRENT_CALLS = 4;
+  private static final long START_SECONDS =
+      Instant.now().plus(Duration.ofDays(90)).getEpochSecond();
+
+  private static EndToEndFixture fixture;
+  private static UsherClient staff;
+  private static List<Buyer> buyers;
+
+  private SandboxClient.LedgerTotals before;
+
+  private record Sale(Buyer buyer, String name) {
+    Booking read() {
+      var request = GetBookingRequest.newBuilder().setName(name).build();
+      return buyer.client().call(BookingServiceGrpc.getGetBookingMethod(), request);
+    }
+
+    /** Returns these seats, or all, and gives the refund. */
+    long giveBack(String... seats) {
+      var request =
+          ReturnTicketsRequest.newBuilder()
+              .setName(name)
+              .addAllSeats(List.of(seats))
+              .setRequestId(newId());
+      var done = buyer.client().call(BookingServiceGrpc.getReturnTicketsMethod(), request.build());
+      return Amounts.minor(done.getCredit().getRefund());
+    }
+  }
+
+  @BeforeAll
+  static void hire(EndToEndFixture shared) {
+    fixture = shared;
+    var password = newId();
+    var user =
+        User.newBuilder()
+            .setEmail("season-staff@example.org")
+            .setDisplayName("Staff")
+            .addRoles(Role.ROLE_ORGANIZER)
+            .addRoles(Role.ROLE_FINANCE);
+    var operator = fixture.sale().operator();
+    operator.call(
+        AuthServiceGrpc.getCreateUserMethod(),
+        CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
+    staff = Buyer.logIn(operator, user.getEmail(), password);
+    buyers = fixture.buyers(16);
+  }
+
+  @BeforeEach
+  void settle(EndToEndFixture running) {
+    running.assertSeatsAndMoneyAgree();
+    before = running.sale().ledgerTotals();
+  }
+
+  @Test
+  void aSeasonAddsUp() throws Exception {
+    var first = soldOutWithReturns();
+    var second = repricedAndMoved();
+    var third = cancelled();
+
+    fixture.assertSeatsAndMoneyAgree();
+    var bookings = Stream.of(first, second, third).map(SeasonIT::read).toList();
+    assertThat(bookings)
+        .map(each -> receipts(each).stream().mapToLong(SeasonIT::signed).sum())
+        .containsExactly(3236_00L, 2405_00L, 0L);
+    assertThat(bookings)
+        .map(each -> each.stream().flatMap(b -> b.getLinesList().stream()))
+        .map(lines -> lines.filter(line -> !line.getReturned()).count())
+        .containsExactly(100L, 70L, 0L);
+    var all = bookings.stream().flatMap(List::stream).toList();
+    assertThat(receipts(all)).filteredOn(ReceiptSummary::getCreditNote).hasSize(59);
+    var numbers =
+        receipts(all).stream()
+            .map(receipt -> Long.valueOf(receipt.getNumber().substring("A-".length())))
+            .sorted()
+            .toList();
+    assertThat(numbers)
+        .isEqualTo(LongStream.range(0, 142 + 59).mapToObj(i -> numbers.getFirst() + i).toList());
+    // 3,813.00 were sent, and a bank has returned 67.00.
+    assertThat(all.stream().map(Booking::getRefunded).mapToLong(Amounts::minor).sum())
+        .isEqualTo(3746_00);
+    assertAtProvider(142, 9454_00, 59, 3746_00);
+  }
+
+  /** 3,364.00 are sold and 128.00 go back: buyers who return a ticket lose its fee. */
+  private static List<Sale> soldOutWithReturns() throws Exception {
+    var seats = openHamlet("hamlet-1");
+    var sales = new ArrayList<>(sell(seats.subList(0, 80), 2));
+    sales.addAll(sell(seats.subList(80, 104), 2, "full", "reduced"));
+
+    var provider = fixture.sale().sandbox();
+    provider.enableFault("down", Map.of("times", "100000"));
+    try {
+      assertThat(sales.get(0).giveBack(seats.get(0))).isEqualTo(32_00);
+      assertThat(sales.get(0).giveBack(seats.get(1))).isEqualTo(32_00);
+      assertThat(sales.get(1).giveBack()).isEqualTo(64_00);
+    } finally {
+      provider.enableFault("none", Map.of());
+    }
+    return sales;
+  }
+
+  /** 2,740.00 are sold, and 335.00 go back with their fees. */
+  private static List<Sale> repricedAndMoved() {
+    var event = "events/hamlet-2";
+    var seats = openHamlet("hamlet-2");
+    var sales = new ArrayList<>(sell(seats.subList(0, 58), 2));
+    var buyer = buyers.getLast();
+    var hold =
+        CreateHoldRequest.newBuilder()
+            .setParent(event)
+            .setHold(Hold.newBuilder().addAllSeats(seats.subList(58, 60)))
+            .setRequestId(newId());
+    var held = buyer.client().call(BookingServiceGrpc.getCreateHoldMethod(), hold.build());
+    update("prices", Event.newBuilder().setName(event).addAllPrices(prices("36.50")));
+    var booking = fixture.confirmed(buyer, buyer.bookHold(held));
+    assertThat(booking.getTotal()).isEqualTo(eur("67"));
+    sales.add(new Sale(buyer, booking.getName()));
+    sales.addAll(sell(seats.subList(60, 80), 2));
+
+    var nextWeek = Timestamp.newBuilder().setSeconds(START_SECONDS + 7 * 86_400);
+    update("start_time", Event.newBuilder().setName(event).setStartTime(nextWeek));
+    sales.subList(0, 5).forEach(sale -> assertThat(sale.giveBack()).isEqualTo(67_00));
+    return sales;
+  }
+
+  /** 3,350.00 are sold and go back. Finance pays one buyer whose bank returns the refund. */
+  private static List<Sale> cancelled() throws Exception {
+    var event = "events/hamlet-3";
+    var seats = openHamlet("hamlet-3");
+    var sales = sell(seats.subList(0, 100), 2);
+    assertThat(sales.getFirst().giveBack(seats.getFirst())).isEqualTo(32_00);
+    assertThat(cancel(event, true).getRefund()).isEqualTo(eur("3318"));
+
+    cancelAndKillLeader(event, () -> {});
+
+    var unlucky = sales.getLast();
+    var payment = ShortNames.id(unlucky.read().getPayment());
+    fixture.sale().sandbox().finishRefund(payment, "failed");
+    assertThat(Poll.untilTrue(EndToEndFixture.TIMEOUT, () -> unlucky.read().getRefundFailed()))
+        .isTrue();
+    assertThat(unlucky.read().getRefundPending()).isEqualTo(eur("67"));
+    staff.call(
+        PaymentServiceGrpc.getWriteOffSettlementMethod(),
+        WriteOffSettlementRequest.newBuilder()
+            .setBooking(unlucky.name())
+            .setReason("paid by bank transfer")
+            .build());
+    return sales;
+  }
+
+  @Test
+  void twentyThousandTicketsAreRefundedOnceWhileTheLeaderDiesAndAnotherEventSells() {
+    var arena = new OrganizerClient(staff).importVenue("season", SeatSupply.ArenaPlan.of(200, 100));
+    var show =
+        Event.newBuilder()
+            .setVenue(arena.getName())
+            .setSeatLimitPerBooking(100)
+            .addPrices(price("Seat", "10"));
+    var sales = sell(open("arena-show", show, "Seat"), 100);
+    var others = openHamlet("hamlet-4").subList(0, 20);
+
+    cancelAndKillLeader("events/arena-show", () -> sell(others, 2));
+
+    var result = cancel("events/arena-show", false);
+    assertThat(result.getTicketCount()).isEqualTo(20_000);
+    assertThat(result.getRefund()).isEqualTo(eur("200000"));
+    assertThat(read(sales))
+        .hasSize(200)
+        .allSatisfy(
+            booking -> {
+              assertThat(booking.getState()).isEqualTo(Booking.State.STATE_CANCELLED);
+              assertThat(booking.getRefundsList())
+                  .extracting(Refund::getState)
+                  .containsExactly(Refund.State.STATE_MADE);
+            });
+    assertAtProvider(210, 200_670_00, 200, 200_000_00);
+  }
+
+  /** Returns when all refunds are made and the node is back. */
+  private static void cancelAndKillLeader(String event, Runnable meanwhile) {
+    var leader = fixture.node(fixture.leaderExcept(Set.of()).id());
+    var cancellation = cancel(event, false).getEvent().getCancellation();
+    fixture.cluster().kill(leader);
+    assertThat(cancellation.getComplete()).isFalse();
+
+    meanwhile.run();
+    var request = GetEventRequest.newBuilder().setName(event).build();
+    assertThat(
+            Poll.untilTrue(
+                EndToEndFixture.TIMEOUT,
+                () ->
+                    staff
+                        .call(CatalogServiceGrpc.getGetEventMethod(), request)
+                        .getCancellation()
+                        .getComplete()))
+        .as("the new leader ends the walk")
+        .isTrue();
+    fixture.cluster().start(progress -> {});
+    fixture.assertSeatsAndMoneyAgree();
+  }
+
+  private static CancelEventResponse cancel(String event, boolean validateOnly) {
+    var request =
+        CancelEventRequest.newBuilder()
+            .setName(event)
+            .setReason("Storm warning")
+            .setValidateOnly(validateOnly)
+            .setRequestId(newId());
+    return staff.call(CatalogServiceGrpc.getCancelEventMethod(), request.build());
+  }
+
+  private void assertAtProvider(int captures, long captured, int refunds, long refunded) {
+    assertThat(fixture.sale().ledgerTotals())
+        .isEqualTo(
+            new SandboxClient.LedgerTotals(
+                0,
+                before.captures() + captures,
+                before.capturedMinor() + captured,
+                before.refunds() + refunds,
+                before.refundedMinor() + refunded));
+  }
+
+  /** Returns its 104 Standard seats. */
+  private static List<String> openHamlet(String id) {
+    var reduced =
+        TicketKind.newBuilder()
+            .setKindId("reduced")
+            .setDisplayName("Reduced")
+            .addPrices(price("Standard", "23.50"));
+    var event =
+        Event.newBuilder()
+            .setVenue(fixture.sale().event().getVenue())
+            .addAllPrices(prices("33.50"))
+            .addTicketKinds(reduced)
+            .setFee(eur("1.50"))
+            .setVatPercent("7")
+            .setFeeVatPercent("19")
+            .setKeepFeeOnReturn(true);
+    return open(id, event, "Standard");
+  }
+
+  /** Puts an event on sale, and returns the seats of a category. */
+  private static List<String> open(String id, Event.Builder event, String category) {
+    event.setDisplayName(id).setStartTime(Timestamp.newBuilder().setSeconds(START_SECONDS));
+    var create =
+        CreateEventRequest.newBuilder().setEventId(id).setEvent(event).setRequestId(newId());
+    var name = staff.call(CatalogServiceGrpc.getCreateEventMethod(), create.build()).getName();
+    var publish = PublishEventRequest.newBuilder().setName(name).setRequestId(newId());
+    staff.call(CatalogServiceGrpc.getPublishEventMethod(), publish.build());
+    return PageFetcher.seats(staff, name, false).stream()
+        .filter(seat -> seat.getCategory().equals(category))
+        .map(Seat::getName)
+        .toList();
+  }
+
+  private static void update(String path, Event.Builder event) {
+    var request =
+        UpdateEventRequest.newBuilder()
+            .setEvent(event)
+            .setUpdateMask(FieldMask.newBuilder().addPaths(path))
+            .setRequestId(newId());
+    staff.call(CatalogServiceGrpc.getUpdateEventMethod(), request.build());
+  }
+
+  /** Sells the seats in their order, {@code each} to a booking. */
+  private static List<Sale> sell(List<String> seats, int each, String... kindIds) {
+    var event = seats.getFirst().substring(0, seats.getFirst().indexOf("/seats/"));
+    return Parallel.map(
+        seats.size() / each,
+        CONCURRENT_CALLS,
+        i -> {
+          var buyer = buyers.get(i % buyers.size());
+          var request =
+              CreateBookingRequest.newBuilder()
+                  .setParent(event)
+                  .setBooking(
+                      Booking.newBuilder().addAllSeats(seats.subList(i * each, (i + 1) * each)))
+                  .addAllKindIds(List.of(kindIds))
+                  .setPaymentMethod(buyer.paymentMethod())
+                  .setRequestId(newId());
+          var booking =
+              buyer.client().call(BookingServiceGrpc.getCreateBookingMethod(), request.build());
+          if (booking.getState() != Booking.State.STATE_CONFIRMED) {
+            fixture.confirmed(buyer, booking);
+          }
+          return new Sale(buyer, booking.getName());
+        });
+  }
+
+  private static List<Booking> read(List<Sale> sales) {
+    return Parallel.map(sales.size(), CONCURRENT_CALLS, i -> sales.get(i).read());
+  }
+
+  private static List<ReceiptSummary> receipts(List<Booking> bookings) {
+    return bookings.stream().flatMap(booking -> booking.getReceiptsList().stream()).toList();
+  }
+
+  private static long signed(ReceiptSummary receipt) {
+    return Amounts.minor(receipt.getAmount()) * (receipt.getCreditNote() ? -1 : 1);
+  }
+
+  private static List<CategoryPrice> prices(String standard) {
+    return List.of(
+        price("Premium", "46.50"), price("Standard", standard), price("Economy", "19.50"));
+  }
+
+  private static CategoryPrice price(String category, String amount) {
+    return CategoryPrice.newBuilder().setCategory(category).setPrice(eur(amount)).build();
+  }
+
+  private static Money eur(String amount) {
+    return Amounts.parse(amount, "EUR");
+  }
+
+  private static String newId() {
+    return UUID.randomUUID().toString();
+  }
+}
