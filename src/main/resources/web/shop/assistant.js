@@ -6,6 +6,7 @@ import { call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { language, w } from '../shared/words.js';
 import { AssistantActions } from './assistant-actions.js';
+import { refreshReservations } from './holds.js';
 
 const MAX_MESSAGES = 100;
 
@@ -48,6 +49,7 @@ export function Assistant({ onClose }) {
       if (consent) say({ text: w.assistantNoOutcome, actions: [{ ...pressed, requestId: request.requestId }] });
       else setError(refusal);
     } finally {
+      refreshReservations();
       setBusy(false);
     }
   };
