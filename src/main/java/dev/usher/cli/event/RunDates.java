@@ -89,16 +89,7 @@ final class RunDates {
         .datesUntil(lastDay(start.toLocalDate()).plusDays(1))
         .filter(day -> weekdays.contains(day.getDayOfWeek()))
         .limit(MAX_EVENTS + 1)
-        .map(day -> day.atTime(start.toLocalTime()))
-        .forEach(
-            local -> {
-              if (zone.getRules().getValidOffsets(local).size() != 1) {
-                throw new IllegalArgumentException(
-                    "the clocks change at %s in %s; give that performance a --start with an offset"
-                        .formatted(local, zone));
-              }
-              all.add(local.atZone(zone));
-            });
+        .forEach(day -> all.add(Times.inZone(day.atTime(start.toLocalTime()), zone)));
   }
 
   private LocalDate lastDay(LocalDate first) {

@@ -1,5 +1,6 @@
 package dev.usher.cli.term;
 
+import java.time.ZonedDateTime;
 import com.google.protobuf.Timestamp;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -46,7 +47,7 @@ public final class Times {
       Instant instant =
           iso.matches(".*(Z|[+-][0-9]{2}:?[0-9]{2})$") && iso.contains("T")
               ? OffsetDateTime.parse(iso).toInstant()
-              : LocalDateTime.parse(iso).atZone(zone).toInstant();
+              : inZone(LocalDateTime.parse(iso), zone).toInstant();
       return timestamp(instant.truncatedTo(ChronoUnit.SECONDS));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
@@ -55,5 +56,23 @@ public final class Times {
               + "'; expected a time such as 2027-03-01T20:00 or 2027-03-01T20:00+01:00",
           e);
     }
+  }
+
+  /**
+   * @throws IllegalArgumentException if a change of the clocks skips or repeats the time
+   */
+  public static ZonedDateTime inZone(LocalDateTime time, ZoneId zone) {
+    var change = zone.getRules().getTransition(time);
+    if (change != null) {
+      throw new IllegalArgumentException(
+          "%s %s in %s, because the clocks change; add the offset %s or %s"
+              .formatted(
+                  time,
+                  change.isGap() ? "does not exist" : "occurs twice",
+                  zone,
+                  change.getOffsetBefore(),
+                  change.getOffsetAfter()));
+    }
+    return time.atZone(zone);
   }
 }

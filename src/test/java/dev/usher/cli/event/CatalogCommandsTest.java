@@ -25,9 +25,12 @@ class CatalogCommandsTest {
 
   @BeforeEach
   void logInAndImportTheVenue() throws IOException {
-    Files.writeString(
-        home.resolve("session.json"), "{\"token\": \"" + TestAuthActor.ORGANIZER + "\"}");
+    logIn(TestAuthActor.ORGANIZER);
     ok("venue import conf/venues/playhouse.json --zone Asia/Tokyo");
+  }
+
+  private void logIn(String token) throws IOException {
+    Files.writeString(home.resolve("session.json"), "{\"token\": \"" + token + "\"}");
   }
 
   private TestCli.Result run(String line) {
@@ -55,6 +58,26 @@ class CatalogCommandsTest {
     assertThat(ok("event show zoned --output json")).contains("2040-03-01T11:00:00Z");
     assertThat(ok("events")).contains("Thu 2040-03-01 20:00 Asia/Tokyo");
     assertThat(ok("venues")).contains("Asia/Tokyo");
+  }
+
+  @Test
+  void aTimeThatTheClocksSkipOrRepeatNeedsAnOffset() {
+    create("night", "--start 2040-03-01T20:00 --zone Europe/Berlin");
+
+    assertThat(run("event update night --start 2040-03-25T02:30").err()).contains("does not exist");
+    assertThat(run("event update night --start 2040-10-28T02:30").err()).contains("occurs twice");
+    assertThat(ok("event update night --start 2040-10-28T02:30+01:00"))
+        .contains("Sun 2040-10-28 02:30 Europe/Berlin");
+  }
+
+  @Test
+  void aBuyerSeesTheEndOfAHoldInTheEventsZone() throws IOException {
+    create("held", "--start 2040-03-01T20:00 --publish");
+    logIn(TestAuthActor.ALICE);
+
+    assertThat(ok("hold held --best 1")).contains("Asia/Tokyo");
+    assertThat(ok("holds")).contains("Asia/Tokyo");
+    assertThat(run("event update held --name Mine").code()).isEqualTo(ExitCode.AUTH);
   }
 
   @Test
