@@ -42,11 +42,12 @@ class BookingSerializationTest {
 
   /** The journal has sagas of the release before. */
   @Test
-  void aSagaWithoutTheEndOfItsHoldIsRead() throws JsonProcessingException {
+  void aSagaWithoutKindsAndTheEndOfItsHoldIsRead() throws JsonProcessingException {
     var mapper =
         JacksonObjectMapperProvider.get(kit.system()).getOrCreate("jackson-cbor", Optional.empty());
     ObjectNode earlier = mapper.valueToTree(saga(9));
     ((ObjectNode) earlier.get("intent")).remove(List.of("holdExpireMs", "holdExtended"));
+    ((ObjectNode) earlier.at("/intent/order")).remove(List.of("kindIds", "byStaff"));
 
     assertThat(mapper.treeToValue(earlier, SavedSaga.class)).isEqualTo(saga(0));
   }

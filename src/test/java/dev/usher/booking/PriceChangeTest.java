@@ -6,7 +6,13 @@ import static dev.usher.booking.BookingFixture.order;
 import static dev.usher.booking.BookingFixture.paying;
 import static dev.usher.booking.BookingFixture.reasonOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
+import dev.usher.seats.SeatGroups;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Result;
@@ -102,6 +108,24 @@ class PriceChangeTest {
     assertThat(reasonOf(node.book(ofKinds(order("ann", "r1", "a-1", "a-2"), "reduced", ""))))
         .isEqualTo("REQUEST_ID_REUSED");
     assertThat(captured()).isEqualTo(4000);
+  }
+
+  @Test
+  void noSagaWithKindsStartsWhileSomeNodesAreOlder() {
+    var log =
+        new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V4);
+    var coordinator =
+        new SagaBookingCoordinator(
+            saga -> fail("a saga was started"),
+            fixture.kit.scheduler(),
+            fixture.flow(null),
+            new SeatGroups(List.of(log)),
+            fixture.settlements,
+            1);
+
+    var result = coordinator.book(ofKinds(order("ann", "r1", "a-1"), "reduced"), BookingFixture.TIMEOUT);
+
+    assertThat(((BookingCoordinator.Unavailable) await(result)).reason()).isEqualTo("NOT_READY");
   }
 
   @Test

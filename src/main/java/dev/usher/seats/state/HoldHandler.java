@@ -13,7 +13,7 @@ import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.UpdateHold;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.table.Tables;
-import dev.usher.upgrade.Version4Holds;
+import dev.usher.upgrade.Version4Tables;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -45,9 +45,8 @@ final class HoldHandler {
     return holds;
   }
 
-  /** For snapshots and digests below cluster version 5. */
-  Version4Holds inVersion4() {
-    return new Version4Holds(holds.liveByDeadline(), holds.endedByDeadline(), unused.byDeadline());
+  HoldQuotaTable quota() {
+    return unused;
   }
 
   /** See {@link SeatLimits#HELD_SEATS_FACTOR}. */

@@ -34,7 +34,7 @@ import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
 import dev.usher.upgrade.FirstReleaseLog;
 import dev.usher.upgrade.FirstReleaseSnapshots;
-import dev.usher.upgrade.Version4Holds;
+import dev.usher.upgrade.Version4Tables;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -61,7 +61,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final SeatStateMachine.SeatWatches watches = new SeatStateMachine.SeatWatches();
   private final Tables tables = new Tables();
   private final SeatPlan.Plans plans = new SeatPlan.Plans();
-  private final VenueTable venues = new VenueTable(plans);
+  private final VenueTable venues = new VenueTable(plans, tables);
   private final EventTable events = new EventTable(plans, watches, tables);
   private final Ledger ledger;
   private final EventUpdateHandler updates;
@@ -278,6 +278,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
    */
   @Override
   public Iterator<Bytes> snapshot() {
+    var old = inOldFormat();
     var clock =
         SeatClock.newBuilder()
             .setRevision(revision)
@@ -285,10 +286,10 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
             .setFirstReleaseRules(events.followsFirstRelease());
     return Stream.of(
             encoded(Stream.of(SeatSnapshotPiece.newBuilder().setClock(clock).build())),
-            encoded(venues.snapshot()),
+            encoded(old.map(Version4Tables::venuePieces).orElseGet(Stream::empty)),
             encoded(events.snapshot(clusterVersion)),
             bookings.archive().snapshot(),
-            encoded(isBeforeVersion5() ? holds.inVersion4().pieces() : Stream.empty()),
+            encoded(old.map(Version4Tables::holdPieces).orElseGet(Stream::empty)),
             encoded(tables.snapshot(tablesInOldFormat())),
             encoded(bookings.snapshot()),
             ledger.snapshot())
@@ -296,12 +297,20 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
         .iterator();
   }
 
-  private boolean isBeforeVersion5() {
-    return clusterVersion < ClusterVersion.V5;
+  /** Empty from cluster version 5 on. */
+  private Optional<Version4Tables> inOldFormat() {
+    return clusterVersion >= ClusterVersion.V5
+        ? Optional.empty()
+        : Optional.of(
+            new Version4Tables(
+                venues.rows(),
+                holds.table().liveByDeadline(),
+                holds.table().endedByDeadline(),
+                holds.quota().byDeadline()));
   }
 
   private Set<String> tablesInOldFormat() {
-    return isBeforeVersion5() ? Version4Holds.TABLES : Set.of();
+    return clusterVersion >= ClusterVersion.V5 ? Set.of() : Version4Tables.TABLES;
   }
 
   private static Stream<Bytes> encoded(Stream<SeatSnapshotPiece> pieces) {
@@ -312,7 +321,6 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   public void restore(Iterator<Bytes> pieces) {
     long before = revision;
     plans.clear();
-    venues.clear();
     events.clear();
     tables.clear();
     bookings.clear();
@@ -332,14 +340,13 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
         timeMs = piece.getClock().getTimeMillis();
         events.followFirstRelease(piece.getClock().getFirstReleaseRules());
       }
-      case VENUE -> venues.restore(piece.getVenue());
       case PLAN -> events.restore(piece.getPlan());
       case EVENT -> {
         isOldSnapshot = !piece.getEvent().hasSeatsOfArchivedBookings();
         events.restore(piece.getEvent());
       }
       case SEATS -> events.restore(piece.getSeats());
-      case HOLD, UNUSED_HOLDS -> tables.restore(Version4Holds.upgrade(piece));
+      case VENUE, HOLD, UNUSED_HOLDS -> tables.restore(Version4Tables.upgrade(piece));
       case TABLE_ROWS -> tables.restore(piece.getTableRows());
       case ARCHIVED_BOOKINGS -> restoreBlock(encoded, piece.getArchivedBookings());
       case BOOKING -> restoreBooking(piece.getBooking());
@@ -399,18 +406,17 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   @Override
   public Bytes digest() {
     var digest = new StateDigest().add(revision).add(timeMs);
-    venues.digest(digest);
+    var old = inOldFormat();
+    old.ifPresent(format -> format.digestVenues(digest));
     var archive = bookings.archive();
     if (clusterVersion >= ClusterVersion.V4) {
       events.digest(digest, (event, seatId) -> "");
-      if (isBeforeVersion5()) {
-        holds.inVersion4().digest(digest);
-      }
+      old.ifPresent(format -> format.digestHolds(digest));
       digest.add(archive.digest());
     } else {
       // As older nodes compute it, which requires reading the whole archive.
       events.digest(digest, (event, seatId) -> archive.holderOf(event, seatId).key().id());
-      holds.inVersion4().digest(digest);
+      old.ifPresent(format -> format.digestHolds(digest));
       archive.snapshot().forEachOrdered(digest::add);
     }
     bookings.digest(digest, clusterVersion);

@@ -1,5 +1,7 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.table.Tables;
+import dev.usher.seats.table.Table;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView;
@@ -22,11 +24,23 @@ import java.util.stream.Stream;
 
 /** The venues of the group with their seating plans. */
 final class VenueTable {
-  private final TreeMap<String, VenueState> venues = new TreeMap<>();
+  private final Table<String, VenueState> venues;
   private final SeatPlan.Plans plans;
 
-  VenueTable(SeatPlan.Plans plans) {
+  VenueTable(SeatPlan.Plans plans, Tables tables) {
     this.plans = plans;
+    venues =
+        tables.declare(
+            "venues",
+            VenueState.parser(),
+            row -> row.getVenue().getVenueId(),
+            Tables.Limit.ofRows(SeatLimits.MAX_VENUES_PER_GROUP));
+    venues.onRestore(this::putWithSharedPlan);
+  }
+
+  private void putWithSharedPlan(VenueState row) {
+    var plan = plans.share(row.getVenue().getPlan()).definition();
+    venues.put(row.toBuilder().setVenue(row.getVenue().toBuilder().setPlan(plan)).build());
   }
 
   SeatResult create(long index, CreateVenue venue) {
@@ -34,7 +48,7 @@ final class VenueTable {
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
     }
-    var existing = venues.get(venue.getVenueId());
+    var existing = venues.find(venue.getVenueId()).orElse(null);
     if (existing != null) {
       var name = SeatResourceName.venue(venue.getVenueId());
       return withoutDefaults(existing.getVenue()).equals(withoutDefaults(venue))
@@ -47,7 +61,7 @@ final class VenueTable {
     if (venues.size() >= SeatLimits.MAX_VENUES_PER_GROUP) {
       return SeatResults.refused(SeatResults.groupFull("venues", SeatLimits.MAX_VENUES_PER_GROUP));
     }
-    restore(VenueState.newBuilder().setVenue(venue).setRevision(index).build());
+    putWithSharedPlan(VenueState.newBuilder().setVenue(venue).setRevision(index).build());
     return SeatResults.done();
   }
 
@@ -58,7 +72,7 @@ final class VenueTable {
   /** An update that changes nothing leaves the revision as it is. */
   SeatResult update(long index, UpdateVenue command) {
     var name = SeatResourceName.venue(command.getVenueId());
-    var row = venues.get(command.getVenueId());
+    var row = venues.find(command.getVenueId()).orElse(null);
     if (row == null) {
       return SeatResults.refused(SeatResults.notFound(name));
     }
@@ -80,7 +94,6 @@ final class VenueTable {
     }
     if (!after.build().equals(before)) {
       venues.put(
-          command.getVenueId(),
           row.toBuilder().setDetails(after.setRevision(index)).setRevision(index).build());
     }
     return SeatResults.done();
@@ -88,23 +101,22 @@ final class VenueTable {
 
   /** Does nothing if the venue is deleted. */
   SeatResult use(long index, UseVenue command) {
-    venues.computeIfPresent(
-        command.getVenueId(), (id, row) -> row.toBuilder().setUseRevision(index).build());
+    venues.find(command.getVenueId()).ifPresent(row -> venues.put(row.toBuilder().setUseRevision(index).build()));
     return SeatResults.done();
   }
 
   boolean wasUsedAfter(String venueId, long revision) {
-    var row = venues.get(venueId);
+    var row = venues.find(venueId).orElse(null);
     return row != null && row.getUseRevision() > revision;
   }
 
   /** Returns the plan of the venue, which must exist. */
   Plan remove(String venueId) {
-    return Objects.requireNonNull(venues.remove(venueId)).getVenue().getPlan();
+    return venues.remove(venueId).orElseThrow().getVenue().getPlan();
   }
 
   boolean hasPlan(Plan plan) {
-    return venues.values().stream().anyMatch(row -> row.getVenue().getPlan().equals(plan));
+    return venues.all().stream().anyMatch(row -> row.getVenue().getPlan().equals(plan));
   }
 
   static Optional<Refusal> check(VenueDetails details) {
@@ -135,15 +147,15 @@ final class VenueTable {
   }
 
   Optional<SeatGroupView.Venue> find(String venueId) {
-    return Optional.ofNullable(venues.get(venueId)).map(VenueTable::view);
+    return venues.find(venueId).map(VenueTable::view);
   }
 
   List<SeatGroupView.Venue> all() {
-    return venues.values().stream().map(VenueTable::view).toList();
+    return venues.all().stream().map(VenueTable::view).toList();
   }
 
   Optional<Plan> plan(String venueId) {
-    return Optional.ofNullable(venues.get(venueId)).map(row -> row.getVenue().getPlan());
+    return venues.find(venueId).map(row -> row.getVenue().getPlan());
   }
 
   private static SeatGroupView.Venue view(VenueState row) {
@@ -173,28 +185,8 @@ final class VenueTable {
         .build();
   }
 
-  Stream<SeatSnapshotPiece> snapshot() {
-    return List.copyOf(venues.values()).stream()
-        .map(row -> SeatSnapshotPiece.newBuilder().setVenue(row).build());
-  }
-
-  void restore(VenueState state) {
-    var plan = plans.share(state.getVenue().getPlan()).definition();
-    var venue = state.getVenue().toBuilder().setPlan(plan);
-    venues.put(venue.getVenueId(), state.toBuilder().setVenue(venue).build());
-  }
-
-  void clear() {
-    venues.clear();
-  }
-
-  void digest(StateDigest digest) {
-    digest.add(venues.size());
-    for (var row : venues.values()) {
-      digest.add(row.getVenue()).add(row.getRevision());
-      if (row.hasDetails() || row.getUseRevision() > 0) {
-        digest.add(row.getDetails()).add(row.getUseRevision());
-      }
-    }
+  /** A copy, by id. */
+  List<VenueState> rows() {
+    return List.copyOf(venues.all());
   }
 }

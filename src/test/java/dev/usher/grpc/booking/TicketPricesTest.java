@@ -4,6 +4,15 @@ import static dev.usher.grpc.testing.TestAuthActor.ALICE;
 import static dev.usher.grpc.testing.TestAuthActor.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.seats.SeatGroups;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.statemachine.LocalReplica;
 import com.google.protobuf.FieldMask;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -146,5 +155,28 @@ class TicketPricesTest {
         .containsExactly("kind_ids");
     assertThat(plays.callExpectingError("CreateBooking", withHold.build(), ALICE).fields())
         .containsExactly("kind_ids");
+  }
+
+  @Test
+  void noKindReachesTheLogWhileSomeNodesAreOlder() {
+    var log =
+        new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V4);
+    var seats = new SeatGroups(List.of(log));
+    var edge =
+        plays.edge.bind(EdgeFixture.UnreachableProvider.get(), seats, SeatWatch.WatchSettings.DEFAULT);
+    var update = UpdateHoldRequest.newBuilder().setName(plays.event() + "/holds/h1").build();
+    var service = BookingService.name + "/";
+
+    try (var client = new GrpcTestClient(edge.address())) {
+      assertThat(client.callExpectingError(service + "CreateHold", hold("a", "b"), ALICE).reason())
+          .isEqualTo("NOT_READY");
+      assertThat(client.callExpectingError(service + "UpdateHold", update, ALICE).reason())
+          .isEqualTo("NOT_READY");
+      assertThat(log.applied()).isEmpty();
+
+      client.callExpectingError(service + "CreateHold", hold("full", "full"), ALICE);
+      assertThat(log.applied()).singleElement().satisfies(entry ->
+          assertThat(SeatCommand.parseFrom(entry.unsafeArray()).getCreateHold().getKindIdsList()).isEmpty());
+    }
   }
 }

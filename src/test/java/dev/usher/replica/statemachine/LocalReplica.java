@@ -48,13 +48,19 @@ public final class LocalReplica<V> implements Replica<V> {
    * @param afterEntry what the group's actor does after each entry
    */
   public LocalReplica(GroupId group, StateMachine<V> stateMachine, Runnable afterEntry) {
+    this(group, stateMachine, afterEntry, ClusterVersion.NEWEST);
+  }
+
+  /** A replica of a cluster that may still have older nodes. */
+  public LocalReplica(
+      GroupId group, StateMachine<V> stateMachine, Runnable afterEntry, int clusterVersion) {
     this.group = group;
     this.afterEntry = afterEntry;
     this.host = new StateMachineHost<>(new RecordingStateMachine<>(stateMachine, applied));
     // As in a new cluster, but without an entry.
     host.restore(
         SnapshotContent.encode(
-            0, host.timeMs(), ClusterVersion.NEWEST, List.of(), stateMachine.snapshot()));
+            0, host.timeMs(), clusterVersion, List.of(), stateMachine.snapshot()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.usher.upgrade;
 
+import dev.usher.seats.proto.VenueState;
 import com.google.protobuf.Message;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.HoldRecord;
@@ -13,22 +14,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The tables of holds as 93086102 writes and digests them, which a group does too below cluster
- * version 5. Each list is in the order of its rows' deadlines.
+ * The tables of venues and holds as 93086102 writes and digests them, which a group does too below
+ * cluster version 5. Venues are in the order of their ids, other rows in that of their deadlines.
  */
-public record Version4Holds(
-    List<HoldRecord> live, List<HoldRecord> ended, List<UnusedHoldsState> unused) {
+public record Version4Tables(
+    List<VenueState> venues, List<HoldRecord> live, List<HoldRecord> ended, List<UnusedHoldsState> unused) {
+  private static final String VENUES = "venues";
   private static final String LIVE = "holds";
   private static final String ENDED = "ended_holds";
   private static final String UNUSED = "unused_holds";
 
   /** The declared tables that this format stands for. */
-  public static final Set<String> TABLES = Set.of(LIVE, ENDED, UNUSED);
+  public static final Set<String> TABLES = Set.of(VENUES, LIVE, ENDED, UNUSED);
 
   private static final long ENDED_RETENTION_MS = Duration.ofHours(24).toMillis();
 
-  /** Today's form of a piece with {@code hold} or {@code unused_holds}. */
+  /** Today's form of a piece with {@code venue}, {@code hold} or {@code unused_holds}. */
   public static TableRows upgrade(SeatSnapshotPiece piece) {
+    if (piece.hasVenue()) {
+      return rows(VENUES, piece.getVenue());
+    }
     return piece.hasHold()
         ? rows(piece.getHold().getExpired() ? ENDED : LIVE, piece.getHold().getHold())
         : rows(UNUSED, piece.getUnusedHolds());
@@ -38,8 +43,11 @@ public record Version4Holds(
     return TableRows.newBuilder().setTable(table).addRows(row.toByteString()).build();
   }
 
-  /** Created lazily. */
-  public Stream<SeatSnapshotPiece> pieces() {
+  public Stream<SeatSnapshotPiece> venuePieces() {
+    return venues.stream().map(venue -> SeatSnapshotPiece.newBuilder().setVenue(venue).build());
+  }
+
+  public Stream<SeatSnapshotPiece> holdPieces() {
     return Stream.concat(
         Stream.concat(pieces(live, false), pieces(ended, true)),
         unused.stream().map(use -> SeatSnapshotPiece.newBuilder().setUnusedHolds(use).build()));
@@ -51,7 +59,12 @@ public record Version4Holds(
         .map(state -> SeatSnapshotPiece.newBuilder().setHold(state).build());
   }
 
-  public void digest(StateDigest digest) {
+  public void digestVenues(StateDigest digest) {
+    digest.add(venues.size());
+    venues.forEach(row -> digest.add(row.getVenue()).add(row.getRevision()));
+  }
+
+  public void digestHolds(StateDigest digest) {
     digest.add(live.size());
     live.forEach(hold -> digest.add(hold.getExpireTimeMillis()).add(hold));
     digest.add(ended.size());

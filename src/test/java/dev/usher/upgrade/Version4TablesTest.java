@@ -17,10 +17,10 @@ import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-class Version4HoldsTest {
+class Version4TablesTest {
   /** What {@link #play} returns with the jar of 93086102. */
   private static final String HASH_OF_THE_RELEASE =
-      "109569769ae5957e0f8a06f6bcaeb583e8cc7997b919251c9b8d66d2af76ad06";
+      "868bf2cd6d58b8b138bd0630f3f01637a88cb8af92d192c48d555f614856756e";
 
   @Test
   void resultsDigestsAndSnapshotsAreThoseOfTheRelease() {
@@ -28,7 +28,7 @@ class Version4HoldsTest {
   }
 
   @Test
-  void aSnapshotOfVersion4HasTheSameHoldsAsOneOfVersion5() {
+  void aSnapshotOfVersion4HasTheSameRowsAsOneOfVersion5() {
     var state = new SeatGroupState();
     play(state);
     var fromOld = new SeatGroupState();
@@ -42,7 +42,7 @@ class Version4HoldsTest {
       assertThat(restored.digest()).isEqualTo(state.digest());
       assertThat(restored.view().seats("show")).isEqualTo(state.view().seats("show"));
       assertThat(restored.view().tableSizes())
-          .extractingByKeys("holds", "ended_holds", "unused_holds")
+          .extractingByKeys("venues", "holds", "ended_holds", "unused_holds")
           .allMatch(rows -> rows > 1);
     }
   }
@@ -82,6 +82,10 @@ class Version4HoldsTest {
       command.setCreateEvent(event);
     } else if (index == 2) {
       command.setPublishEvent(PublishEvent.newBuilder().setEventId("show"));
+    } else if (index <= 5) {
+      var venue = command.getCreateVenueBuilder().setVenueId("hall-" + hold);
+      var plan = venue.getPlanBuilder().addCategories("A");
+      plan.addSeats(PlanSeat.newBuilder().setSeatId("a-1").setCategory("A"));
     } else if (random.nextInt(3) == 0) {
       command.setDeleteHold(
           DeleteHold.newBuilder().setEventId("show").setHoldId("h" + hold).setUserId(userId));
