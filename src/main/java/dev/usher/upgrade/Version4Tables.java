@@ -1,6 +1,5 @@
 package dev.usher.upgrade;
 
-import dev.usher.seats.proto.VenueState;
 import com.google.protobuf.Message;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.HoldRecord;
@@ -8,6 +7,7 @@ import dev.usher.seats.proto.HoldState;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.TableRows;
 import dev.usher.seats.proto.UnusedHoldsState;
+import dev.usher.seats.proto.VenueState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  * cluster version 5. Venues are in the order of their ids, other rows in that of their deadlines.
  */
 public record Version4Tables(
-    List<VenueState> venues, List<HoldRecord> live, List<HoldRecord> ended, List<UnusedHoldsState> unused) {
+    List<VenueState> venues,
+    List<HoldRecord> live,
+    List<HoldRecord> ended,
+    List<UnusedHoldsState> unused) {
   private static final String VENUES = "venues";
   private static final String LIVE = "holds";
   private static final String ENDED = "ended_holds";

@@ -8,17 +8,16 @@ import static dev.usher.booking.BookingFixture.reasonOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import dev.usher.seats.SeatGroups;
-import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.state.SeatGroupState;
-import dev.usher.raft.GroupId;
-import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PlanSeat;
@@ -26,6 +25,7 @@ import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.state.SeatGroupState;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -113,7 +113,8 @@ class PriceChangeTest {
   @Test
   void noSagaWithKindsStartsWhileSomeNodesAreOlder() {
     var log =
-        new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V4);
+        new LocalReplica<>(
+            new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V4);
     var coordinator =
         new SagaBookingCoordinator(
             saga -> fail("a saga was started"),
@@ -123,7 +124,8 @@ class PriceChangeTest {
             fixture.settlements,
             1);
 
-    var result = coordinator.book(ofKinds(order("ann", "r1", "a-1"), "reduced"), BookingFixture.TIMEOUT);
+    var result =
+        coordinator.book(ofKinds(order("ann", "r1", "a-1"), "reduced"), BookingFixture.TIMEOUT);
 
     assertThat(((BookingCoordinator.Unavailable) await(result)).reason()).isEqualTo("NOT_READY");
   }

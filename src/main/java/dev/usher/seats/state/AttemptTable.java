@@ -4,7 +4,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
-import dev.usher.seats.table.Table;
+import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.util.Comparator;
 import java.util.List;
@@ -20,9 +20,9 @@ final class AttemptTable {
       Comparator.comparingLong(PaymentAttempt::getCreateTimeMillis)
           .thenComparing(attempt -> keyOf(attempt.getOrder()));
 
-  private final Table<ResourceKey, PaymentAttempt> rows;
-  private final Table<ResourceKey, PaymentAttempt>.Index<String> byUser;
-  private final Table<ResourceKey, PaymentAttempt>.Deadlines deadlines;
+  private final RowTable<ResourceKey, PaymentAttempt> rows;
+  private final RowTable<ResourceKey, PaymentAttempt>.Index<String> byUser;
+  private final RowTable<ResourceKey, PaymentAttempt>.Deadlines deadlines;
 
   AttemptTable(Tables tables) {
     rows =

@@ -15,7 +15,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
-import dev.usher.seats.table.Table;
+import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ final class EventCancellationHandler {
   /** Limits the work for one read. */
   private static final int MAX_PREVIEW_BOOKINGS = 500;
 
-  private final Table<String, CancellationWalk> walks;
+  private final RowTable<String, CancellationWalk> walks;
   private final EventTable events;
   private final EventUpdateHandler updates;
   private final AttemptHandler unfinished;

@@ -13,7 +13,6 @@ import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.UpdateHold;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.table.Tables;
-import dev.usher.upgrade.Version4Tables;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

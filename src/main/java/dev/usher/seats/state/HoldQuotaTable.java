@@ -4,7 +4,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.UnusedHoldsState;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
-import dev.usher.seats.table.Table;
+import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +16,8 @@ import java.util.Optional;
  * before the next hold, so nobody can hold seats indefinitely.
  */
 final class HoldQuotaTable {
-  private final Table<ResourceKey, UnusedHoldsState> rows;
-  private final Table<ResourceKey, UnusedHoldsState>.Deadlines deadlines;
+  private final RowTable<ResourceKey, UnusedHoldsState> rows;
+  private final RowTable<ResourceKey, UnusedHoldsState>.Deadlines deadlines;
 
   HoldQuotaTable(Tables tables) {
     rows =

@@ -4,7 +4,7 @@ import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
-import dev.usher.seats.table.Table;
+import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.util.List;
 import java.util.Optional;
@@ -15,12 +15,12 @@ import java.util.OptionalLong;
  * SeatLimits#EXPIRED_HOLD_RETENTION}. Callers change the seats; {@link HoldHandler} has the rules.
  */
 final class HoldTable {
-  private final Table<ResourceKey, HoldRecord> live;
-  private final Table<ResourceKey, HoldRecord>.Index<String> byUser;
-  private final Table<ResourceKey, HoldRecord>.Index<ResourceKey> byEventAndUser;
-  private final Table<ResourceKey, HoldRecord>.Deadlines expiries;
-  private final Table<ResourceKey, HoldRecord> ended;
-  private final Table<ResourceKey, HoldRecord>.Deadlines purges;
+  private final RowTable<ResourceKey, HoldRecord> live;
+  private final RowTable<ResourceKey, HoldRecord>.Index<String> byUser;
+  private final RowTable<ResourceKey, HoldRecord>.Index<ResourceKey> byEventAndUser;
+  private final RowTable<ResourceKey, HoldRecord>.Deadlines expiries;
+  private final RowTable<ResourceKey, HoldRecord> ended;
+  private final RowTable<ResourceKey, HoldRecord>.Deadlines purges;
 
   HoldTable(Tables tables, EventTable events) {
     live =

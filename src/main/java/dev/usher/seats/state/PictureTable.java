@@ -7,14 +7,14 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SetEventPicture;
 import dev.usher.seats.state.EventTable.LiveEvent;
-import dev.usher.seats.table.Table;
+import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.util.List;
 import java.util.Optional;
 
 /** The pictures of the group's events. Each is kept once, for as long as an event has it. */
 final class PictureTable {
-  private final Table<String, PictureRecord> rows;
+  private final RowTable<String, PictureRecord> rows;
   private final EventTable events;
   private final EventUpdateHandler updates;
 

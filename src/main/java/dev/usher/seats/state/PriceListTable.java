@@ -10,7 +10,7 @@ import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PriceUpdate;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.state.EventTable.LiveEvent;
-import dev.usher.seats.table.Table;
+import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ final class PriceListTable {
     }
   }
 
-  private final Table<Key, PriceListRow> rows;
+  private final RowTable<Key, PriceListRow> rows;
 
   PriceListTable(Tables tables, EventTable events) {
     rows =

@@ -1,9 +1,6 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.table.Tables;
-import dev.usher.seats.table.Table;
 import dev.usher.error.ErrorReason;
-import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.plan.SeatPlan;
@@ -11,20 +8,18 @@ import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
-import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.UpdateVenue;
 import dev.usher.seats.proto.UseVenue;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.VenueState;
+import dev.usher.seats.table.RowTable;
+import dev.usher.seats.table.Tables;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The venues of the group with their seating plans. */
 final class VenueTable {
-  private final Table<String, VenueState> venues;
+  private final RowTable<String, VenueState> venues;
   private final SeatPlan.Plans plans;
 
   VenueTable(SeatPlan.Plans plans, Tables tables) {
@@ -93,15 +88,16 @@ final class VenueTable {
       return SeatResults.refused(problem.get());
     }
     if (!after.build().equals(before)) {
-      venues.put(
-          row.toBuilder().setDetails(after.setRevision(index)).setRevision(index).build());
+      venues.put(row.toBuilder().setDetails(after.setRevision(index)).setRevision(index).build());
     }
     return SeatResults.done();
   }
 
   /** Does nothing if the venue is deleted. */
   SeatResult use(long index, UseVenue command) {
-    venues.find(command.getVenueId()).ifPresent(row -> venues.put(row.toBuilder().setUseRevision(index).build()));
+    venues
+        .find(command.getVenueId())
+        .ifPresent(row -> venues.put(row.toBuilder().setUseRevision(index).build()));
     return SeatResults.done();
   }
 

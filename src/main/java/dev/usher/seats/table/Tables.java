@@ -34,16 +34,16 @@ public final class Tables {
     }
   }
 
-  private final Map<String, Table<?, ?>> tables = new LinkedHashMap<>();
+  private final Map<String, RowTable<?, ?>> tables = new LinkedHashMap<>();
 
   /**
    * Declares a table. Tables are restored in the order of their declarations.
    *
    * @param name stored in snapshots, and the label of metrics; never change it
    */
-  public <K extends Comparable<? super K>, R extends Message> Table<K, R> declare(
+  public <K extends Comparable<? super K>, R extends Message> RowTable<K, R> declare(
       String name, Parser<R> parser, Function<R, K> keyOf, Limit limit) {
-    var table = new Table<>(name, parser, keyOf, limit);
+    var table = new RowTable<>(name, parser, keyOf, limit);
     if (tables.putIfAbsent(name, table) != null) {
       throw new IllegalArgumentException("two tables are called " + name);
     }
@@ -91,10 +91,10 @@ public final class Tables {
   }
 
   public void clear() {
-    tables.values().forEach(Table::clear);
+    tables.values().forEach(RowTable::clear);
   }
 
-  private List<Table<?, ?>> allBut(Set<String> names) {
+  private List<RowTable<?, ?>> allBut(Set<String> names) {
     return tables.values().stream().filter(table -> !names.contains(table.name())).toList();
   }
 
@@ -112,11 +112,11 @@ public final class Tables {
 
   /** Number of rows by table. */
   public Map<String, Integer> sizes() {
-    return tables.values().stream().collect(Collectors.toMap(Table::name, Table::size));
+    return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::size));
   }
 
   /** Estimated heap by table. */
   public Map<String, Long> heapBytes() {
-    return tables.values().stream().collect(Collectors.toMap(Table::name, Table::heapBytes));
+    return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::heapBytes));
   }
 }

@@ -4,17 +4,9 @@ import static dev.usher.grpc.testing.TestAuthActor.ALICE;
 import static dev.usher.grpc.testing.TestAuthActor.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.proto.SeatCommand;
-import dev.usher.api.booking.v1.BookingService;
-import dev.usher.grpc.testing.GrpcTestClient;
-import dev.usher.grpc.testing.EdgeFixture;
-import dev.usher.seats.SeatGroups;
-import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.state.SeatGroupState;
-import dev.usher.raft.GroupId;
-import dev.usher.replica.statemachine.LocalReplica;
 import com.google.protobuf.FieldMask;
 import com.google.type.Money;
+import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.Hold;
@@ -26,6 +18,14 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.TicketKind;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.state.SeatGroupState;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -160,10 +160,12 @@ class TicketPricesTest {
   @Test
   void noKindReachesTheLogWhileSomeNodesAreOlder() {
     var log =
-        new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V4);
+        new LocalReplica<>(
+            new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V4);
     var seats = new SeatGroups(List.of(log));
     var edge =
-        plays.edge.bind(EdgeFixture.UnreachableProvider.get(), seats, SeatWatch.WatchSettings.DEFAULT);
+        plays.edge.bind(
+            EdgeFixture.UnreachableProvider.get(), seats, SeatWatch.WatchSettings.DEFAULT);
     var update = UpdateHoldRequest.newBuilder().setName(plays.event() + "/holds/h1").build();
     var service = BookingService.name + "/";
 
@@ -175,8 +177,15 @@ class TicketPricesTest {
       assertThat(log.applied()).isEmpty();
 
       client.callExpectingError(service + "CreateHold", hold("full", "full"), ALICE);
-      assertThat(log.applied()).singleElement().satisfies(entry ->
-          assertThat(SeatCommand.parseFrom(entry.unsafeArray()).getCreateHold().getKindIdsList()).isEmpty());
+      assertThat(log.applied())
+          .singleElement()
+          .satisfies(
+              entry ->
+                  assertThat(
+                          SeatCommand.parseFrom(entry.unsafeArray())
+                              .getCreateHold()
+                              .getKindIdsList())
+                      .isEmpty());
     }
   }
 }

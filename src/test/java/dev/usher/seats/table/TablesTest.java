@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 class TablesTest {
   private final Tables tables = new Tables();
-  private final Table<String, HoldRecord> holds = declare(tables);
+  private final RowTable<String, HoldRecord> holds = declare(tables);
 
-  private static Table<String, HoldRecord> declare(Tables tables) {
+  private static RowTable<String, HoldRecord> declare(Tables tables) {
     return tables.declare(
         "holds", HoldRecord.parser(), HoldRecord::getHoldId, new Tables.Limit(3, 100));
   }

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Protobuf rows in the order of their keys, with indexes that follow every change. Made by {@link
  * Tables#declare}. Every order is the same on all replicas. For the state machine's thread only.
  */
-public final class Table<K extends Comparable<? super K>, R extends Message> {
+public final class RowTable<K extends Comparable<? super K>, R extends Message> {
   /** Estimated heap of a parsed row: this much, and three times its encoded size. */
   private static final int ROW_OVERHEAD_BYTES = 200;
 
@@ -49,7 +49,7 @@ public final class Table<K extends Comparable<? super K>, R extends Message> {
   private Consumer<R> onRestore = row -> {};
   private long encodedBytes;
 
-  Table(String name, Parser<R> parser, Function<R, K> keyOf, Tables.Limit limit) {
+  RowTable(String name, Parser<R> parser, Function<R, K> keyOf, Tables.Limit limit) {
     this.name = name;
     this.parser = parser;
     this.keyOf = keyOf;
@@ -178,7 +178,7 @@ public final class Table<K extends Comparable<? super K>, R extends Message> {
     /** In the order of their keys. Collect them before the table changes. */
     public Stream<R> find(I value) {
       var found = keys.get(value);
-      return found == null ? Stream.empty() : found.stream().map(Table.this::get);
+      return found == null ? Stream.empty() : found.stream().map(RowTable.this::get);
     }
 
     public int count(I value) {
@@ -218,20 +218,20 @@ public final class Table<K extends Comparable<? super K>, R extends Message> {
 
     /** The first row that is due at or before {@code timeMs}. It stays until it is changed. */
     public Optional<R> firstDue(long timeMs) {
-      return queue.firstDue(timeMs).map(Table.this::get);
+      return queue.firstDue(timeMs).map(RowTable.this::get);
     }
 
     /** Removes the rows that are due at or before {@code timeMs}. */
     public void removeDue(long timeMs) {
       for (var key = queue.firstDue(timeMs); key.isPresent(); key = queue.firstDue(timeMs)) {
-        Table.this.remove(key.get());
+        RowTable.this.remove(key.get());
       }
     }
 
     /** Removes the rows that fall due first, until the table is within its limit. */
     public void removeExcess() {
       while (rows.size() > limit.rows() || encodedBytes > limit.bytes()) {
-        Table.this.remove(queue.firstDue(Long.MAX_VALUE).orElseThrow());
+        RowTable.this.remove(queue.firstDue(Long.MAX_VALUE).orElseThrow());
       }
     }
 
