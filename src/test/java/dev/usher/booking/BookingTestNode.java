@@ -26,7 +26,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.ShardComm
 public final class BookingTestNode implements BookingCoordinator {
   private final BookingFixture fixture;
   private final Shard shard;
-  private final SagaFlow flow;
+  final SagaFlow flow;
   private final List<ActorRef<BookingSaga.Command>> sagas = new CopyOnWriteArrayList<>();
   private final SagaBookingCoordinator bookings;
 

@@ -119,7 +119,7 @@ class PriceChangeTest {
         new SagaBookingCoordinator(
             saga -> fail("a saga was started"),
             fixture.kit.scheduler(),
-            fixture.flow(null),
+            node.flow,
             new SeatGroups(List.of(log)),
             fixture.settlements,
             1);
