@@ -87,6 +87,10 @@ class LedgerProperties {
         replicas.both.forEach(group -> group.model.clusterVersion(ClusterVersion.V5));
       }
       var entry = log.get(i);
+      if (i < log.size() / 4 && entry.command().hasUpdateEvent()) {
+        // No node proposes it below cluster version 5.
+        continue;
+      }
       replicas.both.forEach(group -> group.after(entry.delay()));
       replicas.propose(entry.command().toBuilder());
       replicas.check(entry.delay().toSeconds() % 8 == 1);
