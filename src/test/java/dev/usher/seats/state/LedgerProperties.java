@@ -15,10 +15,13 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.ReversalRecord.State;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -39,6 +42,10 @@ import net.jqwik.api.Tag;
 @Tag("slow")
 class LedgerProperties {
   private static final int TRIES = 150;
+
+  /** No node proposes them below cluster version 5. */
+  private static final Set<CommandCase> CATALOG_CHANGES =
+      EnumSet.range(CommandCase.UPDATE_EVENT, CommandCase.DELETE_VENUE);
 
   enum Action {
     RETURN,
@@ -87,8 +94,7 @@ class LedgerProperties {
         replicas.both.forEach(group -> group.model.clusterVersion(ClusterVersion.V5));
       }
       var entry = log.get(i);
-      if (i < log.size() / 4 && entry.command().hasUpdateEvent()) {
-        // No node proposes it below cluster version 5.
+      if (i < log.size() / 4 && CATALOG_CHANGES.contains(entry.command().getCommandCase())) {
         continue;
       }
       replicas.both.forEach(group -> group.after(entry.delay()));
