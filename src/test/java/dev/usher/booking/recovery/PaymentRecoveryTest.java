@@ -19,8 +19,10 @@ import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.ResourceIds;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -45,6 +47,26 @@ public class PaymentRecoveryTest {
     awaitNothingPending();
     assertThat(fixture.fakeProvider.count(PaymentState.CAPTURED)).isZero();
     fixtures.kit.stop(recovery);
+  }
+
+  @Test
+  void aCaptureComesBeforeTheOlderRefundsOfACancelledEvent() {
+    var other = BookingFixture.OTHER_GROUPS_EVENT;
+    BookingTestData.openSale(fixture.seats, other);
+    node.book(order("ann", "r1", "a-1"));
+    var cancel = SeatGroupStateFixture.cancelEvent(BookingFixture.EVENT).build();
+    BookingTestData.propose(fixture.seats, "cancel", cancel);
+    BookingTestData.propose(fixture.seats, "the next entry ends the walk", cancel);
+    fixture.fakeProvider.failNext(
+        ProviderOperation.CAPTURE, FakePaymentProvider.ProviderFault.NOT_DONE);
+    node.book(BookingFixture.at(other, order("bob", "r1", "a-1")));
+
+    var recovery =
+        new SettlementRecovery(fixture.seats, fixture.settlements, fixture.orphans.timing());
+
+    assertThat(BookingFixture.await(recovery.find(Set.of())))
+        .extracting(BookingRecord::getEventId)
+        .containsExactly(other, BookingFixture.EVENT);
   }
 
   @Test
