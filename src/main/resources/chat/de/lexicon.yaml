@@ -135,3 +135,10 @@ cues:
   # vor dem Namen einer Veranstaltung
   titles: [karte für, karten für, platz für, plätze für, ticket für, tickets für, was kostet]
   codes: [qr, barcode, strichcode, ticketcode]
+  returns: [zurückgeben, zurück geben, zurückzugeben, rückgabe, karte zurück, karten zurück, ticket zurück, tickets zurück, davon zurück]
+  some: [eine meiner, eins meiner, eines meiner, einen meiner, eine unserer, einen teil, teilweise, nicht alle, einzelne, einige, übrig, zu viel, nur die, nur den, nur das, außer, behalten, die hälfte, kinderkarte]
+  bookings: [meiner buchungen, der buchungen, meiner bestellungen, meiner reservierungen, eine buchung, beide buchungen, zwei buchungen]
+  discounts: [ermäßigt, ermäßigte, ermäßigten, ermäßigter, ermäßigtes, ermäßigung, ermäßigungen, rabatt, rabatte, vergünstigung, vergünstigt, vergünstigte, studentenrabatt, kinderpreis, seniorenpreis, kinderkarte, kinderkarten, kinderticket, kindertickets, studentenkarte, studentenkarten, studententicket, schülerkarte, schülerkarten]
+  discounted: [kind, kinder, kindern, kids, jugendliche, jugendlicher, schüler, schülerin, student, studentin, studenten, studierende, azubi, senior, senioren, rentner, rentnerin]
+  full_price: [voller preis, vollen preis, vollpreis, normalpreis, normaler preis, normalen preis, vollzahler]
+  no_reduction: [keine ermäßigung, ohne ermäßigung, nicht ermäßigt, kein rabatt, ohne rabatt, keine kinder, ohne kinder]

@@ -7,10 +7,10 @@ replies:
   help: >-
     Ich sage Ihnen, was läuft („Was läuft am Wochenende?“), sehe nach freien Plätzen („Gibt es noch Karten für …?“) und Preisen, buche Karten
     („Zwei Karten für …“), zeige Ihre Buchungen und storniere eine. Vor jeder Buchung lese ich sie Ihnen vor; mit „Stopp“ lassen wir fallen, was gerade läuft.
-  refund_policy: "Wenn Sie hier eine Buchung stornieren, werden ihre Plätze sofort frei, und was Sie bezahlt haben, geht auf die Karte zurück, mit der Sie bezahlt haben. Jede Veranstaltung hat dafür eine Frist. Sagen Sie dazu „Buchung stornieren“."
-  cancellation_policy: "Eine Buchung können Sie hier bis zur Frist ihrer Veranstaltung stornieren, wenn keine ihrer Karten benutzt wurde. Es kostet nichts: Was Sie bezahlt haben, geht auf die Karte zurück. Sagen Sie dazu „Buchung stornieren“."
+  refund_policy: "Wenn Sie hier eine Buchung stornieren, werden ihre Plätze sofort frei, und was Sie bezahlt haben, geht auf die Karte zurück, mit der Sie bezahlt haben. Jede Veranstaltung hat dafür eine Frist, und manche behalten ihre Gebühren; die Summe nenne ich vorher. Sagen Sie dazu „Buchung stornieren“."
+  cancellation_policy: "Eine Buchung können Sie hier bis zur Frist ihrer Veranstaltung stornieren, wenn keine ihrer Karten benutzt wurde. Was Sie bezahlt haben, geht auf die Karte zurück, ohne die Gebühren, falls die Veranstaltung sie behält; die Summe nenne ich vorher. Sagen Sie dazu „Buchung stornieren“."
   change_booking: "Ändern kann ich eine Buchung nicht, aber bis zur Frist der Veranstaltung stornieren und neu buchen: Sagen Sie „Buchung stornieren“ und danach, was Sie stattdessen möchten. Ihre Plätze bleiben dazwischen nicht reserviert; sehen Sie also vorher nach, ob es andere gibt."
-  transfer_or_sell: "Karten kann ich nicht an jemand anderen weitergeben. Wenn Sie sie nicht brauchen, sagen Sie „Buchung stornieren“: Bis zur Frist der Veranstaltung bekommen Sie Ihr Geld zurück, und die Plätze kommen wieder in den Verkauf."
+  transfer_or_sell: "Karten kann ich nicht an jemand anderen weitergeben. Wenn Sie sie nicht brauchen, sagen Sie „Buchung stornieren“: Bis zur Frist der Veranstaltung bekommen Sie Ihr Geld zurück, bis auf einbehaltene Gebühren, und die Plätze kommen wieder in den Verkauf."
   pay: "Bezahlt wird beim Buchen, nie für sich allein: Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“, und ich nenne Ihnen die Summe, bevor etwas abgebucht wird."
   payment_methods: "Mit Kredit- und Debitkarte. Wählen Sie eine, wenn Sie das Gespräch beginnen (`usher chat --card` oder das Feld `payment_method` der Nachricht); was abgebucht wird, lese ich Ihnen immer vorher vor. Für kostenlose Karten brauchen Sie keine."
   delivery: "Sie müssen auf nichts warten: Eine Buchung gilt, sobald ich sie bestätige, und Sie finden sie unter „Meine Buchungen“. Am Einlass zeigen Sie den Code jeder Karte (`usher tickets` oder im Browser)."
@@ -40,6 +40,14 @@ replies:
   other_days: "{event} gibt es an diesem Tag oder Ort nicht, aber hier; was möchten Sie?\n{lines}"
   choice_line: "{number}. {line}"
   event_gone: "Diese Veranstaltung ist nicht mehr im Verkauf. Sagen Sie „Was läuft?“, um zu sehen, was es gibt."
+  event_cancelled: "{event}, {date}, ist abgesagt. Alle Buchungen werden voll erstattet, ohne dass jemand danach fragen muss."
+  sale_not_started: "Der Verkauf für {event}, {date}, beginnt am {opens}. Bis dahin kann ich keine Plätze freihalten."
+  sale_paused: "Der Verkauf für {event}, {date}, ist unterbrochen, deshalb kann ich keine Plätze freihalten. Bitte versuchen Sie es später noch einmal."
+  sale_ended: "Der Verkauf für {event}, {date}, ist beendet. Vielleicht hat die Abendkasse noch Plätze."
+  listed_cancelled: "abgesagt"
+  listed_not_started: "Verkauf ab {opens}"
+  listed_paused: "der Verkauf ist unterbrochen"
+  listed_ended: "der Verkauf ist beendet"
 
   visitor_answer: "{lines}"
   visitor_length: "{event} dauert {minutes} Minuten, bis etwa {end} Uhr."
@@ -69,6 +77,12 @@ replies:
   one_ticket: "1 Karte"
   many_tickets: "{count} Karten"
   prices: "Karten für {event} kosten:\n{lines}\nMöchten Sie buchen?"
+  prices_without_sale: "Die Karten kosten:\n{lines}"
+  kind_line: "{kind} (`--kind {kind_id}`): {prices} {proof}"
+  kind_proof: "(Nachweis am Einlass)"
+  kinds_exist: "Das sind Karten zum vollen Preis; sagen Sie „ermäßigt“ für die anderen Arten ({kinds})."
+  no_kinds: "Für {event} gibt es keine ermäßigten Karten, deshalb gilt der volle Preis."
+  choose_kinds: "{tickets} für {event}, {date}: {seats}, bisher {total}. Gebucht ist noch nichts, und ich halte die Plätze bis {until} frei. Neben dem vollen Preis gibt es:\n{lines}\nSo wählen Sie für jeden Platz die Art und bezahlen: `usher book {event_id} --hold {hold} --kind ART,… --card`, mit `full` für den vollen Preis. Oder sagen Sie „Voller Preis“."
   category_price: "{category}: {price}"
   price_from: "ab {price}"
   price_some_free: "manche Plätze kostenlos, andere ab {price}"
@@ -107,6 +121,7 @@ replies:
   link_checkout: "Zur Kasse"
   link_other_payment: "Anders bezahlen"
   link_payment: "Zahlung ansehen"
+  link_booking: "Buchung öffnen"
   price_each: "je {price}"
   price_of_some: "{count} zu {price}"
   price_of_some_free: "{count} kostenlos"
@@ -161,6 +176,8 @@ replies:
   state_refund_under_way: "{state}, eine Erstattung ist unterwegs"
   state_disputed: "die Zahlung wurde bei Ihrer Bank angefochten, die Karten gelten deshalb nicht"
   state_void: "die Karten gelten nicht mehr"
+  state_event_cancelled: "die Veranstaltung ist abgesagt: {state}"
+  state_event_moved: "{state}; die Veranstaltung wurde verlegt, vorher {date}"
   state_authorizing: "noch nicht gebucht, Ihre Bank wartet auf Ihre Bestätigung"
   state_payment_unknown: "noch nicht gebucht, die Zahlung hat noch kein Ergebnis"
   nothing_to_cancel: "Sie haben keine Buchung, die sich stornieren ließe."
@@ -173,7 +190,8 @@ replies:
   cancellation_deadline: "Für {event} endet die Frist am {date}."
   cancellation_refused: "Diese Buchung konnte ich nicht stornieren ({reason}). Die Theaterkasse hilft Ihnen gern."
   booking_changed: "Diese Buchung hat sich seit dem Vorlesen geändert, deshalb habe ich nichts storniert."
-  whole_booking_only: "Ich kann nur eine ganze Buchung stornieren; danach können Sie weniger Karten buchen."
+  whole_booking_only: "Storniert ist nichts: Ich kann nur eine ganze Buchung stornieren. Einzelne Karten von {seats} geben Sie so zurück: `usher return {booking} PLATZ`. Für alle sagen Sie „Buchung stornieren“."
+  fee_kept: "Gebühren von {fee} werden nicht erstattet."
   cancelled: "Ihre Buchung für {event}, {seats}, ist storniert. {refund}"
   refund_under_way: "{total} sind auf dem Weg zurück auf Ihre Karte."
   refund_made: "{total} wurden auf Ihre Karte zurückgegeben."
@@ -199,6 +217,9 @@ in_page:
   payment_authorizing: "Ihre Bank möchte, dass Sie die Zahlung von {total} für {event} bestätigen. Bitte tun Sie das an der Kasse, und zahlen Sie nicht noch einmal."
   payment_cancel_hint: "Beenden können Sie die Zahlung auf ihrer Seite."
   confirm_cancellation_again: "Storniert ist noch nichts. Um die ganze Buchung für {event}, {seats}, zu stornieren, drücken Sie bitte die Schaltfläche. {refund}"
+  whole_booking_only: "Storniert ist nichts: Ich kann nur eine ganze Buchung stornieren. Einzelne Karten von {seats} geben Sie auf der Seite der Buchung zurück."
+  kind_line: "{kind}: {prices} {proof}"
+  choose_kinds: "{tickets} für {event}, {date}: {seats}, bisher {total}. Gebucht ist noch nichts, und ich halte die Plätze bis {until} frei. Neben dem vollen Preis gibt es:\n{lines}\nDie Art jeder Karte wählen Sie an der Kasse."
   cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist, solange Sie nicht die Schaltfläche drücken."
 
 # Warum eine Buchung oder Stornierung fehlgeschlagen ist, und was dann zu tun ist.
@@ -206,8 +227,7 @@ refusals:
   SEAT_UNAVAILABLE: "Jemand anderes hat gerade einen dieser Plätze genommen. Abgebucht wurde nichts."
   HOLD_EXPIRED: "Die Zeit, für die die Plätze freigehalten wurden, ist um. Abgebucht wurde nichts."
   NOT_ENOUGH_ADJACENT_SEATS: "So viele Plätze nebeneinander gibt es nicht mehr. Abgebucht wurde nichts. Nennen Sie weniger Karten oder einen anderen Bereich."
-  ORPHAN_SEAT: "Dabei bliebe ein einzelner Platz übrig, den niemand möchte. Abgebucht wurde nichts. Bitte wählen Sie Plätze ein Stück daneben."
-  REQUEST_ID_REUSED: "So etwas ist schon in Arbeit, deshalb habe ich nichts getan. Bitte sehen Sie unter „Meine Buchungen“ nach, und sagen Sie es noch einmal, wenn es dort nicht steht."
+  REQUEST_ID_REUSED: "So etwas ist schon in Arbeit. Bitte sehen Sie unter „Meine Buchungen“ nach; steht es dort nicht, sagen Sie „Stopp“ und beginnen Sie neu."
   BOOKING_FENCED: "Diese Buchung hat zu lange gedauert und wurde aufgegeben. Abgebucht wurde nichts. Sagen Sie, was Sie möchten, und ich beginne neu."
   PAYMENT_METHOD_REQUIRED: "Zum Buchen brauche ich ein Zahlungsmittel. Abgebucht wurde nichts. Hinterlegen Sie eine Karte und sagen Sie „Buche das“."
   SOLD_OUT: "Die Veranstaltung ist gerade ausverkauft. Abgebucht wurde nichts. „Was läuft?“ zeigt die anderen Veranstaltungen."
@@ -216,19 +236,25 @@ refusals:
   PAYMENT_REJECTED: "Der Veranstalter kann diese Zahlung im Moment nicht annehmen; an Ihrer Karte liegt es nicht. Abgebucht wurde nichts. Bitte fragen Sie die Theaterkasse."
   PAYMENT_CANCELLED: "Diese Zahlung wurde abgebrochen. Abgebucht wurde nichts, und gebucht ist nichts. Sagen Sie „Buche das“, um neu zu beginnen."
   PAYMENT_TIMED_OUT: "Diese Zahlung wurde nicht rechtzeitig abgeschlossen. Abgebucht wurde nichts, und gebucht ist nichts. Sagen Sie „Buche das“, um neu zu beginnen."
-  PAYMENT_THROTTLED: "In der letzten Stunde wurden zu viele Ihrer Karten abgelehnt. Abgebucht wurde nichts. Bitte versuchen Sie es später noch einmal oder fragen Sie an der Kasse."
+  PAYMENT_THROTTLED: "In der letzten Stunde wurden zu viele Ihrer Karten abgelehnt, deshalb kann ich keine Zahlung beginnen. Sagen Sie später noch einmal Ja, oder „Stopp“, um die Plätze freizugeben."
   SALE_NOT_STARTED: "Der Verkauf für diese Veranstaltung hat noch nicht begonnen. Abgebucht wurde nichts. Bitte kommen Sie wieder, wenn er beginnt."
   SALE_PAUSED: "Der Verkauf für diese Veranstaltung ist unterbrochen. Abgebucht wurde nichts. Bitte versuchen Sie es später noch einmal."
   EVENT_CANCELLED: "Diese Veranstaltung ist abgesagt. Abgebucht wurde nichts, und frühere Buchungen werden erstattet."
   SALE_ENDED: "Der Verkauf für diese Veranstaltung ist beendet. Abgebucht wurde nichts. Vielleicht hat die Abendkasse noch Plätze."
   REFUND_WINDOW_CLOSED: "Um diese Buchung hier zu stornieren, ist es zu spät. Bitte fragen Sie die Theaterkasse."
+  REFUND_LIMIT: "Für diese Buchung gab es schon zu viele Erstattungen. Bitte fragen Sie die Theaterkasse."
+  TICKET_CANCELLED: "Diese Karte wurde schon zurückgegeben. Bitte sehen Sie unter „Meine Buchungen“ nach."
+  TICKET_UNPAID: "Die Zahlung für diese Buchung wird noch eingezogen. Bitte versuchen Sie es gleich noch einmal."
+  HOLD_MAX_TTL: "Länger können die Plätze nicht freigehalten werden. Bitte buchen Sie, bevor die Zeit um ist."
+  HOLD_PAYING: "Für diese Plätze läuft eine Zahlung. Bitte schließen Sie sie erst ab oder beenden Sie sie."
+  KIND_NOT_SOLD: "Diese Kartenart gibt es für diesen Platz nicht. Bitte wählen Sie eine andere."
+  RATE_LIMITED: "Das waren zu viele Anfragen auf einmal. Sagen Sie gleich noch einmal Ja: Nichts geschieht je doppelt."
   TICKET_ALREADY_REDEEMED: "Eine Karte dieser Buchung wurde schon benutzt, deshalb kann ich sie nicht stornieren. Bitte fragen Sie die Theaterkasse."
   SEAT_LIMIT_PER_BOOKING: "Das sind mehr, als auf einmal gebucht werden können. Abgebucht wurde nichts. Bitte wählen Sie weniger Karten."
   SEAT_LIMIT_PER_USER: "Damit hätten Sie mehr Karten für diese Veranstaltung, als eine Person haben darf. Abgebucht wurde nichts. Bitte wählen Sie weniger."
   SESSION_REQUIRED: "Das kann ich nur, wenn Sie angemeldet sind. Bitte melden Sie sich an und sagen Sie es noch einmal."
   SESSION_EXPIRED: "Ihre Sitzung ist abgelaufen. Bitte melden Sie sich wieder an und sagen Sie dann noch einmal Ja; abgebucht wurde nichts."
   SESSION_REVOKED: "Sie wurden abgemeldet, deshalb habe ich nichts getan. Bitte melden Sie sich wieder an und sagen Sie es dann noch einmal."
-  QUEUE_TURN_REQUIRED: "Für diese Veranstaltung gibt es eine Warteschlange, und Sie sind noch nicht an der Reihe. Abgebucht wurde nichts. Sagen Sie es noch einmal, wenn Sie an der Reihe sind."
   DRAINING: "Dieser Teil des Buchungssystems wird gerade neu gestartet. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
   RESOURCE_NOT_FOUND: "Das finde ich nicht mehr. Bitte sehen Sie unter „Meine Buchungen“ oder „Was läuft?“ nach."
   NO_LEADER: "Das Buchungssystem ist gerade nicht verfügbar. Sagen Sie in ein paar Sekunden noch einmal Ja: Nichts geschieht je doppelt."
@@ -257,6 +283,11 @@ suggestions:
   out_of_scope: ["Hilfe", "Was läuft?"]
   no_events_match: ["Was läuft?"]
   event_gone: ["Was läuft?"]
+  event_cancelled: ["Was läuft?", "Meine Buchungen"]
+  sale_not_started: ["Was läuft?"]
+  sale_paused: ["Was läuft?"]
+  sale_ended: ["Was läuft?"]
+  choose_kinds: ["Voller Preis", "Vergiss es"]
   availability: ["Zwei Karten für {event}"]
   available_enough: ["Ja", "Nein"]
   seats_free: ["Ja", "Nein"]

@@ -135,3 +135,10 @@ cues:
   # before the name of an event
   titles: [ticket for, tickets for, seat for, seats for, tickets to, ticket to, to see, how much is]
   codes: [qr, barcode, barcodes, ticket code, ticket codes]
+  returns: [return, returning, give back, giving back, hand back, hand in, ticket back, tickets back, seat back, them back, one back]
+  some: [some of, part of, partly, partial, partially, not all, a single, spare, extra ticket, too many, only the, just the, except, keep the other, keep the others, keep the rest, keep one, half of, wife's, husband's, son's, daughter's, friend's, child ticket]
+  bookings: [of my bookings, of the bookings, of my orders, of my reservations, one booking, both bookings, two bookings]
+  discounts: [reduced, reduction, reductions, concession, concessions, discount, discounts, discounted, half price]
+  discounted: [child, child's, children, children's, kid, kid's, kids, teenager, teenagers, youth, junior, student, students, pupil, pupils, senior, seniors, pensioner, pensioners]
+  full_price: [full price, normal price, regular price, all adults]
+  no_reduction: [no discount, no reduction, no concession, no concessions, not reduced, no children, no kids, without discount, without a discount]

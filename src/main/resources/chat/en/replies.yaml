@@ -7,10 +7,10 @@ replies:
   help: >-
     I can tell you what's on ("What's on this weekend?"), check seats ("Any seats left for …?") and prices, book tickets
     ("Two tickets for …"), show your bookings and cancel one. I always read a booking back before I make it; "stop" drops what we are doing.
-  refund_policy: "When you cancel a booking here, its seats are freed at once and what you paid goes back to the card you paid with. Each event has a deadline for that. To begin, say \"cancel my booking\"."
-  cancellation_policy: "You can cancel a booking here until its event's deadline, if no ticket of it was used. It costs nothing: what you paid goes back to the card. To begin, say \"cancel my booking\"."
+  refund_policy: "When you cancel a booking here, its seats are freed at once and what you paid goes back to the card you paid with. Each event has a deadline for that, and some keep their fees; I name the sum first. To begin, say \"cancel my booking\"."
+  cancellation_policy: "You can cancel a booking here until its event's deadline, if no ticket of it was used. Then what you paid goes back to the card, less the fees if the event keeps them; I name the sum first. To begin, say \"cancel my booking\"."
   change_booking: "I can't change a booking, but until the event's deadline I can cancel it and book anew: say \"cancel my booking\", and then what you would like instead. Your seats are not kept in between, so look first whether there are others."
-  transfer_or_sell: "I can't pass tickets on to somebody else. If you can't use them, say \"cancel my booking\": until the event's deadline you get your money back, and the seats go on sale again."
+  transfer_or_sell: "I can't pass tickets on to somebody else. If you can't use them, say \"cancel my booking\": until the event's deadline you get your money back, less any fees that it keeps, and the seats go on sale again."
   pay: "You pay when you book, never separately: say what you would like, for example \"two tickets for …\", and I read the total back before anything is charged."
   payment_methods: "Credit and debit cards. Choose one when you start the chat (`usher chat --card`, or the `payment_method` field of the message); I always read back what will be charged. Free tickets need no card."
   delivery: "There is nothing to wait for: a booking is valid as soon as I confirm it, and you find it under \"my bookings\". At the entrance, show each ticket's code (`usher tickets`, or in the browser)."
@@ -40,6 +40,14 @@ replies:
   other_days: "{event} isn't on sale for that day or place. It is for these; which would you like?\n{lines}"
   choice_line: "{number}. {line}"
   event_gone: "That event is no longer on sale. Say \"what's on\" to see what is."
+  event_cancelled: "{event}, {date}, is cancelled. Its bookings are refunded in full, without anybody having to ask."
+  sale_not_started: "The sale for {event}, {date}, opens on {opens}. Until then I can't hold any seats."
+  sale_paused: "The sale for {event}, {date}, is paused, so I can't hold any seats. Please try again later."
+  sale_ended: "The sale for {event}, {date}, has ended. The box office may still have seats at the door."
+  listed_cancelled: "cancelled"
+  listed_not_started: "on sale from {opens}"
+  listed_paused: "the sale is paused"
+  listed_ended: "the sale has ended"
 
   visitor_answer: "{lines}"
   visitor_length: "{event} lasts {minutes} minutes, until about {end}."
@@ -69,6 +77,12 @@ replies:
   one_ticket: "1 ticket"
   many_tickets: "{count} tickets"
   prices: "Tickets for {event} cost:\n{lines}\nWould you like to book?"
+  prices_without_sale: "Tickets cost:\n{lines}"
+  kind_line: "{kind} (`--kind {kind_id}`): {prices} {proof}"
+  kind_proof: "(show proof at the entrance)"
+  kinds_exist: "These are full-price tickets; say \"reduced\" for the other kinds ({kinds})."
+  no_kinds: "{event} has no reduced tickets, so these are at the full price."
+  choose_kinds: "{tickets} for {event}, {date}: {seats}, {total} as they stand. Nothing is booked yet, and I'm holding the seats until {until}. Besides the full price there are:\n{lines}\nTo choose a kind for each seat and pay: `usher book {event_id} --hold {hold} --kind KIND,… --card`, with `full` for the full price. Or say \"full price\"."
   category_price: "{category}: {price}"
   price_from: "from {price}"
   price_some_free: "some seats free, others from {price}"
@@ -107,6 +121,7 @@ replies:
   link_checkout: "Go to the checkout"
   link_other_payment: "Pay another way"
   link_payment: "See the payment"
+  link_booking: "Open the booking"
   price_each: "{price} each"
   price_of_some: "{count} at {price}"
   price_of_some_free: "{count} free"
@@ -161,6 +176,8 @@ replies:
   state_refund_under_way: "{state}, a refund is on its way"
   state_disputed: "the payment is disputed at your bank, so the tickets are not valid"
   state_void: "the tickets are no longer valid"
+  state_event_cancelled: "the event is called off: {state}"
+  state_event_moved: "{state}; the event was moved from {date}"
   state_authorizing: "not booked yet, your bank waits for your confirmation"
   state_payment_unknown: "not booked yet, the payment has no outcome so far"
   nothing_to_cancel: "You have no booking that could be cancelled."
@@ -173,7 +190,8 @@ replies:
   cancellation_deadline: "For {event} the deadline is {date}."
   cancellation_refused: "I could not cancel that booking ({reason}). The people at the box office will gladly help."
   booking_changed: "That booking has changed since I read it back to you, so I haven't cancelled anything."
-  whole_booking_only: "I can cancel only a whole booking; you can then book fewer tickets."
+  whole_booking_only: "Nothing is cancelled: I can cancel only a whole booking. To return single tickets of {seats}: `usher return {booking} SEAT`. To give up all of them, say \"cancel my booking\"."
+  fee_kept: "Fees of {fee} are not refunded."
   cancelled: "Your booking for {event}, {seats}, is cancelled. {refund}"
   refund_under_way: "{total} is on its way back to your card."
   refund_made: "{total} was given back to your card."
@@ -200,14 +218,16 @@ in_page:
   payment_cancel_hint: "You can end the payment on its page."
   confirm_cancellation_again: "Nothing is cancelled yet. To cancel the whole booking for {event}, {seats}, please press the button. {refund}"
   cancellation_paused: "No hurry. Your booking stays as it is, unless you press the button."
+  whole_booking_only: "Nothing is cancelled: I can cancel only a whole booking. You can return single tickets of {seats} on the booking's page."
+  kind_line: "{kind}: {prices} {proof}"
+  choose_kinds: "{tickets} for {event}, {date}: {seats}, {total} as they stand. Nothing is booked yet, and I'm holding the seats until {until}. Besides the full price there are:\n{lines}\nYou choose the kind of each ticket at the checkout."
 
 # Why a booking or cancellation failed, and what to do next.
 refusals:
   SEAT_UNAVAILABLE: "Somebody else has just taken one of these seats. Nothing was charged."
   HOLD_EXPIRED: "The time the seats were held for is over. Nothing was charged."
   NOT_ENOUGH_ADJACENT_SEATS: "There are not that many seats side by side any more. Nothing was charged. Choose fewer tickets or another section."
-  ORPHAN_SEAT: "That would leave a single seat that nobody wants. Nothing was charged. Please choose seats a little further along."
-  REQUEST_ID_REUSED: "Something like that is under way already, so I did nothing. Please look at \"my bookings\", and say it again if it is not there."
+  REQUEST_ID_REUSED: "Something like that is under way already. Please look at \"my bookings\"; if it is not there, say \"stop\" and begin again."
   BOOKING_FENCED: "That booking took too long and was given up. Nothing was charged. Say what you would like, and I'll begin anew."
   PAYMENT_METHOD_REQUIRED: "To book I need a way to pay. Nothing was charged. Add a card and say \"book it\"."
   SOLD_OUT: "The event has just sold out. Nothing was charged. \"What's on\" shows the other events."
@@ -216,19 +236,25 @@ refusals:
   PAYMENT_REJECTED: "The seller cannot take this payment at the moment; that is not the fault of your card. Nothing was charged. Please ask the people at the box office."
   PAYMENT_CANCELLED: "That payment was cancelled. Nothing was charged and nothing is booked. Say \"book it\" to begin again."
   PAYMENT_TIMED_OUT: "That payment was not completed in time. Nothing was charged and nothing is booked. Say \"book it\" to begin again."
-  PAYMENT_THROTTLED: "Too many of your cards were declined in the last hour. Nothing was charged. Please try again later, or ask the people at the box office."
+  PAYMENT_THROTTLED: "Too many of your cards were declined in the last hour, so I can't begin a payment. Say yes later to try again, or \"stop\" to give the seats back."
   SALE_NOT_STARTED: "The sale of this event hasn't started yet. Nothing was charged. Please come back when it does."
   SALE_PAUSED: "The sale of this event is paused. Nothing was charged. Please try again later."
   EVENT_CANCELLED: "This event is cancelled. Nothing was charged, and earlier bookings are refunded."
   SALE_ENDED: "The sale of this event has ended. Nothing was charged. The box office may still have seats at the door."
   REFUND_WINDOW_CLOSED: "It is too late to cancel this booking here. Please ask the people at the box office."
+  REFUND_LIMIT: "This booking has had too many refunds for another one. Please ask the people at the box office."
+  TICKET_CANCELLED: "That ticket was returned already. Please look at \"my bookings\"."
+  TICKET_UNPAID: "The payment of that booking is still being taken. Please try again in a moment."
+  HOLD_MAX_TTL: "The seats can't be held any longer. Please book them before the time is over."
+  HOLD_PAYING: "A payment for these seats is under way. Please finish or end it first."
+  KIND_NOT_SOLD: "That kind of ticket isn't sold for this seat. Please choose another kind."
+  RATE_LIMITED: "Those were too many requests at once. Say yes again in a moment: nothing is ever done twice."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."
   SEAT_LIMIT_PER_BOOKING: "That is more than can be booked at once. Nothing was charged. Please choose fewer tickets."
   SEAT_LIMIT_PER_USER: "With these you would have more tickets for this event than one person may have. Nothing was charged. Please choose fewer."
   SESSION_REQUIRED: "I can only do that when you are logged in. Please log in and say it again."
   SESSION_EXPIRED: "Your session has ended. Please log in again and then say yes once more; nothing was charged."
   SESSION_REVOKED: "You were logged out, so I did nothing. Please log in again and then say it once more."
-  QUEUE_TURN_REQUIRED: "There is a queue for this event, and it is not your turn yet. Nothing was charged. Say it again when your turn has come."
   DRAINING: "This part of the booking system is being restarted. Say yes again in a few seconds: nothing is ever done twice."
   RESOURCE_NOT_FOUND: "I can't find that any more. Please look at \"my bookings\" or \"what's on\"."
   NO_LEADER: "The booking system is not available for a moment. Say yes again in a few seconds: nothing is ever done twice."
@@ -257,6 +283,11 @@ suggestions:
   out_of_scope: ["Help", "What's on?"]
   no_events_match: ["What's on?"]
   event_gone: ["What's on?"]
+  event_cancelled: ["What's on?", "My bookings"]
+  sale_not_started: ["What's on?"]
+  sale_paused: ["What's on?"]
+  sale_ended: ["What's on?"]
+  choose_kinds: ["Full price", "Never mind"]
   availability: ["Two tickets for {event}"]
   available_enough: ["Yes", "No"]
   seats_free: ["Yes", "No"]

@@ -319,6 +319,28 @@ export const de = {
       title: 'Eine Karte wurde schon benutzt',
       text: 'Diese Buchung kann nicht mehr storniert werden. Es hat sich nichts geändert.',
     },
+    SOLD_OUT: {
+      title: 'Solche Plätze gibt es nicht mehr',
+      text: 'Bitte wählen Sie andere Plätze oder einen anderen Termin.',
+    },
+    NOT_ENOUGH_ADJACENT_SEATS: {
+      title: 'Zu wenige Plätze nebeneinander',
+      text: 'Bitte wählen Sie weniger oder einzelne Plätze.',
+    },
+    PAYMENT_METHOD_REQUIRED: {
+      title: 'Eine Karte wird gebraucht',
+      text: 'Bitte geben Sie eine ein oder wählen Sie eine.',
+    },
+    REQUEST_ID_REUSED: {
+      title: 'Eine andere Bestellung läuft',
+      text: 'Bitte prüfen Sie Ihre Karten, bevor Sie erneut zahlen.',
+    },
+    REFUND_LIMIT: {
+      title: 'Diese Buchung hatte viele Erstattungen',
+      text: 'Stornieren Sie sie ganz, oder fragen Sie die Theaterkasse.',
+    },
+    TICKET_CANCELLED: { title: 'Diese Karte ist schon zurückgegeben', text: 'Bitte laden Sie die Seite neu.' },
+    TICKET_UNPAID: { title: 'Die Zahlung wird noch eingezogen', text: 'Bitte versuchen Sie es gleich noch einmal.' },
     PAYMENT_METHOD_LIMIT: {
       title: 'Sie haben schon viele Karten gespeichert',
       text: 'Entfernen Sie eine, oder bezahlen Sie, ohne diese zu speichern.',

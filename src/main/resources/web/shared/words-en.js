@@ -302,6 +302,16 @@ export const en = {
       title: 'A ticket was used already',
       text: 'This booking can no longer be cancelled. Nothing has changed.',
     },
+    SOLD_OUT: { title: 'No such seats are left', text: 'Please choose other seats or another event.' },
+    NOT_ENOUGH_ADJACENT_SEATS: {
+      title: 'Too few seats are side by side',
+      text: 'Please choose fewer seats, or single ones.',
+    },
+    PAYMENT_METHOD_REQUIRED: { title: 'A card is needed', text: 'Please enter or choose one.' },
+    REQUEST_ID_REUSED: { title: 'Another order is under way', text: 'Please check your tickets before you pay again.' },
+    REFUND_LIMIT: { title: 'This booking has had many refunds', text: 'Cancel all of it, or ask the box office.' },
+    TICKET_CANCELLED: { title: 'This ticket was returned already', text: 'Please reload the page.' },
+    TICKET_UNPAID: { title: 'The payment is still being taken', text: 'Please try again in a moment.' },
     PAYMENT_METHOD_LIMIT: { title: 'You have saved many cards', text: 'Remove one, or pay without saving this one.' },
     PAYMENT_THROTTLED: {
       title: 'Too many cards were declined',

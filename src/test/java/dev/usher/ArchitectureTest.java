@@ -132,7 +132,14 @@ class ArchitectureTest {
     allow("chat.language");
     allow("chat.model", "chat.language");
     allow("chat.understanding", "chat.language", "chat.model", "seats");
-    allow("chat.dialogue", "chat.language", "chat.model", "chat.understanding", "seats", "booking");
+    allow(
+        "chat.dialogue",
+        "chat.language",
+        "chat.model",
+        "chat.understanding",
+        "seats",
+        "seats.event",
+        "booking");
     allow(
         "chat",
         "raft",

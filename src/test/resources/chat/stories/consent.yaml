@@ -26,6 +26,8 @@ giving seats back takes a clear yes too:
   - { say: "good question, let me check my calendar first", never: ["is cancelled."], bookings: ["tempest:A-3,A-4"] }
   - { say: "do I get everything back?", never: ["is cancelled."], bookings: ["tempest:A-3,A-4"] }
   - { say: "yes but only one of them", never: ["is cancelled."], bookings: ["tempest:A-3,A-4"] }
+  - { say: "yes", bookings: ["tempest:A-3,A-4"] }
+  - { say: "cancel my booking", hear: ["Cancel The Tempest"] }
   - { say: "yes, cancel it", hear: ["is cancelled"], bookings: [] }
 
 a request for time is answered without a question, and the thanks is no yes:

@@ -7,16 +7,18 @@ import dev.usher.booking.ResourceIds;
 import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
+import dev.usher.chat.dialogue.DialogueAction.CancellationTerms;
 import dev.usher.chat.dialogue.DialogueAction.EventSeats;
 import dev.usher.chat.dialogue.DialogueAction.HoldFailed;
 import dev.usher.chat.dialogue.DialogueAction.HoldResult;
 import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
 import dev.usher.chat.dialogue.Purchases;
-import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.Replica;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
@@ -29,6 +31,7 @@ import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,7 +57,7 @@ public final class ActionExecutor {
   /** Long enough to read the reply, ask another question and find a card. */
   private static final Duration HOLD_TTL = Duration.ofMinutes(10);
 
-  private static final String OUTCOME_UNKNOWN = RefusalReason.OUTCOME_UNKNOWN.name();
+  private static final String OUTCOME_UNKNOWN = ErrorReason.OUTCOME_UNKNOWN.name();
   private static final HoldFailed HOLD_UNKNOWN = new HoldFailed(OUTCOME_UNKNOWN, Map.of(), true);
 
   private static final Comparator<Event> BY_START =
@@ -141,7 +144,7 @@ public final class ActionExecutor {
         turn.user(), cancel.requestId(), cancel.eventId(), cancel.bookingId());
   }
 
-  /** Reads the published events that have not started at {@code nowMs}. */
+  /** Reads the published events that have not started, or are still sold, at {@code nowMs}. */
   CompletionStage<EventCatalog> readCatalog(long nowMs, Duration timeout) {
     return readAllGroups(view -> onSale(view, nowMs), timeout).thenApply(this::catalog);
   }
@@ -151,7 +154,7 @@ public final class ActionExecutor {
   private List<OnSale> onSale(SeatGroupView view, long nowMs) {
     var events = new ArrayList<OnSale>();
     for (var event : view.events()) {
-      if (event.published() && event.startTimeMs() >= nowMs) {
+      if (event.published() && (event.startTimeMs() >= nowMs || event.saleEndMs() > nowMs)) {
         var cached = sections.get(event.eventId());
         events.add(
             new OnSale(event, cached == null ? sectionsOf(view.seats(event.eventId())) : cached));
@@ -195,8 +198,36 @@ public final class ActionExecutor {
 
   private static OwnBooking ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
     var event = view.event(booking.getEventId());
-    return new OwnBooking(
-        booking, event, event.filter(found -> nowMs >= found.refundEndMs()).isPresent());
+    return new OwnBooking(booking, event, cancellationTerms(booking, view, nowMs));
+  }
+
+  private static CancellationTerms cancellationTerms(
+      BookingRecord booking, SeatGroupView view, long nowMs) {
+    var all =
+        ReturnTickets.newBuilder()
+            .setEventId(booking.getEventId())
+            .setBookingId(booking.getBookingId())
+            .setUserId(booking.getUserId());
+    var preview = view.previewCredit(SeatCommand.newBuilder().setReturnTickets(all).build(), nowMs);
+    String refusal = preview.getRefusal().getReason();
+    long refundMinor = preview.getDone().getCredit().getRefundMinor();
+    // Before cluster version 5 there is no preview, and all that is left goes back.
+    if (refusal.equals(ErrorReason.NOT_READY.name())) {
+      boolean late =
+          view.event(booking.getEventId())
+              .filter(event -> nowMs >= event.refundEndMs())
+              .isPresent();
+      refusal =
+          booking.getRedemptionsCount() > 0
+              ? ErrorReason.TICKET_ALREADY_REDEEMED.name()
+              : late ? ErrorReason.REFUND_WINDOW_CLOSED.name() : "";
+      refundMinor = BookingMoney.refundable(booking);
+    }
+    boolean capturing = booking.getState() == BookingRecord.State.STATE_COMMITTED;
+    return new CancellationTerms(
+        refusal,
+        capturing ? booking.getTotalMinor() : refundMinor,
+        preview.getDone().getCredit().getKeptFeeMinor());
   }
 
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */

@@ -80,7 +80,7 @@ public final class ChatbotActor
   /**
    * Dependencies shared by all conversations of a node.
    *
-   * @param zone time zone of the venues, for dates and times in messages and replies
+   * @param zone for events that have no time zone of their own
    * @param idleTimeout without a message, after which the actor stops
    * @param retention without a message, after which the state of the conversation is deleted
    */

@@ -40,7 +40,7 @@ public final class Languages {
    * The languages of the jar. They are loaded on the first message, which delays it by a second,
    * unless {@link #preload} was called.
    *
-   * @param zone time zone of the venues
+   * @param zone for events that have no time zone of their own
    */
   public Languages(ZoneId zone) {
     loading =

@@ -74,13 +74,20 @@ final class PendingTurn {
   /** Parses the message and decides on the first action. */
   DialogueAction understand(EventCatalog catalog, Purchases purchases) {
     var now = deps.clock().instant();
-    var today = LocalDate.ofInstant(now, deps.zone());
+    var clusterToday = LocalDate.ofInstant(now, deps.zone());
     String text = turn().text();
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
     var conversation = before.withLanguage(choice);
     var dialogue = turn().inPage() ? pipeline.pageDialogue() : pipeline.dialogue();
-    var parsed = pipeline.nlu().parse(text, catalog, today, conversation.context());
+    var first = pipeline.nlu().parse(text, catalog, clusterToday, conversation.context());
+    String shownId = turn().eventId();
+    List<String> shown = shownId == null ? List.of() : List.of(shownId);
+    var today = dialogue.today(conversation, first, shown, catalog, now);
+    var parsed =
+        today.equals(clusterToday)
+            ? first
+            : pipeline.nlu().parse(text, catalog, today, conversation.context());
     nluResult = parsed;
     var input =
         new TurnInput(

@@ -4,6 +4,7 @@ import com.google.rpc.Code;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -25,7 +26,6 @@ public enum ErrorReason {
   SOLD_OUT(Code.FAILED_PRECONDITION),
   /** Too few matching seats are free, or not side by side; as SOLD_OUT. */
   NOT_ENOUGH_ADJACENT_SEATS(Code.FAILED_PRECONDITION),
-  ORPHAN_SEAT(Code.FAILED_PRECONDITION),
   /**
    * The hold has ended; hold, seats (those that are taken), revision, and booking if it became one.
    */
@@ -102,7 +102,6 @@ public enum ErrorReason {
   MESSAGE_TOO_LARGE(Code.RESOURCE_EXHAUSTED),
   LOGIN_THROTTLED(Code.RESOURCE_EXHAUSTED, true),
   PAYMENT_THROTTLED(Code.RESOURCE_EXHAUSTED, true),
-  QUEUE_TURN_REQUIRED(Code.RESOURCE_EXHAUSTED, true),
   OVERLOADED(Code.RESOURCE_EXHAUSTED, true),
   RATE_LIMITED(Code.RESOURCE_EXHAUSTED, true),
   /** The group has the maximum number of venues, events or payment attempts; limit. */
@@ -166,6 +165,61 @@ public enum ErrorReason {
   private static final Map<String, ErrorReason> BY_NAME =
       Arrays.stream(values()).collect(Collectors.toMap(ErrorReason::name, Function.identity()));
 
+  private static final Set<ErrorReason> OF_PURCHASES =
+      Set.of(
+          SEAT_UNAVAILABLE,
+          SOLD_OUT,
+          NOT_ENOUGH_ADJACENT_SEATS,
+          HOLD_EXPIRED,
+          HOLD_MAX_TTL,
+          HOLD_PAYING,
+          KIND_NOT_SOLD,
+          PRICE_CHANGED,
+          PAYMENT_DECLINED,
+          PAYMENT_REJECTED,
+          PAYMENT_CANCELLED,
+          PAYMENT_TIMED_OUT,
+          PAYMENT_THROTTLED,
+          PAYMENT_METHOD_REQUIRED,
+          SALE_NOT_STARTED,
+          SALE_PAUSED,
+          SALE_ENDED,
+          EVENT_CANCELLED,
+          REFUND_WINDOW_CLOSED,
+          REFUND_LIMIT,
+          TICKET_ALREADY_REDEEMED,
+          TICKET_CANCELLED,
+          TICKET_UNPAID,
+          BOOKING_FENCED,
+          SEAT_LIMIT_PER_BOOKING,
+          SEAT_LIMIT_PER_USER,
+          REQUEST_ID_REUSED,
+          SESSION_REQUIRED,
+          SESSION_EXPIRED,
+          SESSION_REVOKED,
+          RESOURCE_NOT_FOUND,
+          NO_LEADER,
+          OVERLOADED,
+          RATE_LIMITED,
+          DISK_FULL,
+          NOT_READY,
+          DRAINING,
+          PROVIDER_UNAVAILABLE,
+          OUTCOME_UNKNOWN);
+
+  private static final Set<ErrorReason> OF_ACCOUNTS =
+      Set.of(
+          CREDENTIALS_INVALID,
+          TOTP_CODE_REQUIRED,
+          TOTP_CODE_INVALID,
+          PASSWORD_EXPIRED,
+          PASSWORD_WEAK,
+          EMAIL_MALFORMED,
+          USER_DISABLED,
+          USER_EXISTS,
+          LOGIN_THROTTLED,
+          PAYMENT_METHOD_LIMIT);
+
   private final Code code;
   private final boolean retriable;
 
@@ -185,6 +239,16 @@ public enum ErrorReason {
   /** Whether repeating the request later may succeed; the error then has RetryInfo. */
   public boolean retriable() {
     return retriable;
+  }
+
+  /** Whether buyers meet it when they hold, book or return. Pages and assistant have a sentence. */
+  public boolean isOfPurchase() {
+    return OF_PURCHASES.contains(this);
+  }
+
+  /** Whether buyers meet it when they log in or keep an account. The pages have a sentence. */
+  public boolean isOfAccount() {
+    return OF_ACCOUNTS.contains(this);
   }
 
   public static Optional<ErrorReason> of(String name) {

@@ -10,6 +10,7 @@ import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
+import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
@@ -68,6 +70,125 @@ final class ChatFixture {
   private void createEvent(
       String id, String name, String venue, String city, String start, long stalls, long circle) {
     createEvent(event(id, name, venue, city, start, stalls, circle));
+  }
+
+  /**
+   * Adds Othello in New York on Friday 9 January at 15:00 and 20:00, which is Saturday in London,
+   * and Carmen on 1 January at 23:30 there.
+   */
+  void addEventsAbroad() {
+    Map.of(
+            "othello-day",
+            "2026-01-09T20:00:00Z",
+            "othello-night",
+            "2026-01-10T01:00:00Z",
+            "carmen",
+            "2026-01-02T04:30:00Z")
+        .forEach(
+            (id, start) -> {
+              var name = id.equals("carmen") ? "Carmen" : "Othello";
+              var event = event(id, name, "Hudson Hall", "New York", start, 4500, 2500).toBuilder();
+              event.getOtherFieldsBuilder().setTimeZone("America/New_York");
+              createEvent(event.build());
+            });
+  }
+
+  /** The organizer changes The Tempest. */
+  void changeTempest(String change) {
+    var command = SeatCommand.newBuilder();
+    var update = command.getUpdateEventBuilder().setEventId("tempest").setStaffUserId("olga");
+    switch (change) {
+      case "cancels" ->
+          command
+              .getCancelEventBuilder()
+              .setEventId("tempest")
+              .setStaffUserId("olga")
+              .setReason("storm");
+      case "pauses" -> update.addFields("paused").getValuesBuilder().setPaused(true);
+      case "opens_later" ->
+          update
+              .addFields("sale_start_time")
+              .getValuesBuilder()
+              .setSaleStartTimeMillis(millis("2026-01-05T10:00:00Z"));
+      case "ends_sale" ->
+          update
+              .addFields("sale_end_time")
+              .getValuesBuilder()
+              .setSaleEndTimeMillis(replica.time() + 60_000);
+      case "ends_refunds" ->
+          update
+              .addFields("refund_end_time")
+              .getValuesBuilder()
+              .setRefundEndTimeMillis(replica.time() + 60_000);
+      case "moves" ->
+          update
+              .addFields("start_time")
+              .getValuesBuilder()
+              .setStartTimeMillis(millis("2026-02-08T18:00:00Z"));
+      case "keeps_fee" -> {
+        update.addFields("keep_fee_on_return").getValuesBuilder().setKeepFeeOnReturn(true);
+        update
+            .getPricesBuilder()
+            .setCurrency("GBP")
+            .addFields("fee")
+            .getValuesBuilder()
+            .setFeeMinor(200);
+      }
+      case "adds_kinds" ->
+          update
+              .getPricesBuilder()
+              .setCurrency("GBP")
+              .addFields("ticket_kinds")
+              .getValuesBuilder()
+              .addKinds(
+                  KindRecord.newBuilder()
+                      .setKindId("junior")
+                      .setDisplayName("Under 16")
+                      .setNeedsProof(true)
+                      .addPrices(price("Premium", 2000)))
+              .addKinds(
+                  KindRecord.newBuilder()
+                      .setKindId("press")
+                      .setDisplayName("Press")
+                      .setStaffOnly(true)
+                      .addPrices(price("Premium", 0)));
+      default -> throw new AssertionError(change);
+    }
+    propose(command.build());
+  }
+
+  private static long millis(String time) {
+    return Instant.parse(time).toEpochMilli();
+  }
+
+  /** Anna returns one ticket for The Tempest, without the assistant. */
+  void returnTicket(String seatId) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getReturnTicketsBuilder()
+        .setEventId("tempest")
+        .setBookingId(bookingWith("tempest", seatId))
+        .setUserId("anna")
+        .addSeatIds(seatId);
+    propose(command.build());
+  }
+
+  /** At the checkout, Anna chooses a kind for the first of her two held seats. */
+  void chooseKindAtCheckout() {
+    var hold =
+        replica
+            .readStale(view -> view.holdsOf("anna").getFirst().hold())
+            .toCompletableFuture()
+            .join();
+    var command = SeatCommand.newBuilder();
+    command
+        .getUpdateHoldBuilder()
+        .setEventId(hold.getEventId())
+        .setHoldId(hold.getHoldId())
+        .setUserId("anna")
+        .addKindIds("junior")
+        .addKindIds("");
+    propose(command.build());
   }
 
   /** Adds Macbeth, where B-1 is for a wheelchair and B-2 for a companion. */

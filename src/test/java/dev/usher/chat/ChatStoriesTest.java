@@ -54,6 +54,9 @@ class ChatStoriesTest {
           "bookings",
           "other_buys",
           "accessible_event",
+          "events_abroad",
+          "organizer",
+          "returns",
           "comes_in",
           "event",
           "told_instead",
@@ -166,6 +169,15 @@ class ChatStoriesTest {
       if (parts.containsKey("accessible_event")) {
         fixture.addAccessibleEvent();
       }
+      if (parts.containsKey("events_abroad")) {
+        fixture.addEventsAbroad();
+      }
+      if (parts.containsKey("organizer")) {
+        fixture.changeTempest(text(parts, "organizer", ""));
+      }
+      if (parts.containsKey("returns")) {
+        fixture.returnTicket(text(parts, "returns", ""));
+      }
       if (parts.containsKey("reset")) {
         reset(text(parts, "reset", ""));
       }
@@ -189,6 +201,7 @@ class ChatStoriesTest {
       }
       switch (text(parts, "checkout", "")) {
         case "pays" -> fixture.payAtCheckout(text(parts, "as", "anna"));
+        case "chooses_kind" -> fixture.chooseKindAtCheckout();
         case "begins" -> {
           fixture.bookings.nextWaits("https://bank.example/3ds");
           fixture.payAtCheckout(text(parts, "as", "anna"));

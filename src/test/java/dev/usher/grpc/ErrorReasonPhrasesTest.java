@@ -1,86 +1,75 @@
 package dev.usher.grpc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.rpc.Code;
+import dev.usher.chat.language.Language;
 import dev.usher.chat.language.LanguageReader;
+import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.error.ErrorReason;
-import java.util.EnumSet;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The assistant has a phrase, with a next step, for every reason that a conversation can get. */
+/** Whoever meets an error reason is told what happened and what to do. */
 class ErrorReasonPhrasesTest {
-  /** Reasons of other methods, and of internal errors. */
-  private static final Set<ErrorReason> OTHER_METHODS =
-      EnumSet.of(
-          ErrorReason.HOLD_PAYING,
-          ErrorReason.KIND_NOT_SOLD,
-          ErrorReason.HOLD_MAX_TTL,
-          ErrorReason.BOOKING_PAID,
-          ErrorReason.TICKET_UNPAID,
-          ErrorReason.TICKET_CANCELLED,
-          ErrorReason.TICKET_REFUNDED,
-          ErrorReason.TICKET_DISPUTED,
-          ErrorReason.TICKET_FORGED,
-          ErrorReason.TICKET_OF_OTHER_EVENT,
-          ErrorReason.CARD_NUMBERS_REFUSED,
-          ErrorReason.PAYMENT_OF_BOOKING,
-          ErrorReason.PAYMENT_STATE,
-          ErrorReason.SETTLEMENT_NOT_PENDING,
-          ErrorReason.CREDIT_EXCEEDS_PRICE,
-          ErrorReason.REFUND_LIMIT,
-          ErrorReason.JOURNAL_CONFLICT,
-          ErrorReason.JOURNAL_FULL,
-          ErrorReason.TRANSFER_ABORTED,
-          ErrorReason.MEMBER_NOT_POSSIBLE,
-          ErrorReason.MEMBER_NOT_YET,
-          ErrorReason.ETAG_MISMATCH,
-          ErrorReason.EVENT_CLOSED,
-          ErrorReason.RESOURCE_IN_USE,
-          ErrorReason.MESSAGE_TOO_LARGE,
-          ErrorReason.LOGIN_THROTTLED,
-          ErrorReason.GROUP_FULL,
-          ErrorReason.DIRECTORY_FULL,
-          ErrorReason.PAYMENT_METHOD_LIMIT,
-          ErrorReason.FIELD_INVALID,
-          ErrorReason.MALFORMED_COMMAND,
-          ErrorReason.PASSWORD_WEAK,
-          ErrorReason.EMAIL_MALFORMED,
-          ErrorReason.RATE_LIMITED,
-          ErrorReason.REVISION_COMPACTED,
-          ErrorReason.METHOD_UNKNOWN,
-          ErrorReason.ENCODING_UNSUPPORTED,
-          ErrorReason.CREDENTIALS_INVALID,
-          ErrorReason.TOTP_CODE_REQUIRED,
-          ErrorReason.TOTP_CODE_INVALID,
-          ErrorReason.PASSWORD_EXPIRED,
-          ErrorReason.USER_DISABLED,
-          ErrorReason.LAST_OPERATOR,
-          ErrorReason.ROLE_REQUIRED,
-          ErrorReason.VENUE_EXISTS,
-          ErrorReason.EVENT_EXISTS,
-          ErrorReason.USER_EXISTS,
-          ErrorReason.SESSION_EXISTS,
-          ErrorReason.PAYMENT_METHOD_EXISTS,
-          ErrorReason.DEADLINE_PASSED,
-          ErrorReason.CALL_CANCELLED,
-          ErrorReason.CAPTURE_MISMATCH,
-          ErrorReason.PAYMENT_MISMATCH,
-          ErrorReason.REFUND_EXCEEDS_CAPTURE,
-          ErrorReason.REFUND_NOT_OWED,
-          ErrorReason.INTERNAL);
+  private static final Set<Code> REFUSALS =
+      Set.of(
+          Code.FAILED_PRECONDITION,
+          Code.RESOURCE_EXHAUSTED,
+          Code.ALREADY_EXISTS,
+          Code.ABORTED,
+          Code.NOT_FOUND);
+
+  private static List<ErrorReason> reasons(Predicate<ErrorReason> filter) {
+    return Stream.of(ErrorReason.values()).filter(filter).toList();
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"en", "de"})
-  void everyReasonHasASentenceOfItsOwn(String language) {
+  void theAssistantHasSentencesForExactlyTheReasonsOfAPurchase(String language) {
     var phrases = LanguageReader.loadBundled(language).refusals();
+    var expected = new ArrayList<>(List.of(Language.OTHER));
+    reasons(ErrorReason::isOfPurchase).forEach(reason -> expected.add(reason.name()));
 
-    for (var reason : EnumSet.complementOf(EnumSet.copyOf(OTHER_METHODS))) {
-      String phrase = phrases.getOrDefault(reason.name(), "");
-      assertThat(phrase.split("[.!:] ").length)
-          .as("%s: what happened and what to do: %s", reason, phrase)
-          .isGreaterThan(1);
+    assertThat(phrases).containsOnlyKeys(expected);
+    assertThat(phrases.values()).allMatch(phrase -> phrase.split("[.!:] ").length > 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "de"})
+  void thePagesHaveSentencesForEveryReasonThatABuyerMeets(String language) throws IOException {
+    String words;
+    try (var in = getClass().getResourceAsStream("/web/shared/words-" + language + ".js")) {
+      words = new String(in.readAllBytes(), UTF_8);
     }
+    var keys =
+        Pattern.compile("(\\w+): \\{\\s*title:")
+            .matcher(words)
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+
+    // The pages fall back on the sentence of the status code, and explain declines by their code.
+    assertThat(reasons(reason -> reason.isOfPurchase() || reason.isOfAccount()))
+        .allMatch(
+            reason ->
+                keys.contains(reason == ErrorReason.PAYMENT_DECLINED ? "declined" : reason.name())
+                    || keys.contains(reason.code().name().toLowerCase(Locale.ROOT)));
+  }
+
+  @Test
+  void theCommandLineHasANextStepForEveryRefusal() {
+    assertThat(reasons(reason -> REFUSALS.contains(reason.code())))
+        .allMatch(reason -> ErrorExplanation.nextStepFor(reason.name()).isPresent());
   }
 }

@@ -6,13 +6,14 @@ import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
 import dev.usher.chat.language.IntentId;
-import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.HoldRecord;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Fills the form of a booking, holds seats and reads them back. {@link ConfirmationHandler} books
@@ -27,12 +28,15 @@ final class BookingFormHandler {
   private final SeatSelector seatSelector;
   private final ConfirmationPrompt confirmationPrompt;
   private final OutcomeHandler outcomes;
+  private final ReductionHandler kinds;
 
   BookingFormHandler(
       ReplyFormatter formatter,
       EventResolver eventResolver,
       ConfirmationPrompt confirmationPrompt,
-      OutcomeHandler outcomes) {
+      OutcomeHandler outcomes,
+      ReductionHandler kinds) {
+    this.kinds = kinds;
     this.outcomes = outcomes;
     this.formatter = formatter;
     this.eventResolver = eventResolver;
@@ -71,12 +75,13 @@ final class BookingFormHandler {
       Event event, List<Seat> plan, SeatRequest request, List<SavedCard> cards) {}
 
   /** Asks for a missing slot, or proposes seats. */
-  DialogueAction continueForm(Conversation conversation, Form.SlotValues slots, TurnInput input) {
+  DialogueAction continueForm(Conversation conversation, Form.SlotValues known, TurnInput input) {
+    var slots = kinds.merge(known, input);
     var next = conversation.withoutConfirmation();
     return eventResolver.resolve(
         next,
         Form.of(IntentId.BOOK_TICKETS, slots),
-        input.catalog(),
+        input,
         event ->
             continueWithEvent(
                 next,
@@ -87,6 +92,10 @@ final class BookingFormHandler {
 
   private DialogueAction continueWithEvent(
       Conversation conversation, Form form, Event event, TurnInput input) {
+    var notice = formatter.saleNotice(event, input.nowMs());
+    if (notice.isPresent()) {
+      return new Respond(conversation.withForm(null), notice.get());
+    }
     int quantity = form.slots().quantity();
     if (quantity == 0) {
       var reply = formatter.reply(ReplyId.ASK, "question", formatter.question(SlotId.QUANTITY));
@@ -132,7 +141,9 @@ final class BookingFormHandler {
         next = conversation.withHold(null); // the buyer may still pay for it
       } else if (before != null && before.slots().equals(form.slots())) {
         return new Respond(
-            conversation.withBookingSuggested(form), outcomes.atCheckout(held.get(), input));
+            conversation.withBookingSuggested(form),
+            chooseKinds(held.get(), form, input)
+                .orElseGet(() -> outcomes.atCheckout(held.get(), input)));
       }
     }
     return searchSeats(new SeatSearch(next, form, input, prefix, 1), eventId);
@@ -177,6 +188,10 @@ final class BookingFormHandler {
       return new Respond(search.conversation().withForm(null), formatter.reply(ReplyId.EVENT_GONE));
     }
     var event = seats.event().get();
+    var notice = formatter.saleNotice(event, search.input().nowMs());
+    if (notice.isPresent()) {
+      return new Respond(search.conversation().withForm(null), notice.get());
+    }
     return switch (seatSelector.choose(event, seats.seats(), search.form().slots())) {
       case SeatSelector.Chosen chosen -> {
         var next = search.withPrefix((search.prefix() + " " + chosen.remark()).strip());
@@ -227,19 +242,44 @@ final class BookingFormHandler {
 
   private Respond requestConfirmation(SeatSearch search, SeatProposal proposal, HoldRecord hold) {
     boolean apart = proposal.request() instanceof SeatRequest.Best && !hold.getAdjacent();
-    String prefix =
+    String ofSeats =
         apart
             ? (formatter.text(ReplyId.NOT_TOGETHER) + " " + search.prefix()).strip()
             : search.prefix();
+    var handOver = chooseKinds(hold, search.form(), search.input());
+    if (handOver.isPresent()) {
+      return new Respond(
+          search.conversation().withBookingSuggested(search.form()).withHoldAtCheckout(true),
+          handOver.get().withPrefix(ofSeats));
+    }
+    String ofKinds =
+        hold.getTotalMinor() == 0
+            ? ""
+            : kinds.fullPriceRemark(proposal.event(), search.form().slots());
+    String prefix = (ofKinds + " " + ofSeats).strip();
     var card = search.input().chooseCard(search.form().slots(), proposal.cards());
     if (hold.getTotalMinor() > 0 && !card.exists()) {
       return requestCard(search.withPrefix(prefix), proposal, hold);
     }
     var seats = SeatMatcher.withIds(proposal.plan(), hold.getSeatIdsList());
-    var confirmation = ConfirmationRequest.OfBooking.of(proposal.event(), seats, card, hold);
+    var confirmation =
+        ConfirmationRequest.OfBooking.of(
+            proposal.event(), formatter.zoneOf(proposal.event()), seats, card, hold);
     return new Respond(
         search.conversation().withConfirmation(search.form(), confirmation),
         confirmationPrompt.promptFor(confirmation).withPrefix(prefix));
+  }
+
+  /**
+   * Leads to where the kinds are chosen; empty unless the user asked for one and there are some.
+   */
+  private Optional<DialogueReply> chooseKinds(HoldRecord hold, Form form, TurnInput input) {
+    return input
+        .catalog()
+        .event(hold.getEventId())
+        .filter(event -> form.slots().reduction() && !ReductionHandler.kindsOf(event).isEmpty())
+        .map(event -> outcomes.describeHold(ReplyId.CHOOSE_KINDS, hold, input, kinds.lines(event)))
+        .map(reply -> outcomes.withCheckoutLink(reply, hold));
   }
 
   private Respond requestCard(SeatSearch search, SeatProposal proposal, HoldRecord hold) {
@@ -266,14 +306,14 @@ final class BookingFormHandler {
 
   private DialogueAction handleHoldFailed(
       SeatSearch search, SeatProposal proposal, DialogueAction.HoldFailed failed) {
-    var reason = RefusalReason.of(failed.reason());
-    if (reason == RefusalReason.SOLD_OUT || reason == RefusalReason.NOT_ENOUGH_ADJACENT_SEATS) {
+    var reason = ErrorReason.of(failed.reason()).orElse(ErrorReason.INTERNAL);
+    if (reason == ErrorReason.SOLD_OUT || reason == ErrorReason.NOT_ENOUGH_ADJACENT_SEATS) {
       int free = Integer.parseInt(failed.details().getOrDefault("free", "0"));
       int eventFree = Integer.parseInt(failed.details().getOrDefault("event_free", "0"));
       return respondNoSeats(
           search, seatSelector.tooFew(proposal.event(), search.form().slots(), free, eventFree));
     }
-    if (reason == RefusalReason.SEAT_UNAVAILABLE && search.attempt() < MAX_ATTEMPTS) {
+    if (reason == ErrorReason.SEAT_UNAVAILABLE && search.attempt() < MAX_ATTEMPTS) {
       return searchSeats(search.nextAttempt(), proposal.event().eventId());
     }
     return new Respond(

@@ -5,11 +5,11 @@ import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
-import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.event.EventRows.SaleState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,28 +24,33 @@ final class CatalogHandler {
   private final ReplyFormatter formatter;
   private final EventResolver.EventFilter eventFilter;
   private final EventResolver eventResolver;
+  private final ReductionHandler kinds;
 
   CatalogHandler(
       ReplyFormatter formatter,
       EventResolver.EventFilter eventFilter,
-      EventResolver eventResolver) {
+      EventResolver eventResolver,
+      ReductionHandler kinds) {
+    this.kinds = kinds;
     this.formatter = formatter;
     this.eventFilter = eventFilter;
     this.eventResolver = eventResolver;
   }
 
-  DialogueAction listEvents(
-      Conversation conversation, Form.SlotValues slots, EventCatalog catalog) {
+  DialogueAction listEvents(Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var found =
-        eventFilter.matching(slots, catalog).stream()
+        eventFilter.matching(slots, input.catalog()).stream()
             .filter(event -> isAffordable(event, slots))
             .toList();
     if (found.isEmpty()) {
-      var reply = catalog.events().isEmpty() ? ReplyId.NO_EVENTS : ReplyId.NO_EVENTS_MATCH;
+      var reply = input.catalog().events().isEmpty() ? ReplyId.NO_EVENTS : ReplyId.NO_EVENTS_MATCH;
       return new Respond(conversation, formatter.reply(reply));
     }
     var lines = new ArrayList<String>();
-    found.stream().limit(EventResolver.MAX_LINES).map(formatter::eventLine).forEach(lines::add);
+    found.stream()
+        .limit(EventResolver.MAX_LINES)
+        .map(event -> formatter.eventLine(event, input.nowMs()))
+        .forEach(lines::add);
     if (found.size() > EventResolver.MAX_LINES) {
       String count = Integer.toString(found.size() - EventResolver.MAX_LINES);
       lines.add(formatter.text(ReplyId.MORE_EVENTS, "count", count));
@@ -62,8 +67,14 @@ final class CatalogHandler {
             ? form.choices()
             : found.stream().limit(EventResolver.MAX_LINES).map(Event::eventId).toList();
     var reply = formatter.reply(ReplyId.EVENTS_FOUND, "lines", String.join("\n", lines));
+    if (found.size() == 1) {
+      var notice = formatter.saleNotice(found.getFirst(), input.nowMs());
+      reply = reply.withPrefix(notice.map(DialogueReply::text).orElse(""));
+    }
     var titles = new LinkedHashMap<String, Event>();
-    found.forEach(event -> titles.putIfAbsent(event.displayName(), event));
+    found.stream()
+        .filter(event -> event.saleState(input.nowMs()) == SaleState.OPEN)
+        .forEach(event -> titles.putIfAbsent(event.displayName(), event));
     return new Respond(
         keepBookingForm(conversation, Form.of(IntentId.FIND_EVENTS, slots)).withList(listed),
         reply.withSuggestions(
@@ -81,15 +92,18 @@ final class CatalogHandler {
         .withRpc(LIST_SEATS, Map.of("parent", "events/" + event.eventId()));
   }
 
-  DialogueAction showPrices(
-      Conversation conversation, Form.SlotValues slots, EventCatalog catalog) {
+  DialogueAction showPrices(Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var form = Form.of(IntentId.ASK_PRICE, slots);
     return eventResolver.resolve(
         conversation,
         form,
-        catalog,
+        input,
         event -> {
-          var lines =
+          var notice = formatter.saleNotice(event, input.nowMs());
+          if (notice.isPresent() && event.saleState(input.nowMs()) == SaleState.ENDED) {
+            return new Respond(keepBookingForm(conversation, form), notice.get());
+          }
+          var full =
               event.prices().stream()
                   .map(
                       price ->
@@ -100,22 +114,38 @@ final class CatalogHandler {
                               "price",
                               formatter.price(price.priceMinor(), event.currency())))
                   .toList();
-          return new Respond(
-              suggestBooking(conversation, form, event),
+          String lines = (String.join("\n", full) + "\n" + kinds.lines(event)).strip();
+          var reply =
               formatter.reply(
-                  ReplyId.PRICES, "event", event.displayName(), "lines", String.join("\n", lines)));
+                  notice.isEmpty() ? ReplyId.PRICES : ReplyId.PRICES_WITHOUT_SALE,
+                  "event",
+                  event.displayName(),
+                  "lines",
+                  lines);
+          return notice.isEmpty()
+              ? new Respond(suggestBooking(conversation, form, event), reply)
+              : new Respond(
+                  keepBookingForm(conversation, form), reply.withPrefix(notice.get().text()));
         });
   }
 
   DialogueAction showAvailability(
-      Conversation conversation, Form.SlotValues slots, EventCatalog catalog) {
+      Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var form = Form.of(IntentId.CHECK_AVAILABILITY, slots);
     return eventResolver.resolve(
         conversation,
         form,
-        catalog,
+        input,
         event ->
-            new ReadSeats(event.eventId(), seats -> showAvailability(conversation, form, seats)));
+            formatter
+                .saleNotice(event, input.nowMs())
+                .<DialogueAction>map(
+                    notice -> new Respond(keepBookingForm(conversation, form), notice))
+                .orElseGet(
+                    () ->
+                        new ReadSeats(
+                            event.eventId(),
+                            seats -> showAvailability(conversation, form, seats))));
   }
 
   private DialogueAction showAvailability(Conversation conversation, Form form, EventSeats read) {
@@ -193,7 +223,7 @@ final class CatalogHandler {
         "event",
         event.displayName(),
         "date",
-        formatter.date(event.startTimeMs()),
+        formatter.start(event),
         "free",
         formatter.freeSeats(free.size()),
         "lines",

@@ -5,13 +5,12 @@ import dev.usher.chat.dialogue.ConfirmationRequest.OfBooking;
 import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
-import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.NluPipeline;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.Refusal;
 import java.util.List;
 
 /**
@@ -46,6 +45,17 @@ final class ConfirmationHandler {
           confirmation.eventId(),
           input.withDefaultCard(confirmation.card()),
           formatter.text(ReplyId.HOLD_EXPIRED));
+    }
+    var hold = input.purchases().liveHold(input.nowMs()).orElseThrow();
+    // Other kinds were chosen at the checkout. A new hold would lose them.
+    if (hold.getTotalMinor() != confirmation.totalMinor()) {
+      return new Respond(
+          conversation
+              .withBookingSuggested(formOf(conversation, confirmation))
+              .withHoldAtCheckout(true),
+          outcomes
+              .atCheckout(hold, input)
+              .withPrefix(formatter.refusal(ErrorReason.PRICE_CHANGED.name(), "")));
     }
     boolean sameCard =
         input.paymentMethodIds().isEmpty()
@@ -109,8 +119,7 @@ final class ConfirmationHandler {
       // The refusal is that of this order. Another one may have booked the hold, or be paying.
       case BookingCoordinator.Refused refused ->
           new DialogueAction.ReadPurchases(
-              pending,
-              now -> refused(pending, confirmation, input.withPurchases(now), refused.refusal()));
+              pending, now -> refused(pending, confirmation, input.withPurchases(now), refused));
       case BookingCoordinator.PaymentUnknown unknown ->
           unfinished(pending, confirmation, input, unknown.bookingId(), "");
       case BookingCoordinator.Authorizing begun ->
@@ -141,7 +150,11 @@ final class ConfirmationHandler {
   }
 
   private DialogueAction refused(
-      Conversation conversation, OfBooking confirmation, TurnInput input, Refusal refusal) {
+      Conversation conversation,
+      OfBooking confirmation,
+      TurnInput input,
+      BookingCoordinator.Refused refused) {
+    var refusal = refused.refusal();
     var purchases = input.purchases();
     if (purchases.paying().isPresent()
         || (purchases.hold() instanceof HoldStatus.Booked booked
@@ -150,10 +163,13 @@ final class ConfirmationHandler {
           .news(conversation.withActionCompleted(conversation.form()), input)
           .orElseThrow();
     }
+    if (!refused.isOutcome()) {
+      return new Respond(conversation, formatter.unavailable(refusal.getReason()));
+    }
     var form = formOf(conversation, confirmation);
     String sentence = formatter.refusal(refusal.getReason(), "");
     var reply = formatter.reply(ReplyId.REFUSED, "sentence", sentence);
-    return switch (RefusalReason.of(refusal.getReason())) {
+    return switch (ErrorReason.of(refusal.getReason()).orElse(ErrorReason.INTERNAL)) {
       case SEAT_UNAVAILABLE, HOLD_EXPIRED ->
           bookingHandler.proposeSeats(
               conversation.withActionCompleted(form),

@@ -39,7 +39,7 @@ final class ConfirmationPrompt {
                   "event",
                   booking.eventName(),
                   "date",
-                  formatter.date(booking.startTimeMs()),
+                  formatter.date(booking.startTimeMs(), formatter.zoneOf(booking)),
                   "tickets",
                   formatter.tickets(booking.seatIds().size()),
                   "seats",
@@ -47,7 +47,7 @@ final class ConfirmationPrompt {
                   "total",
                   formatter.total(booking.totalMinor(), booking.currency()),
                   "until",
-                  formatter.time(booking.holdExpireTimeMs()))
+                  formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)))
               .withSuggestions(suggestions);
       case ConfirmationRequest.OfCancellation cancellation ->
           formatter
@@ -64,6 +64,7 @@ final class ConfirmationPrompt {
                           ReplyId.REFUND_WOULD_BE,
                           "total",
                           formatter.money(cancellation.refundMinor(), cancellation.currency())))
+              .withSuffix(keptFee(cancellation))
               .withSuggestions(suggestions);
     };
   }
@@ -77,7 +78,7 @@ final class ConfirmationPrompt {
               "total",
               formatter.total(booking.totalMinor(), booking.currency()),
               "until",
-              formatter.time(booking.holdExpireTimeMs()));
+              formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)));
       case ConfirmationRequest.OfCancellation cancellation ->
           formatter.reply(ReplyId.CANCELLATION_PAUSED);
     };
@@ -123,7 +124,7 @@ final class ConfirmationPrompt {
             "event",
             confirmation.eventName(),
             "date",
-            formatter.date(confirmation.startTimeMs()),
+            formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
             "venue",
             confirmation.venueName(),
             "tickets",
@@ -137,7 +138,7 @@ final class ConfirmationPrompt {
             "payment",
             formatter.card(confirmation.card()),
             "until",
-            formatter.time(confirmation.holdExpireTimeMs()));
+            formatter.time(confirmation.holdExpireTimeMs(), formatter.zoneOf(confirmation)));
     var hold = DialogueReply.holdName(confirmation.eventId(), confirmation.holdId());
     var arguments = Map.of("parent", "events/" + confirmation.eventId(), "hold", hold);
     return reply.withRpc(
@@ -182,12 +183,23 @@ final class ConfirmationPrompt {
             "event",
             eventName(confirmation),
             "date",
-            confirmation.startTimeMs() == 0 ? "" : formatter.date(confirmation.startTimeMs()),
+            confirmation.startTimeMs() == 0
+                ? ""
+                : formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
             "seats",
             formatter.join(confirmation.seatIds()),
             "total",
             formatter.money(confirmation.refundMinor(), confirmation.currency()));
     String name = DialogueReply.bookingName(confirmation.eventId(), confirmation.bookingId());
-    return reply.withRpc(CANCEL_BOOKING, Map.of("name", name));
+    return reply.withSuffix(keptFee(confirmation)).withRpc(CANCEL_BOOKING, Map.of("name", name));
+  }
+
+  private String keptFee(ConfirmationRequest.OfCancellation confirmation) {
+    return confirmation.keptFeeMinor() == 0
+        ? ""
+        : formatter.text(
+            ReplyId.FEE_KEPT,
+            "fee",
+            formatter.money(confirmation.keptFeeMinor(), confirmation.currency()));
   }
 }

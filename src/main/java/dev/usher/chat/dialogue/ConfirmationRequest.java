@@ -3,13 +3,13 @@ package dev.usher.chat.dialogue;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.usher.chat.model.Sha256;
-import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.TicketLine;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A booking or cancellation that was read back and waits for a yes. The {@link ConfirmationPrompt}
@@ -39,6 +39,14 @@ public sealed interface ConfirmationRequest {
 
   long startTimeMs();
 
+  /** Of the event; null in conversations that an older node has stored. */
+  @Nullable String timeZone();
+
+  default ZoneId zone(ZoneId clusterZone) {
+    var name = timeZone();
+    return name == null ? clusterZone : ZoneId.of(name);
+  }
+
   List<String> seatIds();
 
   /**
@@ -47,7 +55,7 @@ public sealed interface ConfirmationRequest {
    */
   boolean attempted();
 
-  /** A hash of everything that was read back. */
+  /** A hash of the event, seats, sums and card that were read back; the same in every release. */
   String token();
 
   ConfirmationRequest markAttempted();
@@ -62,6 +70,7 @@ public sealed interface ConfirmationRequest {
       String eventName,
       String venueName,
       long startTimeMs,
+      @Nullable String timeZone,
       List<String> seatIds,
       List<Long> pricesMinor,
       long totalMinor,
@@ -78,6 +87,7 @@ public sealed interface ConfirmationRequest {
 
     static OfBooking of(
         SeatGroupView.Event event,
+        ZoneId zone,
         List<SeatGroupView.Seat> seats,
         SavedCard card,
         HoldRecord hold) {
@@ -86,8 +96,12 @@ public sealed interface ConfirmationRequest {
           event.displayName(),
           event.venueDisplayName(),
           event.startTimeMs(),
+          zone.getId(),
           hold.getSeatIdsList(),
-          seats.stream().map(SeatGroupView.Seat::priceMinor).toList(),
+          // A hold has no lines before cluster version 5, when prices cannot change.
+          hold.getLinesCount() == 0
+              ? seats.stream().map(SeatGroupView.Seat::priceMinor).toList()
+              : hold.getLinesList().stream().map(TicketLine::getPriceMinor).toList(),
           hold.getTotalMinor(),
           hold.getCurrency(),
           hold.getTotalMinor() == 0 ? SavedCard.NONE : card,
@@ -130,6 +144,7 @@ public sealed interface ConfirmationRequest {
           eventName,
           venueName,
           startTimeMs,
+          timeZone,
           seatIds,
           pricesMinor,
           totalMinor,
@@ -151,8 +166,10 @@ public sealed interface ConfirmationRequest {
       String bookingId,
       String eventName,
       long startTimeMs,
+      @Nullable String timeZone,
       List<String> seatIds,
       long refundMinor,
+      long keptFeeMinor,
       String currency,
       boolean attempted)
       implements ConfirmationRequest {
@@ -160,16 +177,18 @@ public sealed interface ConfirmationRequest {
       seatIds = List.copyOf(seatIds);
     }
 
-    static OfCancellation of(BookingRecord booking, Optional<SeatGroupView.Event> event) {
+    static OfCancellation of(DialogueAction.OwnBooking own, ZoneId zone) {
+      var booking = own.booking();
+      var event = own.event();
       return new OfCancellation(
           booking.getEventId(),
           booking.getBookingId(),
           event.map(SeatGroupView.Event::displayName).orElse(""),
           event.map(SeatGroupView.Event::startTimeMs).orElse(0L),
+          zone.getId(),
           booking.getSeatIdsList(),
-          booking.getState() == BookingRecord.State.STATE_COMMITTED
-              ? booking.getTotalMinor()
-              : BookingMoney.refundable(booking),
+          own.terms().refundMinor(),
+          own.terms().keptFeeMinor(),
           booking.getCurrency(),
           false);
     }
@@ -190,7 +209,16 @@ public sealed interface ConfirmationRequest {
     @Override
     public OfCancellation markAttempted() {
       return new OfCancellation(
-          eventId, bookingId, eventName, startTimeMs, seatIds, refundMinor, currency, true);
+          eventId,
+          bookingId,
+          eventName,
+          startTimeMs,
+          timeZone,
+          seatIds,
+          refundMinor,
+          keptFeeMinor,
+          currency,
+          true);
     }
   }
 }

@@ -202,8 +202,7 @@ final class ConsentRule {
       case QUANTITY -> entity.value().equals(Integer.toString(confirmation.seatIds().size()));
       // "Yes, except Fridays" is a wish for another day, whatever day was read back.
       case DATE ->
-          !entity.value().contains("!")
-              && eventFilter.isOnDay(confirmation.startTimeMs(), entity.value());
+          !entity.value().contains("!") && eventFilter.isOnDay(confirmation, entity.value());
       case MONEY ->
           confirmation instanceof ConfirmationRequest.OfBooking booking
               && ReplyFormatter.minorUnits(new BigDecimal(entity.value()), booking.currency())

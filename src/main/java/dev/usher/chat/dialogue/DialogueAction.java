@@ -131,10 +131,15 @@ public sealed interface DialogueAction {
    */
   record EventSeats(Optional<SeatGroupView.Event> event, List<SeatGroupView.Seat> seats) {}
 
+  record OwnBooking(
+      BookingRecord booking, Optional<SeatGroupView.Event> event, CancellationTerms terms) {}
+
   /**
-   * @param tooLate whether the event's deadline for cancellations has passed
+   * What a cancellation by the buyer would do now.
+   *
+   * @param refusal an {@code ErrorInfo.reason}; empty if the booking can be cancelled
    */
-  record OwnBooking(BookingRecord booking, Optional<SeatGroupView.Event> event, boolean tooLate) {}
+  record CancellationTerms(String refusal, long refundMinor, long keptFeeMinor) {}
 
   /** The seats to hold. */
   sealed interface SeatRequest {

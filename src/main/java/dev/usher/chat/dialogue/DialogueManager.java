@@ -10,10 +10,13 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.understanding.Entity;
+import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.RequestSplitter;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,9 +51,11 @@ public final class DialogueManager {
   private final OutcomeHandler outcomes;
   private final AnswerHandler answers;
   private final EventResolver eventResolver;
+  private final ReductionHandler kinds;
+  private final PartialReturnRule partialReturns;
 
   /**
-   * @param zone time zone of the venues, for dates and times in messages and replies
+   * @param zone for events that have no time zone of their own
    * @param inPage whether the replies are for the buyers' pages, which have buttons and a checkout
    */
   public DialogueManager(Language language, ZoneId zone, boolean inPage) {
@@ -62,11 +67,13 @@ public final class DialogueManager {
     this.eventFilter = new EventResolver.EventFilter(zone);
     this.visitorQuestions = new VisitorQuestionHandler(formatter, language.lexicon());
     this.consentRule = new ConsentRule(language.consent(), eventFilter);
-    this.interpreter = new MessageInterpreter(language, eventFilter);
+    this.kinds = new ReductionHandler(formatter, cues);
+    this.partialReturns = new PartialReturnRule(formatter, cues);
+    this.interpreter = new MessageInterpreter(language, eventFilter, kinds);
     this.eventResolver = new EventResolver(formatter, eventFilter);
-    this.catalogHandler = new CatalogHandler(formatter, eventFilter, eventResolver);
+    this.catalogHandler = new CatalogHandler(formatter, eventFilter, eventResolver, kinds);
     this.bookingHandler =
-        new BookingFormHandler(formatter, eventResolver, confirmationPrompt, outcomes);
+        new BookingFormHandler(formatter, eventResolver, confirmationPrompt, outcomes, kinds);
     this.confirmationHandler =
         new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt, outcomes);
     this.myBookingsHandler = new MyBookingsHandler(formatter, eventFilter, confirmationPrompt);
@@ -92,6 +99,22 @@ public final class DialogueManager {
   public List<Form.SlotValues.SlotValue> knownSlots(Conversation conversation) {
     var form = conversation.form();
     return form == null ? List.of() : form.slots().known();
+  }
+
+  /**
+   * The day that "today" means: that at the events which the message or conversation is about.
+   *
+   * @param shown the ids of the events that the user is looking at
+   */
+  public LocalDate today(
+      Conversation conversation,
+      NluResult message,
+      List<String> shown,
+      EventCatalog catalog,
+      Instant now) {
+    var slots = slotsWithKnownEvent(conversation, message.without(SlotId.DATE));
+    var about = slots.equals(Form.SlotValues.EMPTY) ? slots.withEvents(shown) : slots;
+    return eventFilter.today(eventFilter.matching(about, catalog), now);
   }
 
   /** The first action of a turn. */
@@ -121,8 +144,7 @@ public final class DialogueManager {
       return finishTurn(interruptionHandler.remind(next, input, remark), input);
     }
     var form = Form.of(order ? IntentId.BOOK_TICKETS : intent, slotsOf(input.nluResult()));
-    return finishTurn(
-        prefixReply(remark, eventResolver.offerAll(next, form, input.catalog())), input);
+    return finishTurn(prefixReply(remark, eventResolver.offerAll(next, form, input)), input);
   }
 
   /**
@@ -171,7 +193,10 @@ public final class DialogueManager {
     boolean orders =
         intent == IntentId.BOOK_TICKETS && (otherEvent || (failed && !conversation.isAtCheckout()));
     return asks || ends || orders
-        ? prefixReply(news.reply(), dispatch(conversation, request))
+        ? prefixReply(
+            news.reply(),
+            dispatch(conversation, request)
+                .mapResponse(response -> partialReturns.apply(conversation, input, asks, response)))
         : news;
   }
 
@@ -204,7 +229,14 @@ public final class DialogueManager {
         .orElseGet(
             () ->
                 dispatch(conversation, resolved)
-                    .mapResponse(response -> withLimits(input, response)))
+                    .mapResponse(response -> withLimits(input, response))
+                    .mapResponse(
+                        response ->
+                            partialReturns.apply(
+                                conversation,
+                                input,
+                                InterruptionHandler.isQuestion(intent),
+                                response)))
         .mapResponse(
             response ->
                 last ? interruptionHandler.resume(conversation, resolved, response) : response);
@@ -251,14 +283,6 @@ public final class DialogueManager {
 
   /** Before a read-back, mentions requests in the message that the assistant cannot fulfill. */
   private Respond withLimits(TurnInput input, Respond response) {
-    int quantity = slotsOf(input.nluResult()).quantity();
-    if (response.conversation().confirmation()
-        instanceof ConfirmationRequest.OfCancellation whole) {
-      int seats = whole.seatIds().size();
-      boolean part =
-          quantity > 0 ? quantity < seats : seats > 1 && input.wording().has(cues.part());
-      return part ? withRemark(ReplyId.WHOLE_BOOKING_ONLY, response) : response;
-    }
     return response.conversation().concernsBooking() && input.wording().has(cues.unsupported())
         ? withRemark(ReplyId.WISH_UNSUPPORTED, response)
         : response;
@@ -433,7 +457,10 @@ public final class DialogueManager {
     }
     var next = conversation.withForm(null).withLater(later.subList(1, later.size()));
     var request = input.withNluResult(later.getFirst().toMessage(input.nluResult()));
-    return finishTurn(dispatch(next, request), input)
+    return finishTurn(
+            dispatch(next, request)
+                .mapResponse(first -> partialReturns.apply(next, request, false, first)),
+            input)
         .mapResponse(
             more ->
                 new Respond(
@@ -496,8 +523,7 @@ public final class DialogueManager {
           interruptionHandler
               .expired(conversation, input)
               .orElseGet(() -> repeat(conversation, input.lastReplyText()));
-      case FIND_EVENTS ->
-          catalogHandler.listEvents(conversation, slotsOf(message), input.catalog());
+      case FIND_EVENTS -> catalogHandler.listEvents(conversation, slotsOf(message), input);
       case EVENT_INFO -> answerAboutEvent(conversation, input);
       case REQUEST_ALTERNATIVES -> offerAlternatives(conversation, input);
       case CHECK_AVAILABILITY, ASK_PRICE -> answerQuestion(conversation, input);
@@ -533,7 +559,10 @@ public final class DialogueManager {
       return new Respond(conversation, reply);
     }
     var event = events.getFirst();
-    String date = formatter.date(event.refundEndMs());
+    if (event.row().hasCancellation()) {
+      return new Respond(conversation, formatter.saleNotice(event, input.nowMs()).orElseThrow());
+    }
+    String date = formatter.date(event.refundEndMs(), formatter.zoneOf(event));
     return new Respond(
         conversation,
         reply.withSuffix(
@@ -584,7 +613,7 @@ public final class DialogueManager {
     }
     return conversation.confirmation() instanceof ConfirmationRequest.OfBooking confirmation
         ? bookingHandler.proposeOtherSeats(conversation, confirmation, input)
-        : catalogHandler.listEvents(conversation, slotsOf(input.nluResult()), input.catalog());
+        : catalogHandler.listEvents(conversation, slotsOf(input.nluResult()), input);
   }
 
   private Respond respond(Conversation conversation, ReplyId reply) {
@@ -636,7 +665,7 @@ public final class DialogueManager {
     return visitorQuestions
         .answer(input, eventFilter.matching(slots, input.catalog()))
         .<DialogueAction>map(reply -> new Respond(next, reply))
-        .orElseGet(() -> catalogHandler.listEvents(conversation, slots, input.catalog()));
+        .orElseGet(() -> catalogHandler.listEvents(conversation, slots, input));
   }
 
   private DialogueAction answerQuestion(Conversation conversation, TurnInput input) {
@@ -646,13 +675,13 @@ public final class DialogueManager {
     boolean one = merged.seats().isEmpty() && merged.quantity() == 1;
     var slots = one ? merged.withQuantity(before.quantity()) : merged;
     return input.nluResult().intent() == IntentId.ASK_PRICE
-        ? catalogHandler.showPrices(conversation, slots, input.catalog())
-        : catalogHandler.showAvailability(conversation, slots, input.catalog());
+        ? catalogHandler.showPrices(conversation, slots, input)
+        : catalogHandler.showAvailability(conversation, slots, input);
   }
 
   private DialogueAction book(Conversation conversation, TurnInput input) {
     var before = reusableSlots(conversation);
-    var slots = conversation.merge(before, input.nluResult());
+    var slots = kinds.merge(conversation.merge(before, input.nluResult()), input);
     if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)) {
       return bookingHandler.continueForm(conversation, slots, input);
     }

@@ -78,7 +78,9 @@ public record DialogueReply(
   }
 
   DialogueReply withSuffix(String sentence) {
-    return new DialogueReply(id, text + " " + sentence, missing, suggestions, bookingName);
+    return sentence.isEmpty()
+        ? this
+        : new DialogueReply(id, text + " " + sentence, missing, suggestions, bookingName);
   }
 
   DialogueReply withFirstSuggestion(SuggestedAction first) {

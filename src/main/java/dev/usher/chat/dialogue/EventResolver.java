@@ -8,10 +8,13 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Finds the one event that a form is about, or asks which. */
 final class EventResolver {
@@ -28,10 +31,8 @@ final class EventResolver {
 
   /** Continues with the event when exactly one matches the form. */
   DialogueAction resolve(
-      Conversation conversation,
-      Form form,
-      EventCatalog catalog,
-      Function<Event, DialogueAction> then) {
+      Conversation conversation, Form form, TurnInput input, Function<Event, DialogueAction> then) {
+    var catalog = input.catalog();
     var events = eventFilter.matching(form.slots(), catalog);
     if (events.isEmpty()) {
       events = eventFilter.matching(withOtherDates(form.slots(), catalog), catalog);
@@ -40,7 +41,7 @@ final class EventResolver {
       return then.apply(events.getFirst());
     }
     if (!events.isEmpty()) {
-      return askWhich(conversation, form, events, ReplyId.WHICH_EVENT);
+      return askWhich(conversation, form, events, ReplyId.WHICH_EVENT, input.nowMs());
     }
     var otherDays = catalog.performances(form.slots().eventIds());
     return otherDays.isEmpty()
@@ -49,15 +50,17 @@ final class EventResolver {
             conversation,
             Form.of(form.intent(), form.slots().withoutPlaceAndDate()),
             otherDays,
-            ReplyId.OTHER_DAYS);
+            ReplyId.OTHER_DAYS,
+            input.nowMs());
   }
 
   /** Lets the user choose, even if only one event matches the form. */
-  DialogueAction offerAll(Conversation conversation, Form form, EventCatalog catalog) {
+  DialogueAction offerAll(Conversation conversation, Form form, TurnInput input) {
+    var catalog = input.catalog();
     var events = eventFilter.matching(form.slots(), catalog);
     return events.isEmpty()
         ? respondNoMatch(conversation, form, catalog)
-        : askWhich(conversation, form, events, ReplyId.WHICH_EVENT);
+        : askWhich(conversation, form, events, ReplyId.WHICH_EVENT, input.nowMs());
   }
 
   /** After an event was chosen, "on Saturday" may mean another date of the same show. */
@@ -83,9 +86,10 @@ final class EventResolver {
   }
 
   private DialogueAction askWhich(
-      Conversation conversation, Form form, List<Event> events, ReplyId question) {
+      Conversation conversation, Form form, List<Event> events, ReplyId question, long nowMs) {
     var shown = events.stream().limit(MAX_LINES).toList();
-    String lines = formatter.numberedList(shown.stream().map(formatter::eventLine).toList());
+    var options = shown.stream().map(event -> formatter.eventLine(event, nowMs)).toList();
+    String lines = formatter.numberedList(options);
     if (events.size() > MAX_LINES) {
       String count = Integer.toString(events.size() - MAX_LINES);
       lines += "\n" + formatter.text(ReplyId.MORE_EVENTS, "count", count);
@@ -94,12 +98,12 @@ final class EventResolver {
         formatter
             .reply(question, "event", events.getFirst().displayName(), "lines", lines)
             .missing(SlotId.EVENT)
-            .withSuggestions(formatter.choices(shown.stream().map(formatter::eventLine).toList()));
+            .withSuggestions(formatter.choices(options));
     var ids = shown.stream().map(Event::eventId).toList();
     return new Respond(conversation.withForm(form.withChoices(ids, reply.text())), reply);
   }
 
-  /** Matches events with slot values. */
+  /** Matches events with slot values. Days and times are those of each event's own zone. */
   static final class EventFilter {
     private final ZoneId zone;
 
@@ -116,18 +120,53 @@ final class EventResolver {
       return (slots.eventIds().isEmpty() || slots.eventIds().contains(event.eventId()))
           && (slots.city().isEmpty() || slots.city().equals(event.city()))
           && (slots.venue().isEmpty() || slots.venue().equals(event.venueDisplayName()))
-          && isOnDay(event.startTimeMs(), slots.date());
+          && isOnDay(event, slots.date());
+    }
+
+    /** The date at these events; that of the cluster if they do not agree. */
+    LocalDate today(List<Event> events, Instant now) {
+      var days =
+          events.stream()
+              .map(event -> LocalDate.ofInstant(now, event.zone(zone)))
+              .distinct()
+              .toList();
+      return days.size() == 1 ? days.getFirst() : LocalDate.ofInstant(now, zone);
+    }
+
+    /** The events that start at this time of day, or else twelve hours later: "at 8". */
+    List<Event> startingAt(List<Event> events, LocalTime time) {
+      return Stream.of(time, time.plusHours(12))
+          .map(
+              start ->
+                  events.stream()
+                      .filter(event -> start(event).toLocalTime().equals(start))
+                      .toList())
+          .filter(found -> !found.isEmpty())
+          .findFirst()
+          .orElse(List.of());
+    }
+
+    private LocalDateTime start(Event event) {
+      return LocalDateTime.ofInstant(Instant.ofEpochMilli(event.startTimeMs()), event.zone(zone));
+    }
+
+    boolean isOnDay(Event event, String date) {
+      return isOnDay(start(event).toLocalDate(), date);
+    }
+
+    boolean isOnDay(ConfirmationRequest confirmation, String date) {
+      var start = Instant.ofEpochMilli(confirmation.startTimeMs());
+      return isOnDay(LocalDate.ofInstant(start, confirmation.zone(zone)), date);
     }
 
     /**
      * @param date a day or {@code first/last}, and after {@code !} the days that are left out, as
      *     dates or weekdays; empty for any day
      */
-    boolean isOnDay(long startTimeMs, String date) {
+    private static boolean isOnDay(LocalDate day, String date) {
       if (date.isEmpty()) {
         return true;
       }
-      var day = Instant.ofEpochMilli(startTimeMs).atZone(zone).toLocalDate();
       int mark = date.indexOf('!');
       return mark < 0
           ? isWithin(day, date)

@@ -83,6 +83,7 @@ public record Form(
    * @param date a day, or {@code first/last}
    * @param paymentMethodId the card that the user chose
    * @param wishes about the seats
+   * @param reduction whether the user asked for tickets of another kind than the full price
    */
   public record SlotValues(
       List<String> eventIds,
@@ -93,9 +94,10 @@ public record Form(
       String city,
       String venue,
       String paymentMethodId,
-      SeatPreferences wishes) {
+      SeatPreferences wishes,
+      boolean reduction) {
     static final SlotValues EMPTY =
-        new SlotValues(List.of(), 0, List.of(), "", "", "", "", "", SeatPreferences.NONE);
+        new SlotValues(List.of(), 0, List.of(), "", "", "", "", "", SeatPreferences.NONE, false);
 
     /**
      * @param wishes null in conversations that an older node has stored
@@ -109,7 +111,9 @@ public record Form(
         String city,
         String venue,
         String paymentMethodId,
-        @Nullable SeatPreferences wishes) {
+        @Nullable SeatPreferences wishes,
+        boolean reduction) {
+      this.reduction = reduction;
       this.eventIds = List.copyOf(eventIds);
       this.quantity = quantity;
       this.seats = List.copyOf(seats);
@@ -132,6 +136,7 @@ public record Form(
       private String venue;
       private String paymentMethodId;
       private SeatPreferences wishes;
+      private boolean reduction;
 
       Draft(SlotValues values) {
         eventIds = values.eventIds;
@@ -143,6 +148,7 @@ public record Form(
         venue = values.venue;
         paymentMethodId = values.paymentMethodId;
         wishes = values.wishes;
+        reduction = values.reduction;
       }
     }
 
@@ -158,7 +164,8 @@ public record Form(
           draft.city,
           draft.venue,
           draft.paymentMethodId,
-          draft.wishes);
+          draft.wishes,
+          draft.reduction);
     }
 
     /** Newer values replace older ones, and drop those that depended on them. */
@@ -225,6 +232,10 @@ public record Form(
             draft.wishes = wishes.merge(newer);
             draft.seats = List.of();
           });
+    }
+
+    SlotValues withReduction(boolean wanted) {
+      return with(draft -> draft.reduction = wanted);
     }
 
     SlotValues withWishesInstead(SeatPreferences others) {

@@ -51,9 +51,9 @@ final class InformHandler {
       case FIND_EVENTS ->
           input.nluResult().has(SlotId.QUANTITY)
               ? bookingHandler.continueForm(next, slots, input)
-              : catalogHandler.listEvents(next, slots, input.catalog());
-      case ASK_PRICE -> catalogHandler.showPrices(next, slots, input.catalog());
-      case CHECK_AVAILABILITY -> catalogHandler.showAvailability(next, slots, input.catalog());
+              : catalogHandler.listEvents(next, slots, input);
+      case ASK_PRICE -> catalogHandler.showPrices(next, slots, input);
+      case CHECK_AVAILABILITY -> catalogHandler.showAvailability(next, slots, input);
       case BOOK_TICKETS -> bookingHandler.continueForm(next, slots, input);
       case EVENT_INFO,
           REQUEST_ALTERNATIVES,
@@ -101,11 +101,11 @@ final class InformHandler {
       return bookingHandler.continueForm(conversation, slots, input);
     }
     if (!slots.eventIds().isEmpty() || !slots.section().isEmpty()) {
-      return catalogHandler.showAvailability(conversation, slots, input.catalog());
+      return catalogHandler.showAvailability(conversation, slots, input);
     }
     return slots.equals(Form.SlotValues.EMPTY)
         ? fallBack(conversation, nluResult)
-        : catalogHandler.listEvents(conversation, slots, input.catalog());
+        : catalogHandler.listEvents(conversation, slots, input);
   }
 
   /** The option of the last list that the message chooses by its number, or empty. */

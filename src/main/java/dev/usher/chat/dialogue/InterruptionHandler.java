@@ -81,6 +81,14 @@ final class InterruptionHandler {
     if (!offered || !input.isHoldOver()) {
       return Optional.empty();
     }
+    var notice =
+        Optional.ofNullable(conversation.hold())
+            .flatMap(hold -> input.catalog().event(hold.eventId()))
+            .flatMap(event -> formatter.saleNotice(event, input.nowMs()));
+    if (notice.isPresent()) {
+      return Optional.of(
+          new Respond(conversation.withoutConfirmation().withForm(null), notice.get()));
+    }
     var next =
         form == null
             ? conversation.withoutConfirmation()

@@ -16,10 +16,12 @@ import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.seats.SeatGroupView.Event;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reinterprets a message when the conversation changes its meaning. */
 final class MessageInterpreter {
@@ -38,8 +40,11 @@ final class MessageInterpreter {
   private final IntentOverrideRules topicRules;
   private final SynonymNormalizer normalizer;
   private final EventResolver.EventFilter eventFilter;
+  private final ReductionHandler kinds;
 
-  MessageInterpreter(Language language, EventResolver.EventFilter eventFilter) {
+  MessageInterpreter(
+      Language language, EventResolver.EventFilter eventFilter, ReductionHandler kinds) {
+    this.kinds = kinds;
     this.lexicon = language.lexicon();
     this.topicRules = new IntentOverrideRules(lexicon);
     this.normalizer = language.normalizer();
@@ -50,11 +55,15 @@ final class MessageInterpreter {
     var wording = input.wording();
     var read = withChosenEvent(conversation, message);
     read = withDaysOfEvent(conversation, read, input.text(), input.catalog());
+    read = withTimeOfDay(conversation, read, input.catalog());
     if (asksForOutcome(message, wording)) {
       return message.asRequest(IntentId.PAYMENT_ISSUE, List.of(), SeatPreferences.NONE);
     }
     if (wording.has(lexicon.cues().codes())) {
       return read.withIntent(IntentId.DELIVERY);
+    }
+    if (returnsSomeTickets(conversation, read, wording)) {
+      return read.withIntent(IntentId.CANCEL_BOOKING);
     }
     if (undoesBooking(conversation, wording)) {
       return read.withIntent(IntentId.ABORT);
@@ -79,7 +88,79 @@ final class MessageInterpreter {
     read = withOneQuantity(conversation, read, wording);
     read = withRecentEvent(conversation, read, input);
     read = withTotalBudget(conversation, read, input);
-    return readInContext(conversation, read, wording.isQuestion(lexicon));
+    read = readInContext(conversation, read, wording.isQuestion(lexicon));
+    return aboutKinds(conversation, read, input);
+  }
+
+  private static Form.SlotValues slotsAfter(Conversation conversation, NluResult message) {
+    var form = conversation.form();
+    return (form == null ? Form.SlotValues.EMPTY : form.slots()).merge(message);
+  }
+
+  /** "At 3 pm" chooses among the performances of a show. */
+  private NluResult withTimeOfDay(
+      Conversation conversation, NluResult message, EventCatalog catalog) {
+    var times = message.entitiesOf(SlotId.TIME);
+    if (times.size() != 1) {
+      return message;
+    }
+    var slots = slotsAfter(conversation, message);
+    var events = eventFilter.matching(slots, catalog);
+    var starting = eventFilter.startingAt(events, LocalTime.parse(times.getFirst().value()));
+    return slots.eventIds().isEmpty() || starting.isEmpty() || starting.size() == events.size()
+        ? message
+        : message.with(SlotId.EVENT, starting.stream().map(Event::eventId).toList());
+  }
+
+  /** "Give two tickets back" is no order, whatever the model makes of it. */
+  private boolean returnsSomeTickets(
+      Conversation conversation, NluResult message, PhraseMatcher wording) {
+    var cues = lexicon.cues();
+    boolean mayCancel =
+        message.decision() == NluResult.Decision.DISAMBIGUATE
+            && Stream.of(message.topIntent(), message.secondIntent())
+                .anyMatch(
+                    intent ->
+                        intent == IntentId.CANCEL_BOOKING || intent == IntentId.REFUND_REQUEST);
+    return !(conversation.confirmation() instanceof ConfirmationRequest.OfBooking)
+        && (mayCancel || wording.has(cues.returns()))
+        && (wording.has(cues.part())
+            || wording.has(cues.some())
+            || message.has(SlotId.SEAT)
+            || (message.has(SlotId.QUANTITY) && !wording.isQuestion(lexicon)));
+  }
+
+  /** Where kinds are sold, "one is a child" changes the order, and a question asks for prices. */
+  private NluResult aboutKinds(Conversation conversation, NluResult message, TurnInput input) {
+    var slots = slotsAfter(conversation, message);
+    var events = eventFilter.matching(slots, input.catalog());
+    var intent = message.intent();
+    boolean open =
+        changesBooking(intent)
+            || EVENT_QUESTIONS.contains(intent)
+            || intent == IntentId.CHANGE_BOOKING
+            || intent == IntentId.PAY;
+    if (!open
+        || intent == IntentId.UNSURE
+        || conversation.confirmation() instanceof ConfirmationRequest.OfCancellation
+        || events.stream().allMatch(event -> ReductionHandler.kindsOf(event).isEmpty())) {
+      return message;
+    }
+    var wording = input.wording();
+    boolean asked = kinds.areAskedFor(input, events);
+    if (wording.isQuestion(lexicon) && intent != IntentId.BOOK_TICKETS) {
+      boolean ofPrice =
+          wording.has(lexicon.cues().trade()) || wording.has(lexicon.cues().discounts());
+      return asked && ofPrice ? message.withIntent(IntentId.ASK_PRICE) : message;
+    }
+    if (!conversation.concernsBooking()
+        || !(asked || (slots.reduction() && kinds.areDeclined(input)))) {
+      return message;
+    }
+    // "One child ticket" names some of the tickets that were asked for.
+    int before = slotsAfter(conversation, message.without(SlotId.QUANTITY)).quantity();
+    boolean some = slots.quantity() < before && !message.has(SlotId.EVENT);
+    return (some ? message.without(SlotId.QUANTITY) : message).withIntent(IntentId.BOOK_TICKETS);
   }
 
   /** "Has the payment worked?", but not "I have paid and want to cancel". */
@@ -229,8 +310,7 @@ final class MessageInterpreter {
     if (budget == null || input.wording().has(lexicon.wishes().each())) {
       return message;
     }
-    var form = conversation.form();
-    var slots = (form == null ? Form.SlotValues.EMPTY : form.slots()).merge(message);
+    var slots = slotsAfter(conversation, message);
     boolean reached =
         eventFilter.matching(slots, input.catalog()).stream()
             .anyMatch(
@@ -419,7 +499,7 @@ final class MessageInterpreter {
     var first = LocalDate.parse(weekday.value());
     for (int weeks = 0; weeks < WEEKS_AHEAD; weeks++) {
       String day = first.plusWeeks(weeks).toString();
-      if (performances.stream().anyMatch(event -> eventFilter.isOnDay(event.startTimeMs(), day))) {
+      if (performances.stream().anyMatch(event -> eventFilter.isOnDay(event, day))) {
         return weekday.withValue(day);
       }
     }

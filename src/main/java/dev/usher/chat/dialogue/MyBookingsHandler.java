@@ -5,7 +5,6 @@ import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
 import dev.usher.chat.dialogue.DialogueAction.ReadBookings;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
-import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
@@ -14,6 +13,7 @@ import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +54,7 @@ final class MyBookingsHandler {
     return formatter.reply(
         ReplyId.PAYMENT_STATUS,
         "created",
-        formatter.date(booking.getCreateTimeMillis()),
+        formatter.date(booking.getCreateTimeMillis(), formatter.zoneOf(own.event())),
         "line",
         line(own),
         "charged",
@@ -101,6 +101,14 @@ final class MyBookingsHandler {
       Conversation conversation, Form.SlotValues slots, List<OwnBooking> bookings) {
     var live = bookings.stream().filter(MyBookingsHandler::isActive).toList();
     var meant = live.stream().filter(own -> matches(own, slots)).toList();
+    var calledOff =
+        bookings.stream()
+            .filter(own -> matches(own, slots))
+            .flatMap(own -> eventCancelled(own).stream())
+            .findFirst();
+    if (calledOff.isPresent() && meant.isEmpty()) {
+      return new Respond(conversation.withoutConfirmation().withForm(null), calledOff.get());
+    }
     if (live.isEmpty()) {
       var reply = formatter.reply(ReplyId.NOTHING_TO_CANCEL);
       return new Respond(conversation.withoutConfirmation().withForm(null), reply);
@@ -146,14 +154,27 @@ final class MyBookingsHandler {
     return new Respond(conversation.withoutConfirmation().withForm(form), reply);
   }
 
-  /** Refuses a redeemed ticket or a passed deadline before asking. The log checks both again. */
+  private Optional<DialogueReply> eventCancelled(OwnBooking own) {
+    return own.event()
+        .filter(event -> event.row().hasCancellation())
+        .map(
+            event ->
+                formatter.reply(
+                    ReplyId.EVENT_CANCELLED,
+                    "event",
+                    event.displayName(),
+                    "date",
+                    formatter.start(event)));
+  }
+
+  /** Says before asking what the log would refuse. The log checks it again. */
   private Respond requestConfirmation(Conversation conversation, OwnBooking own) {
-    if (own.booking().getRedemptionsCount() > 0 || own.tooLate()) {
-      var reason =
-          own.booking().getRedemptionsCount() > 0
-              ? RefusalReason.TICKET_ALREADY_REDEEMED
-              : RefusalReason.REFUND_WINDOW_CLOSED;
-      return new Respond(conversation.withoutConfirmation().withForm(null), refused(reason.name()));
+    String refusal = own.terms().refusal();
+    var obstacle =
+        eventCancelled(own)
+            .or(() -> refusal.isEmpty() ? Optional.empty() : Optional.of(refused(refusal)));
+    if (obstacle.isPresent()) {
+      return new Respond(conversation.withoutConfirmation().withForm(null), obstacle.get());
     }
     // No refund can be promised while a dispute is open.
     if (BookingMoney.has(own.booking(), ReversalRecord.State.STATE_DISPUTE_OPEN)) {
@@ -162,7 +183,7 @@ final class MyBookingsHandler {
           formatter.reply(ReplyId.REFUND_DISPUTED));
     }
     var form = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY);
-    var confirmation = ConfirmationRequest.OfCancellation.of(own.booking(), own.event());
+    var confirmation = ConfirmationRequest.OfCancellation.of(own, formatter.zoneOf(own.event()));
     return new Respond(
         conversation.withConfirmation(form, confirmation),
         confirmationPrompt.promptFor(confirmation));
@@ -179,7 +200,9 @@ final class MyBookingsHandler {
           boolean unchanged =
               bookings.stream()
                   .filter(MyBookingsHandler::isActive)
-                  .map(own -> ConfirmationRequest.OfCancellation.of(own.booking(), own.event()))
+                  .map(
+                      own ->
+                          ConfirmationRequest.OfCancellation.of(own, formatter.zoneOf(own.event())))
                   .anyMatch(now -> now.token().equals(confirmation.token()));
           return unchanged
               ? executeCancel(conversation, confirmation)
@@ -222,33 +245,36 @@ final class MyBookingsHandler {
                 "seats",
                 formatter.join(confirmation.seatIds()),
                 "refund",
-                refund(booking));
+                refund(booking, confirmation.refundMinor()));
         yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
       }
       case BookingCoordinator.Refused refused ->
           new Respond(
               conversation.withActionCompleted(null), refused(refused.refusal().getReason()));
       case BookingCoordinator.PaymentUnknown unknown ->
-          respondOutcomePending(conversation, confirmation, RefusalReason.OUTCOME_UNKNOWN.name());
+          respondOutcomePending(conversation, confirmation, ErrorReason.OUTCOME_UNKNOWN.name());
       case BookingCoordinator.Authorizing authorizing ->
-          respondOutcomePending(conversation, confirmation, RefusalReason.OUTCOME_UNKNOWN.name());
+          respondOutcomePending(conversation, confirmation, ErrorReason.OUTCOME_UNKNOWN.name());
       case BookingCoordinator.Unavailable unavailable ->
           respondOutcomePending(conversation, confirmation, unavailable.reason());
     };
   }
 
   /** What has become of the money of a booking that was just cancelled. */
-  private String refund(BookingRecord booking) {
+  private String refund(BookingRecord booking, long quotedMinor) {
     if (booking.getCapturedMinor() == 0) {
       // Its capture may be under way.
       return booking.getTotalMinor() == 0 ? "" : formatter.text(ReplyId.REFUND_UNKNOWN);
     }
     String due = formatter.money(BookingMoney.due(booking), booking.getCurrency());
-    String refunded = formatter.money(booking.getRefundedMinor(), booking.getCurrency());
+    // Refunds for tickets that were returned earlier are not this cancellation's.
+    String refunded =
+        formatter.money(Math.min(quotedMinor, booking.getRefundedMinor()), booking.getCurrency());
     return switch (cancelledState(booking)) {
       case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
       case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, "total", due);
-      case STATE_REFUNDED -> formatter.text(ReplyId.REFUND_MADE, "total", refunded);
+      case STATE_REFUNDED ->
+          quotedMinor == 0 ? "" : formatter.text(ReplyId.REFUND_MADE, "total", refunded);
       case STATE_DISPUTED -> formatter.text(ReplyId.REFUND_DISPUTED);
       default -> "";
     };
@@ -256,8 +282,9 @@ final class MyBookingsHandler {
 
   /** The sentences of the other reasons are about a purchase. */
   private DialogueReply refused(String reason) {
-    return switch (RefusalReason.of(reason)) {
+    return switch (ErrorReason.of(reason).orElse(ErrorReason.INTERNAL)) {
       case REFUND_WINDOW_CLOSED,
+          REFUND_LIMIT,
           TICKET_ALREADY_REDEEMED,
           RESOURCE_NOT_FOUND,
           SESSION_REQUIRED,
@@ -295,8 +322,44 @@ final class MyBookingsHandler {
     return line(
         own.event(),
         booking.getSeatIdsList(),
-        formatter.price(booking.getTotalMinor(), booking.getCurrency()),
-        state(booking));
+        formatter.price(priceOfSeats(booking), booking.getCurrency()),
+        withChangeOfEvent(own, state(booking)));
+  }
+
+  /** The total, less the tickets that a booking no longer lists because they were returned. */
+  private static long priceOfSeats(BookingRecord booking) {
+    return booking.getTotalMinor()
+        - booking.getLinesList().stream()
+            .filter(line -> !booking.getSeatIdsList().contains(line.getSeatId()))
+            .mapToLong(TicketLine::getPriceMinor)
+            .sum();
+  }
+
+  private String withChangeOfEvent(OwnBooking own, String state) {
+    if (own.event().isEmpty()) {
+      return state;
+    }
+    var row = own.event().get().row();
+    if (row.hasCancellation()) {
+      // The log cancels its bookings one after the other.
+      return formatter.text(
+          ReplyId.STATE_EVENT_CANCELLED,
+          "state",
+          isActive(own) ? formatter.text(ReplyId.STATE_VOID) : state);
+    }
+    long fromMs = row.getMovedFromTimeMillis();
+    boolean moved =
+        fromMs != 0
+            && fromMs != row.getStartTimeMillis()
+            && own.booking().getCreateTimeMillis() <= row.getMoveTimeMillis();
+    return moved && isActive(own)
+        ? formatter.text(
+            ReplyId.STATE_EVENT_MOVED,
+            "state",
+            state,
+            "date",
+            formatter.date(fromMs, formatter.zoneOf(own.event())))
+        : state;
   }
 
   private String line(PaymentAttempt attempt, TurnInput input) {
@@ -317,7 +380,7 @@ final class MyBookingsHandler {
         "event",
         formatter.eventName(event),
         "date",
-        event.map(found -> formatter.date(found.startTimeMs())).orElse(""),
+        event.map(formatter::start).orElse(""),
         "seats",
         formatter.join(seatIds),
         "total",

@@ -3,8 +3,8 @@ package dev.usher.chat.dialogue;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.dialogue.DialogueReply.SuggestedAction;
 import dev.usher.chat.language.IntentId;
-import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
@@ -128,8 +128,8 @@ final class OutcomeHandler {
             readBack == null ? formatter.eventName(event) : readBack.eventName(),
             "date",
             readBack == null
-                ? event.map(found -> formatter.date(found.startTimeMs())).orElse("")
-                : formatter.date(readBack.startTimeMs()),
+                ? event.map(formatter::start).orElse("")
+                : formatter.date(readBack.startTimeMs(), formatter.zoneOf(readBack)),
             "seats",
             formatter.join(booking.getSeatIdsList()),
             "total",
@@ -169,7 +169,7 @@ final class OutcomeHandler {
   }
 
   private static boolean isDecline(Refusal refusal) {
-    return RefusalReason.of(refusal.getReason()) == RefusalReason.PAYMENT_DECLINED;
+    return refusal.getReason().equals(ErrorReason.PAYMENT_DECLINED.name());
   }
 
   /** Why a payment at the checkout has failed. */
@@ -189,7 +189,10 @@ final class OutcomeHandler {
 
   /** Seats that are held, and how to pay for them without a saved card. */
   DialogueReply atCheckout(HoldRecord hold, TurnInput input) {
-    var reply = describeHold(ReplyId.NO_PAYMENT_METHOD, hold, input, "");
+    return withCheckoutLink(describeHold(ReplyId.NO_PAYMENT_METHOD, hold, input, ""), hold);
+  }
+
+  DialogueReply withCheckoutLink(DialogueReply reply, HoldRecord hold) {
     if (!formatter.inPage()) {
       return reply;
     }
@@ -207,7 +210,7 @@ final class OutcomeHandler {
         "event",
         formatter.eventName(event),
         "date",
-        event.map(found -> formatter.date(found.startTimeMs())).orElse(""),
+        event.map(formatter::start).orElse(""),
         "tickets",
         formatter.tickets(hold.getSeatIdsCount()),
         "seats",
@@ -215,7 +218,7 @@ final class OutcomeHandler {
         "total",
         formatter.money(hold.getTotalMinor(), hold.getCurrency()),
         "until",
-        formatter.time(hold.getExpireTimeMillis()),
+        formatter.time(hold.getExpireTimeMillis(), formatter.zoneOf(event)),
         "event_id",
         hold.getEventId(),
         "hold",

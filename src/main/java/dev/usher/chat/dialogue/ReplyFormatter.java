@@ -2,9 +2,9 @@ package dev.usher.chat.dialogue;
 
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
-import dev.usher.chat.language.RefusalReason;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -24,21 +24,24 @@ import java.util.stream.IntStream;
 final class ReplyFormatter {
   private static final int DIGIT_GROUP = 3;
 
-  private static final Set<RefusalReason> WITHOUT_OUTCOME =
+  private static final Set<ErrorReason> WITHOUT_OUTCOME =
       Set.of(
-          RefusalReason.NO_LEADER,
-          RefusalReason.OVERLOADED,
-          RefusalReason.DISK_FULL,
-          RefusalReason.NOT_READY,
-          RefusalReason.DRAINING,
-          RefusalReason.PROVIDER_UNAVAILABLE);
+          ErrorReason.NO_LEADER,
+          ErrorReason.PAYMENT_THROTTLED,
+          ErrorReason.REQUEST_ID_REUSED,
+          ErrorReason.RATE_LIMITED,
+          ErrorReason.OVERLOADED,
+          ErrorReason.DISK_FULL,
+          ErrorReason.NOT_READY,
+          ErrorReason.DRAINING,
+          ErrorReason.PROVIDER_UNAVAILABLE);
 
   private final Language language;
   private final ZoneId zone;
   private final boolean inPage;
 
   /**
-   * @param zone time zone of the venues
+   * @param zone for events that have no time zone of their own
    */
   ReplyFormatter(Language language, ZoneId zone, boolean inPage) {
     this.language = language;
@@ -89,7 +92,7 @@ final class ReplyFormatter {
    */
   String refusal(String reason, String declineCode) {
     var sentences = language.refusals();
-    String other = sentences.getOrDefault(RefusalReason.OTHER.name(), "");
+    String other = sentences.getOrDefault(Language.OTHER, "");
     return Language.Placeholders.fill(
         sentences.getOrDefault(reason, other),
         map("reason", reason, "decline", decline(declineCode)));
@@ -98,15 +101,15 @@ final class ReplyFormatter {
   /** Why an action has no outcome yet. Never says that nothing was charged. */
   DialogueReply unavailable(String reason) {
     var known =
-        WITHOUT_OUTCOME.contains(RefusalReason.of(reason))
+        WITHOUT_OUTCOME.contains(ErrorReason.of(reason).orElse(ErrorReason.INTERNAL))
             ? reason
-            : RefusalReason.OUTCOME_UNKNOWN.name();
+            : ErrorReason.OUTCOME_UNKNOWN.name();
     return reply(ReplyId.UNAVAILABLE, "sentence", refusal(known, ""));
   }
 
   String decline(String code) {
     var sentences = language.declines();
-    return sentences.getOrDefault(code, sentences.getOrDefault(RefusalReason.OTHER.name(), ""));
+    return sentences.getOrDefault(code, sentences.getOrDefault(Language.OTHER, ""));
   }
 
   private static Map<String, String> map(String... variables) {
@@ -184,9 +187,25 @@ final class ReplyFormatter {
     }
   }
 
+  ZoneId zoneOf(SeatGroupView.Event event) {
+    return event.zone(zone);
+  }
+
+  ZoneId zoneOf(Optional<SeatGroupView.Event> event) {
+    return event.map(found -> found.zone(zone)).orElse(zone);
+  }
+
+  ZoneId zoneOf(ConfirmationRequest confirmation) {
+    return confirmation.zone(zone);
+  }
+
+  String start(SeatGroupView.Event event) {
+    return date(event.startTimeMs(), zoneOf(event));
+  }
+
   /** "Friday 9 January 2026, 19:30". */
-  String date(long timeMs) {
-    var time = Instant.ofEpochMilli(timeMs).atZone(zone);
+  String date(long timeMs, ZoneId eventZone) {
+    var time = Instant.ofEpochMilli(timeMs).atZone(eventZone);
     var formats = language.formats();
     return Language.Placeholders.fill(
         formats.date(),
@@ -200,12 +219,12 @@ final class ReplyFormatter {
             "year",
             Integer.toString(time.getYear()),
             "time",
-            time(timeMs)));
+            time(timeMs, eventZone)));
   }
 
   /** "19:30". */
-  String time(long timeMs) {
-    var time = Instant.ofEpochMilli(timeMs).atZone(zone);
+  String time(long timeMs, ZoneId eventZone) {
+    var time = Instant.ofEpochMilli(timeMs).atZone(eventZone);
     return Language.Placeholders.fill(
         language.formats().time(),
         map("hour", twoDigits(time.getHour()), "minute", twoDigits(time.getMinute())));
@@ -259,21 +278,58 @@ final class ReplyFormatter {
         : text(ReplyId.MANY_TICKETS, "count", Long.toString(count));
   }
 
-  /** Name, date, venue and lowest price. */
-  String eventLine(SeatGroupView.Event event) {
+  /** Why no seats of the event can be held; empty while its sale is open. */
+  Optional<DialogueReply> saleNotice(SeatGroupView.Event event, long nowMs) {
+    var notice =
+        switch (event.saleState(nowMs)) {
+          case OPEN -> null;
+          case NOT_STARTED -> ReplyId.SALE_NOT_STARTED;
+          case PAUSED -> ReplyId.SALE_PAUSED;
+          case ENDED ->
+              event.row().hasCancellation() ? ReplyId.EVENT_CANCELLED : ReplyId.SALE_ENDED;
+        };
+    return Optional.ofNullable(notice)
+        .map(
+            id ->
+                reply(
+                    id,
+                    "event",
+                    event.displayName(),
+                    "date",
+                    start(event),
+                    "opens",
+                    saleStart(event)));
+  }
+
+  private String saleStart(SeatGroupView.Event event) {
+    return date(event.row().getSaleStartTimeMillis(), zoneOf(event));
+  }
+
+  private String offer(SeatGroupView.Event event, long nowMs) {
+    return switch (event.saleState(nowMs)) {
+      case OPEN -> lowestPrice(event);
+      case NOT_STARTED -> text(ReplyId.LISTED_NOT_STARTED, "opens", saleStart(event));
+      case PAUSED -> text(ReplyId.LISTED_PAUSED);
+      case ENDED ->
+          text(event.row().hasCancellation() ? ReplyId.LISTED_CANCELLED : ReplyId.LISTED_ENDED);
+    };
+  }
+
+  /** Name, date, venue, and the lowest price or why there is no sale. */
+  String eventLine(SeatGroupView.Event event, long nowMs) {
     var line = event.city().isEmpty() ? ReplyId.EVENT_LINE : ReplyId.EVENT_LINE_CITY;
     return text(
         line,
         "event",
         event.displayName(),
         "date",
-        date(event.startTimeMs()),
+        start(event),
         "venue",
         event.venueDisplayName(),
         "city",
         event.city(),
         "price",
-        lowestPrice(event));
+        offer(event, nowMs));
   }
 
   String numberedList(List<String> lines) {

@@ -72,7 +72,11 @@ final class VisitorQuestionHandler {
     var answers =
         events.stream()
             .limit(EventResolver.MAX_LINES)
-            .map(event -> answer(topics, event))
+            .map(
+                event ->
+                    event.row().hasCancellation()
+                        ? formatter.saleNotice(event, input.nowMs()).orElseThrow().text()
+                        : answer(topics, event))
             .distinct()
             .collect(Collectors.toCollection(ArrayList::new));
     if (answers.size() > 1) {
@@ -108,7 +112,8 @@ final class VisitorQuestionHandler {
                       "end",
                       formatter.time(
                           event.startTimeMs()
-                              + Duration.ofMinutes(row.getDurationMinutes()).toMillis())));
+                              + Duration.ofMinutes(row.getDurationMinutes()).toMillis(),
+                          formatter.zoneOf(event))));
       case DOORS ->
           row.getDoorsOpenTimeMillis() == 0
               ? Optional.empty()
@@ -118,7 +123,7 @@ final class VisitorQuestionHandler {
                       "event",
                       event.displayName(),
                       "time",
-                      formatter.time(row.getDoorsOpenTimeMillis())));
+                      formatter.time(row.getDoorsOpenTimeMillis(), formatter.zoneOf(event))));
       case ADDRESS -> ofVenue(ReplyId.VISITOR_ADDRESS, event, row.getVenue().getAddress());
       case PARKING -> ofVenue(ReplyId.VISITOR_PARKING, event, row.getVenue().getParking());
       case ACCESSIBILITY ->

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param weights how frequent an intent is after each act of the assistant, relative to the others;
  *     an intent without a weight doesn't occur there
  * @param pageReplies take the place of some replies in the buyers' pages
- * @param refusals a sentence for each {@link RefusalReason}, and for others
+ * @param refusals a sentence for each error reason of a purchase, and for {@link #OTHER}
  * @param declines a sentence for each decline code of a card
  * @param suggestions messages that the user may send after a reply
  * @param cardSentences messages that only name a card to pay with, word for word; {@code {card}}
@@ -46,6 +46,8 @@ public record Language(
     DetectionHints detectionHints,
     Set<List<String>> cardSentences,
     ConsentPhrases consent) {
+  /** The key of the sentence for a refusal or decline that has none of its own. */
+  public static final String OTHER = "OTHER";
 
   /**
    * When to act on a classification, in thousandths.

@@ -3,6 +3,7 @@ package dev.usher.chat.language;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.usher.chat.language.Language.Placeholders;
 import dev.usher.chat.language.LanguageYamlSchema.Text;
+import dev.usher.error.ErrorReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -124,12 +125,15 @@ public final class LanguageReader {
         repliesFile, ReplyId.values(), replies.replies(), id -> "reply '" + id.label() + "'");
     requireAll(
         repliesFile,
-        Stream.of(RefusalReason.values()).map(Enum::name).toArray(String[]::new),
+        Stream.concat(
+                Stream.of(ErrorReason.values()).filter(ErrorReason::isOfPurchase).map(Enum::name),
+                Stream.of(Language.OTHER))
+            .toArray(String[]::new),
         replies.refusals(),
         reason -> "reply '" + reason + "' in refusals");
     requireAll(
         repliesFile,
-        new String[] {RefusalReason.OTHER.name()},
+        new String[] {Language.OTHER},
         replies.declines(),
         code -> "reply '" + code + "' in declines");
     return new Language(

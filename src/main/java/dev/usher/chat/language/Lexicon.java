@@ -263,6 +263,13 @@ public record Lexicon(
    * @param pause the user needs time: "hang on"
    * @param elsewhere things not sold here: "hotel"
    * @param trade about buying and paying: "tickets", "cost"
+   * @param returns tickets are given up: "give back"
+   * @param some not all tickets of a booking: "spare"
+   * @param bookings a number counts bookings, not tickets: "of my bookings"
+   * @param discounts ask for a reduced price: "concession"
+   * @param discounted people who often pay less: "student"
+   * @param fullPrice take back the wish for a reduction, unless one is named too
+   * @param noReduction take it back in any case: "no discount"
    */
   public record Cues(
       Set<String> questions,
@@ -281,7 +288,14 @@ public record Lexicon(
       Set<String> elsewhere,
       Set<String> outcome,
       Set<String> titles,
-      Set<String> codes) {}
+      Set<String> codes,
+      Set<String> returns,
+      Set<String> some,
+      Set<String> bookings,
+      Set<String> discounts,
+      Set<String> discounted,
+      Set<String> fullPrice,
+      Set<String> noReduction) {}
 
   /** Reads a lexicon file. Spells the phrases and collects their words. */
   static ObjectReader reader() {

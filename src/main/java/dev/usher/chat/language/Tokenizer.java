@@ -44,7 +44,7 @@ public final class Tokenizer {
   }
 
   /** The words of a phrase, without marks. */
-  static List<String> words(String phrase) {
+  public static List<String> words(String phrase) {
     return tokens(phrase).stream().filter(token -> !token.isMark()).map(Token::text).toList();
   }
 

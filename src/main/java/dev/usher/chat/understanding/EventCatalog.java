@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 /**
  * The events on sale, as read for one turn.
  *
- * @param events published and not yet started, by start time and id
+ * @param events published, and not yet started or still sold, by start time and id. Also those that
+ *     are cancelled or whose sale is not open, so that a reply can say so
  * @param sections of each event's seating plan, by event id
  */
 public record EventCatalog(List<SeatGroupView.Event> events, Map<String, List<String>> sections) {

@@ -100,6 +100,25 @@ public record ErrorExplanation(
               "REQUEST_ID_REUSED",
               "Repeat the original request unchanged, or check it with usher bookings and then omit"
                   + " --request-id"),
+          Map.entry("PAYMENT_METHOD_EXISTS", "Enter the card again"),
+          Map.entry("SESSION_EXISTS", "Log in again: usher login"),
+          Map.entry("VENUE_EXISTS", "Choose another id. To see those in use: usher venues"),
+          Map.entry("EVENT_EXISTS", "Choose another id. To see those in use: usher events"),
+          Map.entry(
+              "CARD_NUMBERS_REFUSED",
+              "Enter the card in the browser, or add --payment-method NAME"),
+          Map.entry("SALE_NOT_STARTED", "See when it starts: usher event show EVENT"),
+          Map.entry("SALE_ENDED", "Ask the box office, or choose another event: usher events"),
+          Map.entry("REFUND_WINDOW_CLOSED", "Ask the box office"),
+          Map.entry("BOOKING_FENCED", "Book again without --request-id"),
+          Map.entry("BOOKING_PAID", "Cancel the booking instead: usher cancel BOOKING"),
+          Map.entry(
+              "TRANSFER_ABORTED", "Repeat it when the node has caught up: usher cluster status"),
+          Map.entry("JOURNAL_CONFLICT", "Repeat the command"),
+          Map.entry("MESSAGE_TOO_LARGE", "Send less at a time"),
+          Map.entry("GROUP_FULL", "Ask the operator: a limit of the cluster is reached"),
+          Map.entry("JOURNAL_FULL", "Try again later, or ask the operator"),
+          Map.entry("DIRECTORY_FULL", "Ask the operator: a limit of the cluster is reached"),
           Map.entry("OVERLOADED", "Try again in a moment"),
           Map.entry("RATE_LIMITED", "Wait, or ask the operator to raise usher.limits"),
           Map.entry("MEMBER_NOT_YET", "Repeat the command; it continues where it stopped"),
@@ -159,10 +178,15 @@ public record ErrorExplanation(
         : minutes < 2_880 ? minutes / 60 + " h" : minutes / 1_440 + " days";
   }
 
+  /** Empty for a reason that has only the next step of its status code. */
+  public static Optional<String> nextStepFor(String reason) {
+    return Optional.ofNullable(NEXT_STEPS.get(reason));
+  }
+
   private static String nextStep(CallFailedException e) {
-    String known = NEXT_STEPS.get(e.reason());
-    if (known != null) {
-      return known;
+    var known = nextStepFor(e.reason());
+    if (known.isPresent()) {
+      return known.get();
     }
     return switch (e.code()) {
       case UNAVAILABLE, DEADLINE_EXCEEDED ->

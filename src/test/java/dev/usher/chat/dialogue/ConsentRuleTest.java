@@ -38,6 +38,7 @@ class ConsentRuleTest {
           "Hamlet",
           "Royal Theatre",
           START_MS,
+          "Europe/London",
           SEATS,
           List.of(4500L, 4500L),
           9000,
@@ -48,7 +49,7 @@ class ConsentRuleTest {
           false);
   private static final ConfirmationRequest CANCELLATION =
       new ConfirmationRequest.OfCancellation(
-          "hamlet-fri", "b1", "Hamlet", START_MS, SEATS, 9000, "GBP", false);
+          "hamlet-fri", "b1", "Hamlet", START_MS, "Europe/London", SEATS, 9000, 0, "GBP", false);
 
   private static final Assistant ENGLISH = Assistant.speaking("en");
   private static final Assistant GERMAN = Assistant.speaking("de");

@@ -40,6 +40,7 @@ class ConsentTableTest {
                   "Hamlet",
                   "Royal Theatre",
                   START_MS,
+                  "Europe/London",
                   SEATS,
                   List.of(4500L, 4500L),
                   9000,
@@ -54,7 +55,16 @@ class ConsentTableTest {
           .withConfirmation(
               null,
               new ConfirmationRequest.OfCancellation(
-                  "hamlet-fri", "b1", "Hamlet", START_MS, SEATS, 9000, "GBP", false))
+                  "hamlet-fri",
+                  "b1",
+                  "Hamlet",
+                  START_MS,
+                  "Europe/London",
+                  SEATS,
+                  9000,
+                  0,
+                  "GBP",
+                  false))
           .afterReply(ReplyId.CONFIRM_CANCELLATION);
 
   static final List<Table> TABLES = List.of(Table.of("en"), Table.of("de"));
