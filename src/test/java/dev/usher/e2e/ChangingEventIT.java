@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import dev.usher.api.catalog.v1.CancelEventRequest;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -39,6 +40,7 @@ class ChangingEventIT {
       returnOne(tab);
       move(fixture, event, tab);
       pause(fixture, event, buyer);
+      cancel(fixture, event, tab);
 
       assertThat(buyer.scriptErrors).isEmpty();
     }
@@ -122,6 +124,16 @@ class ChangingEventIT {
     var tab = buyer.openTab("");
     tab.getByText("Sale paused").click();
     tab.getByText("The sale is paused").waitFor();
+  }
+
+  private static void cancel(EndToEndFixture fixture, Event event, Page tab) {
+    var request = CancelEventRequest.newBuilder().setName(event.getName()).setReason("The hall is flooded.");
+    fixture.sale().operator().call(CatalogServiceGrpc.getCancelEventMethod(), request.build());
+
+    tab.reload();
+    tab.getByText("The hall is flooded.").waitFor();
+    tab.getByText("We have refunded €6").waitFor();
+    assertThat(tab.locator(".ticket").count()).isZero();
   }
 
   private static void update(EndToEndFixture fixture, Event.Builder event, String... fields) {
