@@ -90,8 +90,9 @@ public final class SagaFlow {
   /** The provider's rejection if the key belongs to the payment of another order. */
   private static final String OTHER_ORDERS_PAYMENT = "request_id_reused";
 
-  /** The provider's rejections that a new request id overcomes. */
-  private static final Set<String> FAILED_ATTEMPTS = Set.of("attempt_failed", "attempt_too_old");
+  /** The provider's rejections that a new request id or another card overcomes. */
+  private static final Set<String> FAILED_ATTEMPTS =
+      Set.of("attempt_failed", "attempt_too_old", RequestRejected.CARD_UNUSABLE);
 
   /** A hold that ends sooner is extended before the payment: a card payment can take this long. */
   private static final Duration MIN_HOLD_TIME = Duration.ofMinutes(1);

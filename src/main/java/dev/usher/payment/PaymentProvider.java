@@ -240,6 +240,9 @@ public interface PaymentProvider {
       implements AuthorizeOutcome, SettlementOutcome, MethodOutcome {
     /** The code if the provider does not accept the cluster's secret key. */
     public static final String KEY_REFUSED = "api_key_refused";
+
+    /** The code if the card was deleted, used up, or is saved for somebody else. */
+    public static final String CARD_UNUSABLE = "payment_method_unexpected_state";
   }
 
   /** No conclusive answer from the provider: it may or may not have done it. Query the payment. */

@@ -1,6 +1,5 @@
 package dev.usher.e2e;
 
-import dev.usher.api.catalog.v1.CancelEventRequest;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,6 +9,7 @@ import com.google.protobuf.util.FieldMaskUtil;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import com.microsoft.playwright.Page;
+import dev.usher.api.catalog.v1.CancelEventRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.TicketKind;
@@ -127,7 +127,8 @@ class ChangingEventIT {
   }
 
   private static void cancel(EndToEndFixture fixture, Event event, Page tab) {
-    var request = CancelEventRequest.newBuilder().setName(event.getName()).setReason("The hall is flooded.");
+    var request =
+        CancelEventRequest.newBuilder().setName(event.getName()).setReason("The hall is flooded.");
     fixture.sale().operator().call(CatalogServiceGrpc.getCancelEventMethod(), request.build());
 
     tab.reload();

@@ -174,6 +174,7 @@ public final class NonBookingPaymentRpcHandler {
       return ApiErrors.invalidField(ErrorReason.REQUEST_ID_REUSED, "request_id", no.message());
     }
     return no.code().startsWith("amount_")
+            || no.code().equals(PaymentProvider.RequestRejected.CARD_UNUSABLE)
         ? ApiErrors.invalidField(ErrorReason.FIELD_INVALID, "payment", no.message())
         : PaymentGrpcService.PaymentMessages.rejected(no);
   }

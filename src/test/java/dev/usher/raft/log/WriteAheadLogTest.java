@@ -160,7 +160,8 @@ class WriteAheadLogTest {
         .isInstanceOf(UnsupportedFormatException.class)
         .hasMessage(
             FIRST_SEGMENT
-                + " has format version 3, but this program supports only up to 2: start the version"
+                + " was written by a newer release: it has format version 3, but this program"
+                + " supports only up to 2: start the version"
                 + " that wrote the file, or a newer one");
   }
 

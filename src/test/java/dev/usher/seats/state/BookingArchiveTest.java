@@ -328,12 +328,12 @@ class BookingArchiveTest {
     assertThat(restored.model.digest()).isEqualTo(group.model.digest());
   }
 
-  /** The piece after the clock, the plan and the event. */
+  /** The piece after the clock, the plan and the event, and before the ledger. */
   private static Bytes archivedBlock(SeatGroupStateFixture group) {
     var pieces = new ArrayList<Bytes>();
     group.model.snapshot().forEachRemaining(pieces::add);
-    assertThat(pieces).hasSize(4);
-    return pieces.getLast();
+    assertThat(pieces).hasSize(5);
+    return pieces.get(3);
   }
 
   private static int archivedBookings(SeatGroupStateFixture group) {
