@@ -49,7 +49,15 @@ class BookingArchiveTest {
 
   /** Compares with a group of an older cluster version, which archives nothing. */
   @Property(tries = 100, edgeCases = EdgeCasesMode.NONE)
-  void archivedBookingsReadAndBehaveAsBefore(@ForAll("logs") List<RandomLogEntry> log) {
+  void archivedBookingsReadAndBehaveAsBefore(@ForAll("logs") List<RandomLogEntry> anyLog) {
+    // No node proposes later commands to groups of these versions.
+    var log =
+        anyLog.stream()
+            .filter(
+                entry ->
+                    entry.command().getCommandCase().getNumber()
+                        <= SeatCommand.WRITE_OFF_SETTLEMENT_FIELD_NUMBER)
+            .toList();
     var keeping = new SeatGroupStateFixture(ClusterVersion.V1).with(event(EVENT));
     var archiving = new SeatGroupStateFixture(ClusterVersion.V2).with(event(EVENT));
     var both = List.of(keeping, archiving);
