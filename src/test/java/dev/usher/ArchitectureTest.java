@@ -99,6 +99,7 @@ class ArchitectureTest {
         "seats",
         "seats.state",
         "seats.storage",
+        "seats.ledger",
         "directory");
     // Application
     allow("auth.audit");

@@ -242,10 +242,15 @@ public final class SnapshotRestore {
             0);
     try (SnapshotWriter writer = snapshots.write(meta);
         InputStream content = saved.open()) {
-      for (byte[] chunk = content.readNBytes(BUFFER_BYTES);
-          chunk.length > 0;
-          chunk = content.readNBytes(BUFFER_BYTES)) {
-        writer.write(ByteBuffer.wrap(chunk));
+      if (old.group().equals(AccountDirectoryState.group().id())) {
+        for (byte[] chunk = content.readNBytes(BUFFER_BYTES);
+            chunk.length > 0;
+            chunk = content.readNBytes(BUFFER_BYTES)) {
+          writer.write(ByteBuffer.wrap(chunk));
+        }
+      } else {
+        NewReceiptSeries.copy(
+            content, writer, SeatStateMachine.numberOf(old.group()), cluster.name());
       }
       return writer.finish();
     }

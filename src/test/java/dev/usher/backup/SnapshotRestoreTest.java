@@ -96,7 +96,11 @@ class SnapshotRestoreTest {
             .hasSize(3)
             .containsOnly(ClusterControl.GroupDigests.Verdict.SAME);
         for (ReplicaNode node : fresh.all()) {
-          assertThat(rows(get(node.export(group.group(), TIMEOUT)))).isEqualTo(rows(group));
+          var expected = rows(group);
+          var rows = rows(get(node.export(group.group(), TIMEOUT)));
+          // A seat group's last piece has its new series of receipts.
+          int same = group.group().value().equals("system") ? expected.size() : expected.size() - 1;
+          assertThat(rows.subList(0, same)).isEqualTo(expected.subList(0, same));
         }
       }
       assertThat(state(fresh, "A-1")).isEqualTo(SeatGroupView.SeatState.BOOKED);
@@ -111,6 +115,23 @@ class SnapshotRestoreTest {
       seats(fresh, "book-3", booking("b3", "A-2"));
       assertThat(state(fresh, "A-2")).isEqualTo(SeatGroupView.SeatState.BOOKED);
     }
+  }
+
+  @Test
+  void aRestoredClusterGivesNoReceiptNumberAgain() throws Exception {
+    var series = new TreeSet<String>();
+    for (var name : List.of("new", "newer")) {
+      var place = directory.resolve(name);
+      SnapshotRestore.restore(
+          place.resolve(NEW[0].value()), alone(name, NEW[0]), List.of(backup), false);
+      try (var fresh = new BackupClusterFixture(KIT, name, place, NEW[0])) {
+        var receipt = get(fresh.seats().read(view -> view.ledger().lastReceipt(), TIMEOUT));
+        assertThat(receipt.getNumber()).isZero();
+        series.add(receipt.getSeries());
+      }
+    }
+
+    assertThat(series).hasSize(2).allMatch(name -> name.matches("AR[0-9A-F]{4}"));
   }
 
   @Test

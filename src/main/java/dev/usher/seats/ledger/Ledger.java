@@ -53,7 +53,7 @@ public final class Ledger implements LedgerView {
   private boolean isEnabled;
 
   /**
-   * @param series of receipts, until a snapshot or {@link #startSeries} sets another
+   * @param series of receipts, until a snapshot sets another
    */
   public Ledger(ScratchFile.Factory files, String series) {
     this.files = files;
@@ -103,18 +103,6 @@ public final class Ledger implements LedgerView {
   public LedgerRecord appendWithReceipt(long index, long timeMs, LedgerRecord.Builder draft) {
     lastReceipt = lastReceipt.toBuilder().setNumber(lastReceipt.getNumber() + 1).build();
     return append(index, timeMs, draft.setReceipt(lastReceipt));
-  }
-
-  /**
-   * Numbers the following receipts from 1. The series must never have been used.
-   *
-   * @see ReceiptNumbers#isSeries
-   */
-  public void startSeries(String series) {
-    if (!ReceiptNumbers.isSeries(series)) {
-      throw new IllegalArgumentException("not a series of receipts: " + series);
-    }
-    lastReceipt = ReceiptNumber.newBuilder().setSeries(series).build();
   }
 
   @Override

@@ -18,11 +18,6 @@ public final class ReceiptNumbers {
     return group < LETTERS ? last : firstSeries(group / LETTERS - 1) + last;
   }
 
-  /** Whether the text is a capital letter and up to 31 more capital letters and digits. */
-  public static boolean isSeries(String text) {
-    return PRINTED.matcher(text + "-1").matches();
-  }
-
   public static String format(ReceiptNumber receipt) {
     return String.format(Locale.ROOT, "%s-%06d", receipt.getSeries(), receipt.getNumber());
   }
