@@ -286,6 +286,6 @@ function Choice({ sale, chosen, replaces, isReserving, onRemove, onLost }) {
       <button class="primary" disabled=${isBusy} onClick=${reserve}>
         ${w.reserve(chosen.length, price(total))}
       </button>
-      <p class="hint">${replaces ? w.replacesReservation : !isFree(total) && w.payLater}</p>
+      <p class=${replaces ? 'hint replaces' : 'hint'}>${replaces ? w.replacesReservation : !isFree(total) && w.payLater}</p>
     </div>`;
 }

@@ -16,6 +16,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListHoldsRequest;
@@ -324,6 +325,10 @@ class CheckoutIT {
         });
     assertThat(tab.locator("h1").innerText()).isEqualTo("These tickets are not valid");
     assertThat(tab.locator(".ticket").count()).isZero();
+    // Until then, reconcile reports the booking to the other tests of this cluster.
+    buyer.client.call(
+        BookingServiceGrpc.getCancelBookingMethod(),
+        CancelBookingRequest.newBuilder().setName(buyer.nameIn(tab)).build());
   }
 
   @Test
@@ -356,6 +361,9 @@ class CheckoutIT {
     var scripts = useStripe(fixture);
     var tab = buyer.reserve(event);
     tab.waitForCondition(() -> !scripts.isEmpty());
+    // The wallets may ask for the script before the card form is there to report its failure.
+    tab.locator(".card-form.stripe")
+        .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
     assertThat(tab.locator(".payment .primary").isDisabled()).isTrue();
     scripts.getFirst().abort();
     click(tab, "Try again");
