@@ -16,7 +16,10 @@ public final class PendingSagaReader {
   /** An event's tag is this prefix and the node that started the saga. */
   private static final String HOME_TAG_PREFIX = "home:";
 
-  /** A saga writes three events at most: without a payment, with one, and the decline. */
+  /**
+   * A saga writes three events at most: without a payment, with one, and an earlier release's
+   * decline.
+   */
   private static final int MAX_EVENTS = 16;
 
   private static final int MAX_BYTES = 1 << 20;

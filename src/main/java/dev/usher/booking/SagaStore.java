@@ -26,7 +26,8 @@ public interface SagaStore {
   /**
    * A saga as stored in the journal.
    *
-   * @param declineCode empty while the saga is pending
+   * @param declineCode empty while the saga is pending. Only earlier releases save declines; this
+   *     one reads them, and records its own in the seat log
    * @param message for the buyer, if the payment was declined
    */
   record SavedSaga(BookingIntent intent, String declineCode, String message)

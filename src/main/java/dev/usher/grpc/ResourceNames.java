@@ -28,6 +28,8 @@ public final class ResourceNames {
   /** Upper limit for one request. The limit of an event is checked when the command is applied. */
   public static final int MAX_SEATS = 1000;
 
+  private static final Pattern PROVIDER_CARD = Pattern.compile("pm_[A-Za-z0-9_]{1,100}");
+
   private ResourceNames() {}
 
   /** Ids of {@code events/{event}/collection/{id}}. */
@@ -204,5 +206,12 @@ public final class ResourceNames {
   private static String quoted(String text) {
     var masked = masked(text);
     return "'" + (masked.length() <= 80 ? masked : masked.substring(0, 80) + "…") + "'";
+  }
+
+  /** The violation does not repeat the text, which may be a card number. */
+  public static void checkProviderPaymentMethod(String id, Violations violations) {
+    if (!PROVIDER_CARD.matcher(id).matches()) {
+      violations.add("provider_payment_method", "must be the provider's id of a card, pm_…");
+    }
   }
 }

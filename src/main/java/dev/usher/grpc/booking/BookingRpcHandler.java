@@ -35,7 +35,6 @@ import java.util.regex.Pattern;
 
 /** Creates, cancels and reads bookings. */
 public final class BookingRpcHandler {
-  private static final Pattern PROVIDER_ID = Pattern.compile("pm_[A-Za-z0-9_]{1,100}");
 
   /** See {@link OwnListing#position(long, String)}. */
   private static final Pattern POSITION = Pattern.compile("([0-7][0-9a-f]{15})(.+)");
@@ -141,9 +140,8 @@ public final class BookingRpcHandler {
     }
     if (!in.getPaymentMethod().isEmpty()) {
       violations.add("payment_method", "give either payment_method or provider_payment_method");
-    } else if (!PROVIDER_ID.matcher(newCard).matches()) {
-      // Without the text, which may be a card number.
-      violations.add("provider_payment_method", "must be the provider's id of a card, pm_…");
+    } else {
+      ResourceNames.checkProviderPaymentMethod(newCard, violations);
     }
     return newCard;
   }

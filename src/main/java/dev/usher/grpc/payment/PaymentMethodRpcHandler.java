@@ -32,7 +32,6 @@ import java.util.regex.Pattern;
 /** The caller's payment methods. Card numbers go to the provider only. */
 public final class PaymentMethodRpcHandler {
   private static final Paginator PAGES = new Paginator("ListPaymentMethods", 50, 100);
-  private static final Pattern PROVIDER_ID = Pattern.compile("pm_[A-Za-z0-9_]{1,100}");
   private static final Pattern CARD_REJECTIONS =
       Pattern.compile(
           "(payment_method|parameter|invalid|incorrect)_.*|resource_missing|request_id_reused");
@@ -113,9 +112,8 @@ public final class PaymentMethodRpcHandler {
       violations.add("card", "give either card or provider_payment_method");
     } else if (in.hasCard()) {
       return CardParser.parse(in.getCard(), violations);
-    } else if (!PROVIDER_ID.matcher(in.getProviderPaymentMethod()).matches()) {
-      // Without the text, which may be a card number.
-      violations.add("provider_payment_method", "must be the provider's id of a card, pm_…");
+    } else {
+      ResourceNames.checkProviderPaymentMethod(in.getProviderPaymentMethod(), violations);
     }
     return new PaymentProvider.EnteredAtProvider(in.getProviderPaymentMethod());
   }

@@ -54,7 +54,7 @@ final class StripePaymentMethods {
       new RequestRejected("payment_method_type", "only cards can be saved");
 
   private static final RequestRejected OTHER_OWNER =
-      new RequestRejected("payment_method_unexpected_state", "this card is saved for another user");
+      new RequestRejected(RequestRejected.CARD_UNUSABLE, "this card is saved for another user");
 
   private final StripeHttpClient http;
 
