@@ -8,6 +8,11 @@ public final class SeatLimits {
   public static final int MAX_SEATS_PER_PLAN = 20_000;
 
   public static final int MAX_CATEGORIES_PER_PLAN = 100;
+  public static final int MAX_SHAPES_PER_PLAN = 2000;
+
+  /** Of all shapes of a plan and its stage. */
+  public static final int MAX_CORNERS_PER_PLAN = 20_000;
+
   public static final int MAX_REPAIRS_PER_VENUE = 100;
   public static final int MAX_VENUES_PER_GROUP = 10_000;
   public static final int MAX_EVENTS_PER_GROUP = 10_000;

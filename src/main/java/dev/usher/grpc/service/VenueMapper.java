@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.ResourceNames;
@@ -68,7 +69,19 @@ final class VenueMapper {
               .setCategory(seat.getCategory())
               .setX(seat.getX())
               .setY(seat.getY())
+              .setRowLabel(seat.getRowLabel())
+              .setSeatLabel(seat.getSeatLabel())
               .setAccessValue(seat.getAccessValue()));
+    }
+    try {
+      if (plan.hasStage()) {
+        message.setStage(SeatingPlan.Stage.parseFrom(plan.getStage().toByteString()));
+      }
+      for (var shape : plan.getShapesList()) {
+        message.addShapes(SeatingPlan.Shape.parseFrom(shape.toByteString()));
+      }
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("stored and public shapes have the same fields", e);
     }
     return message.build();
   }
