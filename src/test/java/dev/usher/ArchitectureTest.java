@@ -39,8 +39,8 @@ class ArchitectureTest {
 
   /**
    * Packages below {@code dev.usher} and the packages that each may use. {@code raft..} includes
-   * sub-packages. Everyone may use libraries, the generated API, {@code error}, {@code retry} and
-   * {@code trace}.
+   * sub-packages. Everyone may use libraries, the generated API, {@code error}, {@code retry},
+   * {@code text} and {@code trace}.
    */
   private static final Map<String, List<String>> ALLOWED = new TreeMap<>();
 
@@ -54,6 +54,7 @@ class ArchitectureTest {
     allow("retry");
     allow("error");
     allow("trace");
+    allow("text");
     allow("raft");
     allow("raft.core", "raft");
     allow("raft.log", "raft");
@@ -304,7 +305,7 @@ class ArchitectureTest {
 
   private static DescribedPredicate<JavaClass> isForbidden(String own, List<String> allowed) {
     String[] packages =
-        Stream.concat(Stream.of(own, "api..", "error", "retry", "trace"), allowed.stream())
+        Stream.concat(Stream.of(own, "api..", "error", "retry", "text", "trace"), allowed.stream())
             .map(ArchitectureTest::fullName)
             .flatMap(name -> Stream.of(name, name.replaceFirst("\\.\\.$", "") + ".proto.."))
             .toArray(String[]::new);
