@@ -199,6 +199,13 @@ final class BookingTransitions {
         RefundRules.moveByAmount(
             refunded, made, RefundRecord.State.STATE_DUE, RefundRecord.State.STATE_MADE);
     balance(refunded, timeMs, 0);
+    // A sum cannot say whose refund it is. What exceeds the credits is recorded as a reversal.
+    if (books.hasLedger() && BookingMoney.surplus(refunded) < 0) {
+      return SeatResults.refused(
+          ErrorReason.REFUND_NOT_OWED,
+          nameOf(booking),
+          "No refund of " + made + " minor units is pending for " + nameOf(booking) + ".");
+    }
     var record = Bookkeeper.record(Type.TYPE_REFUND_MADE, number, made);
     Bookkeeper.addMoney(record, Method.METHOD_CARD, -made, "");
     return SeatResults.done(books.put(index, timeMs, booking, refunded, List.of(record)));

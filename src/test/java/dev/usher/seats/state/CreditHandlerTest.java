@@ -70,6 +70,20 @@ class CreditHandlerTest {
   }
 
   @Test
+  void aSumThatIsNotTheDueRefundIsRefused() {
+    group.confirmed("b1", "ann", "a-1", "a-2");
+    group.done(TestCredits.credit("b1", 250, "a-1"));
+
+    for (long sum : List.of(100L, 2500L)) {
+      assertThat(group.propose(SeatGroupStateFixture.refunded("b1", sum)).getRefusal().getReason())
+          .isEqualTo("REFUND_NOT_OWED");
+    }
+    group.done(SeatGroupStateFixture.refunded("b1", 250));
+
+    assertThat(refunds()).containsExactly("3 250 MADE");
+  }
+
+  @Test
   void theEntryThatConfirmsASaleGivesItsRecordAndReceipt() {
     group.committed("b1", "ann", "a-1");
     assertThat(all()).isEmpty();
