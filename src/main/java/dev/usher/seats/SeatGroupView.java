@@ -11,6 +11,7 @@ import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
@@ -246,6 +247,8 @@ public interface SeatGroupView {
    *
    * @param position index into the event's plan
    * @param access whom the seat is for
+   * @param standingAreaId empty for a numbered seat
+   * @param block the label if the seat is blocked, and so HELD; otherwise empty. Only for staff.
    */
   record Seat(
       int position,
@@ -258,13 +261,49 @@ public interface SeatGroupView {
       long priceMinor,
       double x,
       double y,
-      SeatAccess access) {}
+      SeatAccess access,
+      String standingAreaId,
+      String block) {
+    /** A numbered seat that is not blocked. */
+    public Seat(
+        int position,
+        String seatId,
+        SeatState state,
+        String section,
+        String row,
+        String number,
+        String category,
+        long priceMinor,
+        double x,
+        double y,
+        SeatAccess access) {
+      this(
+          position,
+          seatId,
+          state,
+          section,
+          row,
+          number,
+          category,
+          priceMinor,
+          x,
+          y,
+          access,
+          "",
+          "");
+    }
+
+    public boolean isStanding() {
+      return !standingAreaId.isEmpty();
+    }
+  }
 
   record Venue(
       String venueId,
       VenueDetails details,
       List<String> categories,
       int seatCount,
+      List<PlanStandingArea> standingAreas,
       List<String> repairs,
       long revision) {}
 

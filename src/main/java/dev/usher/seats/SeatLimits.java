@@ -1,11 +1,12 @@
 package dev.usher.seats;
 
+import dev.usher.seats.plan.StandingAreas;
 import java.time.Duration;
 
 /** Limits of a seat group. A command above a limit is refused. */
 public final class SeatLimits {
-  /** Exceeds the capacity of the largest concert halls and of the seated floors of arenas. */
-  public static final int MAX_SEATS_PER_PLAN = 20_000;
+  /** Standing places count as seats. */
+  public static final int MAX_SEATS_PER_PLAN = StandingAreas.MAX_PLACES;
 
   public static final int MAX_CATEGORIES_PER_PLAN = 100;
   public static final int MAX_SHAPES_PER_PLAN = 2000;

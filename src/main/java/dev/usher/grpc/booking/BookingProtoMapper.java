@@ -55,6 +55,7 @@ final class BookingProtoMapper {
         .setX(seat.x())
         .setY(seat.y())
         .setAccessValue(seat.access().getNumber())
+        .setStandingArea(seat.standingAreaId())
         .build();
   }
 

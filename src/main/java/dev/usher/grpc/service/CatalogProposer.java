@@ -77,6 +77,11 @@ final class CatalogProposer {
     requireVersion(
         clusterVersion,
         ClusterVersion.V5,
+        venue.getPlan().getStandingAreasCount() + event.getPlan().getStandingAreasCount() > 0,
+        "has no standing areas");
+    requireVersion(
+        clusterVersion,
+        ClusterVersion.V5,
         !command.hasCreateVenue() && !command.hasCreateEvent() && !command.hasPublishEvent(),
         "cannot change or delete events and venues");
   }

@@ -2,12 +2,15 @@ package dev.usher.grpc.service;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.api.catalog.v1.SeatingPlan;
+import dev.usher.api.catalog.v1.StandingArea;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.plan.CompanionSeats;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.VenueDetails;
 import java.time.ZoneId;
 import java.util.List;
@@ -51,6 +54,7 @@ final class VenueMapper {
         .setTimeZone(details.getTimeZone().isEmpty() ? clusterZone.getId() : details.getTimeZone())
         .addAllCategories(venue.categories())
         .setSeatCount(venue.seatCount())
+        .addAllStandingAreas(venue.standingAreas().stream().map(VenueMapper::toProto).toList())
         .addAllRepairs(venue.repairs())
         .setRevision(venue.revision())
         .setEtag(Etags.of(venue.revision()))
@@ -82,6 +86,30 @@ final class VenueMapper {
       }
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("stored and public shapes have the same fields", e);
+    }
+    CompanionSeats.spaces(plan.getSeatsList())
+        .forEach(
+            (seat, space) ->
+                message.getSeatsBuilder(seat).setCompanionOf(plan.getSeats(space).getSeatId()));
+    for (var area : plan.getStandingAreasList()) {
+      message.addStandingAreas(toProto(area));
+      for (int i = 0; i < area.getCapacity(); i++) {
+        message.getSeatsBuilder(area.getFirstPosition() + i).setStandingArea(area.getAreaId());
+      }
+    }
+    return message.build();
+  }
+
+  private static StandingArea toProto(PlanStandingArea area) {
+    var message =
+        StandingArea.newBuilder()
+            .setAreaId(area.getAreaId())
+            .setDisplayName(area.getDisplayName())
+            .setCategory(area.getCategory())
+            .setCapacity(area.getCapacity())
+            .setFirstIndex(area.getFirstPosition());
+    for (var corner : area.getOutlineList()) {
+      message.addOutline(SeatingPlan.Point.newBuilder().setX(corner.getX()).setY(corner.getY()));
     }
     return message.build();
   }

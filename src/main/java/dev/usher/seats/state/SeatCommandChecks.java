@@ -2,6 +2,7 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
@@ -105,7 +106,8 @@ public final class SeatCommandChecks {
         return malformed("plan.categories", "duplicate category '" + category + "'");
       }
     }
-    return planSeats(plan, categories);
+    return planSeats(plan, categories)
+        .or(() -> StandingAreas.check(plan).flatMap(why -> malformed("plan.standing_areas", why)));
   }
 
   private static Optional<Refusal> planSeats(Plan plan, Set<String> categories) {

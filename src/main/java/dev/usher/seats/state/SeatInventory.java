@@ -6,7 +6,9 @@ import dev.usher.seats.SeatGroupView.SeatMap;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.plan.SeatChooser;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
@@ -128,7 +130,9 @@ final class SeatInventory {
         prices.getOrDefault(seat.getCategory(), 0L),
         seat.getX(),
         seat.getY(),
-        seat.getAccess());
+        seat.getAccess(),
+        StandingAreas.at(plan.definition(), position).map(PlanStandingArea::getAreaId).orElse(""),
+        "");
   }
 
   SeatMap map() {

@@ -161,6 +161,7 @@ final class VenueTable {
         details(row),
         List.copyOf(venue.getPlan().getCategoriesList()),
         venue.getPlan().getSeatsCount(),
+        venue.getPlan().getStandingAreasList(),
         List.copyOf(venue.getRepairsList()),
         row.getRevision());
   }
