@@ -12,6 +12,8 @@ export const de = {
   loading: 'Einen Moment…',
   tryAgain: 'Noch einmal versuchen',
   notFound: 'Diese Seite gibt es nicht',
+  notFoundText: 'Vielleicht ist der Link falsch geschrieben, oder sein Ziel steht nicht mehr im Programm.',
+  notLoaded: 'Diese Seite konnte nicht geladen werden',
   connectionLost: 'Die Verbindung ist unterbrochen. Wir suchen eine andere; Ihre Auswahl bleibt erhalten.',
   connectionMoved: 'Ein anderer Server hat übernommen.',
 

@@ -12,6 +12,8 @@ export const en = {
   loading: 'One moment…',
   tryAgain: 'Try again',
   notFound: 'There is no such page',
+  notFoundText: 'The link may be mistyped, or what it led to is no longer in our programme.',
+  notLoaded: 'This page could not be loaded',
   connectionLost: 'The connection is interrupted. We are looking for another one; nothing you have chosen is lost.',
   connectionMoved: 'Another server has taken over.',
 

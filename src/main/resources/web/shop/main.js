@@ -1,17 +1,9 @@
-/**
- * The buyer's pages. Start here: `PAGES` says which address shows what. Everything is loaded at the start,
- * because the node that served the page may be gone later.
- */
+/** The frame around the buyer's pages. Start here, and with `pages.json`, which says which address shows what. */
 import { html, render, useEffect, useState } from '../shared/preact.js';
-import { Assistant } from './assistant.js';
-import { BookingPage } from './booking-page.js';
-import { BookingsPage } from './bookings-page.js';
-import { CheckoutPage } from './checkout-page.js';
 import { loadConfig } from '../shared/config.js';
-import { EventPage } from './event-page.js';
-import { EventsPage } from './events-page.js';
 import { LoginDialog } from '../shared/login-dialog.js';
-import { Announcer, Title } from '../shared/parts.js';
+import { Lazy, Page, loadAhead, loadPage } from './pages.js';
+import { Announcer } from '../shared/parts.js';
 import { ReservationsBar } from './reservations-bar.js';
 import { navigate, path } from '../shared/router.js';
 import { onConnection, setNodes } from '../shared/rpc.js';
@@ -19,32 +11,24 @@ import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
 import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
 
-const PAGES = [
-  [/^\/$/, EventsPage],
-  [/^\/events\/(?<id>[\w-]+)$/, EventPage],
-  [/^\/events\/(?<id>[\w-]+)\/holds\/(?<hold>[\w-]+)$/, CheckoutPage],
-  [/^\/events\/(?<id>[\w-]+)\/bookings\/(?<booking>[\w-]+)$/, BookingPage],
-  [/^\/bookings$/, BookingsPage],
-];
-
 /** A short interruption is not worth a word. */
 const QUIET_MS = 700;
 const MOVED_MS = 8_000;
+/** The other pages load after the first one has had the network and the processor to itself. */
+const LOAD_AHEAD_MS = 1_000;
+const ASSISTANT = 'assistant.js';
 
 function App() {
   const address = useStore(path);
   useStore(language);
   const [isAssistantOpen, setAssistantOpen] = useState(false);
-  const [Page, match] = PAGES.map(([pattern, page]) => [page, pattern.exec(address)]).find(([, found]) => found) ?? [
-    NotFound,
-  ];
   return html`
     <a class="skip" href="#main">${w.skip}</a>
     <${Header} onAssistant=${() => setAssistantOpen(!isAssistantOpen)} isAssistantOpen=${isAssistantOpen} />
     <${Connection} />
     <${ReservationsBar} />
-    <main id="main" tabindex="-1"><${Page} key=${address} ...${match?.groups} /></main>
-    ${isAssistantOpen && html`<${Assistant} onClose=${() => setAssistantOpen(false)} />`}
+    <main id="main" tabindex="-1"><${Page} key=${address} address=${address} /></main>
+    ${isAssistantOpen && html`<${Lazy} module=${ASSISTANT} component="Assistant" props=${{ onClose: () => setAssistantOpen(false) }} />`}
     <${LoginDialog} />
     <${Announcer} />`;
 }
@@ -92,9 +76,6 @@ function Connection() {
   return html`<p class="connection" role="status">${w[word]}</p>`;
 }
 
-const NotFound = () => html`
-  <div class="narrow"><${Title}>${w.notFound}<//><p><a href="/">${w.seeWhatIsOn}</a></p></div>`;
-
 loadConfig().then(
   ({ nodes, timeZone }) => {
     setNodes(nodes);
@@ -103,4 +84,7 @@ loadConfig().then(
   () => {}, // The page goes on with this node, and asks again when a card is entered.
 );
 loadUser();
-render(html`<${App} />`, document.getElementById('app'));
+loadPage(path.value).then(() => {
+  render(html`<${App} />`, document.getElementById('app'));
+  setTimeout(() => loadAhead([ASSISTANT]), LOAD_AHEAD_MS);
+});

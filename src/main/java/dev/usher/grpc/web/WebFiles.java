@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
+import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -11,13 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -28,9 +31,8 @@ import org.apache.pekko.util.ByteString;
  * vendor}. Files in folders have addresses with a hash over all of them, {@code
  * /assets/HASH/FOLDER/…}, so browsers can cache them forever.
  *
- * <p>In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. {@code {{preload FOLDER…}}}
- * stands for a link to each module in these folders, so a browser requests them all at once and not
- * one level of imports after another.
+ * <p>In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. {@code shop/all.css} is made of
+ * all style sheets in {@code shop}, in the order of their names.
  */
 public final class WebFiles {
   /**
@@ -44,15 +46,21 @@ public final class WebFiles {
   }
 
   private static final String ROOT = "web/";
-  private static final String INDEX = "index.html";
-  private static final Pattern PRELOAD = Pattern.compile("\\{\\{preload ([a-z ]+)}}");
+  static final String INDEX = "index.html";
+  private static final String SHOP_STYLES = "shop/all.css";
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^(?:import|export)\\b(?:[^;'\"]*?from)? ?['\"](\\.[^'\"]+)['\"]");
   private static final int HASH_LENGTH = 16;
 
-  /** Read when the first page is requested, so that node startup is not delayed. */
+  /** Read and compressed once for the process. */
   private static final class Packaged {
-    static final Map<String, byte[]> FILES = withLibraries(read());
+    static final Map<String, byte[]> FILES = withStyles(withLibraries(read()));
     static final String HASH = hash(FILES);
-    static final Map<String, ByteString> GZIPPED = new ConcurrentHashMap<>();
+    static final Map<String, WebFile> ASSETS =
+        FILES.entrySet().stream()
+            .collect(
+                Collectors.toUnmodifiableMap(
+                    Map.Entry::getKey, file -> asset(file.getKey(), file.getValue())));
   }
 
   private final Optional<Path> directory;
@@ -65,14 +73,11 @@ public final class WebFiles {
     this.directory = directory.map(path -> path.toAbsolutePath().normalize());
   }
 
-  /**
-   * The file at the path of a URL. A path whose last segment has no extension is an address within
-   * the page, and gets {@code index.html}.
-   */
+  /** The file at the path of a URL. {@link ShopPages} has the addresses of the shop. */
   public Optional<WebFile> find(String path) {
     var name = path.substring(1);
-    if (!name.substring(name.lastIndexOf('/') + 1).contains(".")) {
-      return read(INDEX).map(this::page);
+    if (name.equals(INDEX)) {
+      return Optional.empty();
     }
     if (!name.contains("/")) {
       return name.endsWith(".html") ? read(name).map(this::page) : uncached(name);
@@ -81,7 +86,7 @@ public final class WebFiles {
       return Optional.empty();
     }
     var file = path.substring(assets().length() + 1);
-    return directory.isPresent() ? uncached(file) : read(file).map(content -> asset(file, content));
+    return directory.isPresent() ? uncached(file) : Optional.ofNullable(Packaged.ASSETS.get(file));
   }
 
   /** A file by its name, such as {@code shared/hall.js}, for an address without the hash. */
@@ -92,17 +97,40 @@ public final class WebFiles {
                 new WebFile(contentType(name), ByteString.fromArray(content), Optional.empty()));
   }
 
-  private String assets() {
+  /** Whether the files may differ from one request to the next. */
+  boolean isEdited() {
+    return directory.isPresent();
+  }
+
+  String assets() {
     return directory.isPresent() ? "/assets" : "/assets/" + Packaged.HASH;
   }
 
-  private static WebFile asset(String name, byte[] content) {
-    return new WebFile(
-        contentType(name),
-        ByteString.fromArray(content),
-        Optional.of(
-            Packaged.GZIPPED.computeIfAbsent(
-                name, file -> ByteString.fromArray(gzip(ByteString.fromArray(content))))));
+  String text(String name) {
+    return new String(
+        read(name).orElseThrow(() -> new IllegalStateException("the pages have no " + name)),
+        StandardCharsets.UTF_8);
+  }
+
+  /** These modules and all that they import, except by {@code import()}. */
+  Set<String> withImports(List<String> modules) {
+    var found = new LinkedHashSet<String>();
+    var open = new ArrayDeque<>(modules);
+    while (!open.isEmpty()) {
+      var module = open.remove();
+      if (read(module).isPresent() && found.add(module)) {
+        IMPORT
+            .matcher(text(module))
+            .results()
+            .forEach(match -> open.add(URI.create(module).resolve(match.group(1)).toString()));
+      }
+    }
+    return found;
+  }
+
+  static WebFile asset(String name, byte[] content) {
+    var bytes = ByteString.fromArray(content);
+    return new WebFile(contentType(name), bytes, Optional.of(ByteString.fromArray(gzip(bytes))));
   }
 
   static byte[] gzip(ByteString content) {
@@ -116,22 +144,26 @@ public final class WebFiles {
   }
 
   private WebFile page(byte[] html) {
-    var text =
-        PRELOAD
-            .matcher(new String(html, StandardCharsets.UTF_8))
-            .replaceAll(folders -> preloadLinks(List.of(folders.group(1).split(" ", -1))))
-            .replace("{{assets}}", assets());
+    var text = new String(html, StandardCharsets.UTF_8).replace("{{assets}}", assets());
     return new WebFile(contentType(INDEX), ByteString.fromString(text), Optional.empty());
   }
 
-  private static String preloadLinks(List<String> folders) {
-    return Packaged.FILES.keySet().stream()
-        .filter(name -> name.endsWith(".js") && folders.contains(name.split("/", 2)[0]))
-        .map(name -> "<link rel=\"modulepreload\" href=\"{{assets}}/" + name + "\">")
-        .collect(Collectors.joining("\n"));
+  private static Map<String, byte[]> withStyles(Map<String, byte[]> files) {
+    var styles = new ByteArrayOutputStream();
+    files.forEach(
+        (name, content) -> {
+          if (name.startsWith("shop/") && name.endsWith(".css")) {
+            styles.writeBytes(content);
+          }
+        });
+    files.put(SHOP_STYLES, styles.toByteArray());
+    return files;
   }
 
   private Optional<byte[]> read(String name) {
+    if (directory.isPresent() && name.equals(SHOP_STYLES)) {
+      return Optional.ofNullable(withStyles(readDirectory(directory.get())).get(name));
+    }
     var edited =
         directory
             .map(root -> root.resolve(name).normalize())
@@ -170,7 +202,9 @@ public final class WebFiles {
     var index =
         Objects.requireNonNull(WebFiles.class.getClassLoader().getResource(ROOT + INDEX), INDEX);
     try {
-      return index.getProtocol().equals("jar") ? readJar(index) : readDirectory(index);
+      return index.getProtocol().equals("jar")
+          ? readJar(index)
+          : readDirectory(Objects.requireNonNull(Path.of(index.toURI()).getParent()));
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("cannot read the pages from " + index, e);
     }
@@ -192,9 +226,7 @@ public final class WebFiles {
     return files;
   }
 
-  private static Map<String, byte[]> readDirectory(URL index)
-      throws IOException, URISyntaxException {
-    var root = Objects.requireNonNull(Path.of(index.toURI()).getParent());
+  private static Map<String, byte[]> readDirectory(Path root) {
     var files = new TreeMap<String, byte[]>();
     try (var paths = Files.walk(root)) {
       for (var file : paths.filter(Files::isRegularFile).toList()) {
@@ -202,6 +234,8 @@ public final class WebFiles {
             root.relativize(file).toString().replace(file.getFileSystem().getSeparator(), "/");
         files.put(name, Files.readAllBytes(file));
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
     return files;
   }

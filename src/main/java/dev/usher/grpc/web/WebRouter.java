@@ -46,6 +46,7 @@ public final class WebRouter {
   private final WebSettings settings;
   private final PagePolicy policy;
   private final WebFiles files;
+  private final ShopPages shop;
   private final ActorSystem<?> system;
 
   /**
@@ -66,6 +67,7 @@ public final class WebRouter {
     this.settings = settings;
     this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
+    this.shop = new ShopPages(files);
     this.system = system;
   }
 
@@ -111,7 +113,10 @@ public final class WebRouter {
           "Pages can only be read. Calls have the path /package.Service/Method.\n");
     }
     var path = request.getUri().path();
-    var file = files.find(path.equals(RETURN_PATH) ? "/returned.html" : path);
+    var file =
+        !path.equals(RETURN_PATH) && ShopPages.isAddress(path)
+            ? Optional.of(shop.page(path))
+            : files.find(path.equals(RETURN_PATH) ? "/returned.html" : path);
     // A page has dozens of immutable files, and sending one costs no more than refusing it.
     if (file.filter(WebFiles.WebFile::isImmutable).isPresent()) {
       return asset(request, file.get());

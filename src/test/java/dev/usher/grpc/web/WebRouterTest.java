@@ -130,27 +130,46 @@ class WebRouterTest {
   }
 
   @Test
-  void theBuyersPagePreloadsExactlyTheModulesThatItImports() {
+  void aPagePreloadsExactlyTheModulesThatItImports() throws Exception {
     var files = new WebFiles(Optional.empty());
     var imported = new HashSet<String>();
-    addWithImports(
-        files,
-        URI.create(libraryIn(text(files, "/"))).resolve("../shop/main.js").toString(),
-        imported);
+    for (var module : List.of("main.js", "bookings-page.js")) {
+      addWithImports(files, files.assets() + "/shop/" + module, imported);
+    }
 
-    assertThat(preloaded(files)).containsExactlyInAnyOrderElementsOf(imported);
+    assertThat(preloaded("/bookings")).containsExactlyInAnyOrderElementsOf(imported);
+    assertThat(preloaded("/")).noneMatch(module -> module.endsWith("hall.js"));
   }
 
   @Test
-  void theBuyersModulesAreLessThanNinetyKilobytesTogether() {
+  void theModulesOfAFirstViewAreLessThanNinetyKilobytes() {
     var files = new WebFiles(Optional.empty());
 
-    assertThat(preloaded(files).stream().mapToInt(path -> gzippedBytes(files, path)).sum())
-        .isBetween(1, 90_000);
+    assertThat(new PageTable(files).rows())
+        .allSatisfy(
+            page ->
+                assertThat(
+                        page.modules().stream()
+                            .mapToInt(name -> gzippedBytes(files, files.assets() + "/" + name))
+                            .sum())
+                    .as(page.path())
+                    .isBetween(1, 90_000));
   }
 
-  private static List<String> preloaded(WebFiles files) {
-    return PRELOAD.matcher(text(files, "/")).results().map(link -> link.group(1)).toList();
+  @Test
+  void everyListedPageExportsItsComponent() throws Exception {
+    var files = new WebFiles(Optional.empty());
+
+    for (var page : Browser.JSON.readTree(files.text(PageTable.FILE))) {
+      if (page.has("module")) {
+        assertThat(files.text("shop/" + page.get("module").asText()))
+            .containsPattern("export (function|const) " + page.get("component").asText() + "\\b");
+      }
+    }
+  }
+
+  private static List<String> preloaded(String path) throws Exception {
+    return PRELOAD.matcher(browser.get(path).body()).results().map(link -> link.group(1)).toList();
   }
 
   private static void addWithImports(WebFiles files, String module, Set<String> found) {
@@ -243,16 +262,19 @@ class WebRouterTest {
 
   @Test
   void aDirectoryReplacesFilesWhileSomebodyEditsThem() throws Exception {
-    Files.writeString(directory.resolve("index.html"), "<script src='{{assets}}/shop/new.js'>");
+    Files.writeString(directory.resolve("new.html"), "<script src='{{assets}}/shop/new.js'>");
     Files.createDirectory(directory.resolve("shop"));
     Files.writeString(directory.resolve("shop/new.js"), "first");
     Files.writeString(directory.resolveSibling("secret.txt"), "secret");
     var files = new WebFiles(Optional.of(directory));
 
-    assertThat(text(files, "/")).isEqualTo("<script src='/assets/shop/new.js'>");
+    assertThat(text(files, "/new.html")).isEqualTo("<script src='/assets/shop/new.js'>");
     assertThat(text(files, "/assets/shop/new.js")).isEqualTo("first");
     Files.writeString(directory.resolve("shop/new.js"), "second");
     assertThat(text(files, "/assets/shop/new.js")).isEqualTo("second");
+    Files.writeString(directory.resolve("shop/b.css"), "b {}\n");
+    Files.writeString(directory.resolve("shop/a.css"), "a {}\n");
+    assertThat(text(files, "/assets/shop/all.css")).isEqualTo("a {}\nb {}\n");
     assertThat(text(files, "/assets/vendor/hooks.js")).contains("useState");
     assertThat(files.find("/../secret.txt")).isEmpty();
     assertThat(files.find("/assets/../secret.txt")).isEmpty();

@@ -1,0 +1,65 @@
+package dev.usher.grpc.web;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The addresses of the shop, from {@code shop/pages.json}. The browser routes by the same rows. */
+final class PageTable {
+  static final String FILE = "shop/pages.json";
+  private static final String MAIN = "shop/main.js";
+
+  /**
+   * @param path such as {@code /events/:id}
+   * @param isPublic whether search engines may list it
+   * @param modules all that its first view needs
+   */
+  record PageRow(String path, Pattern pattern, boolean isPublic, List<String> modules) {}
+
+  private final JsonNode json;
+  private final List<PageRow> rows = new ArrayList<>();
+  private final List<String> frameModules;
+
+  PageTable(WebFiles files) {
+    try {
+      json = new ObjectMapper().readTree(files.text(FILE));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(FILE + " is not JSON", e);
+    }
+    frameModules = List.copyOf(files.withImports(List.of(MAIN)));
+    for (var row : json) {
+      var path = row.path("path").asText();
+      var modules =
+          row.has("module")
+              ? files.withImports(List.of(MAIN, "shop/" + row.path("module").asText()))
+              : frameModules;
+      rows.add(
+          new PageRow(
+              path,
+              Pattern.compile(path.replaceAll(":\\w+", "[\\\\w-]+")),
+              row.path("public").asBoolean(),
+              List.copyOf(modules)));
+    }
+  }
+
+  Optional<PageRow> find(String path) {
+    return rows.stream().filter(row -> row.pattern().matcher(path).matches()).findFirst();
+  }
+
+  List<PageRow> rows() {
+    return List.copyOf(rows);
+  }
+
+  /** Of an address that has no page. */
+  List<String> frameModules() {
+    return frameModules;
+  }
+
+  JsonNode json() {
+    return json;
+  }
+}
