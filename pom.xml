@@ -237,6 +237,18 @@
       <version>3.5.4</version>
     </dependency>
 
+    <!-- mail, and tickets as PDF -->
+    <dependency>
+      <groupId>org.eclipse.angus</groupId>
+      <artifactId>angus-mail</artifactId>
+      <version>2.0.5</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pdfbox</groupId>
+      <artifactId>pdfbox</artifactId>
+      <version>3.0.8</version>
+    </dependency>
+
     <!-- passwords, certificates, command line, the assistant's language, figures, logging -->
     <dependency>
       <groupId>org.bouncycastle</groupId>
@@ -319,6 +331,19 @@
       <artifactId>stripe-java</artifactId>
       <version>33.3.0</version>
       <scope>test</scope>
+    </dependency>
+    <!-- a real SMTP server, without its own copy of the mail library -->
+    <dependency>
+      <groupId>com.icegreen</groupId>
+      <artifactId>greenmail</artifactId>
+      <version>2.1.13</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>de.hhu.stups</groupId>

@@ -107,6 +107,10 @@ class ArchitectureTest {
     allow("auth", "raft", "replica..", "directory");
     allow("ticket");
     allow("picture");
+    allow("document", "ticket", "picture");
+    allow("mail.transport");
+    allow("mail.letter", "document", "picture", "mail.transport");
+    allow("mail", "document", "mail.letter", "mail.transport");
     allow("payment");
     allow("payment.stripe", "payment");
     allow("payment.sandbox", "payment", "payment.stripe");
@@ -195,6 +199,8 @@ class ArchitectureTest {
     allow("grpc.web", "picture", "grpc", "grpc.limit", "grpc.policy");
     allow(
         "grpc.service",
+        "mail..",
+        "document",
         "picture",
         "replica..",
         "seats..",
@@ -208,6 +214,8 @@ class ArchitectureTest {
     allow("node.cluster", "raft", "sharding", "tls");
     allow(
         "node",
+        "mail..",
+        "document",
         "raft..",
         "replica..",
         "sharding",

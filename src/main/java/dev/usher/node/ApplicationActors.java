@@ -94,6 +94,7 @@ final class ApplicationActors {
   private final SagaBookingCoordinator bookings;
   private final PaymentReconciliation reconciliation;
   private final ChatClient chats;
+  private final NodeMail mail;
 
   /** Starts the local actors and registers the sharded ones with the clustered system. */
   ApplicationActors(
@@ -109,6 +110,7 @@ final class ApplicationActors {
     this.replication = replication;
     this.directory = new AccountDirectoryClient(replication.directory());
     this.seats = new SeatGroups(replication.seats());
+    this.mail = new NodeMail(settings);
     this.auth = spawn(authActor(), "auth");
     var orphanSearches =
         new OrphanSearchSchedule(
@@ -184,6 +186,10 @@ final class ApplicationActors {
     this.chats = chats(clustered, replication::isMember);
   }
 
+  NodeMail mail() {
+    return mail;
+  }
+
   /** Creates the operator's account if it does not exist. */
   void createOperatorAccount(Secret password) {
     spawn(
@@ -208,6 +214,7 @@ final class ApplicationActors {
         new EdgeServices.ChatBackend(chats, seed -> settings.self() + "~" + seed),
         new EdgeServices.ClusterBackend(
             replication.clusterControl(), replication.memberControl(), metrics::scrapeLater),
+        mail.backend(),
         webSettings(),
         new EdgeServices.EdgeRuntime(
             ready,

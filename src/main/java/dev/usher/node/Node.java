@@ -149,6 +149,7 @@ public final class Node {
     replication.setClusteredSystem(clustered);
     var services =
         new ApplicationActors(system, settings, replication, provider, clustered, random);
+    stops.push(services.mail()::close);
     services.createOperatorAccount(operatorPassword);
     clustered.start(system);
     stops.push(() -> await(clustered.stop(), STOP_STEP_TIMEOUT, "the clustered system to leave"));

@@ -48,6 +48,7 @@ public record NodeSettings(
     long auditMaxBytes,
     BookingTiming booking,
     PaymentSettings payment,
+    MailSettings mail,
     Web web,
     LimitSettings limits,
     Optional<URI> tracingEndpoint,
@@ -130,6 +131,7 @@ public record NodeSettings(
             positive(usher, "booking.settlement-grace"),
             positive(usher, "booking.orphan-authorization-age")),
         PaymentSettings.read(usher),
+        MailSettings.read(usher),
         new Web(
             usher.getStringList("web.allowed-origins").stream()
                 .map(NodeSettings::origin)

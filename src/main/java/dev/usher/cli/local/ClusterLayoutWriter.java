@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -115,6 +116,23 @@ public final class ClusterLayoutWriter {
           e);
     }
     return ClusterLayout.read(conf, dir);
+  }
+
+  /** Makes the nodes write their mails to {@code data/mail}. Call it before they start. */
+  public static ClusterLayout withMailDirectory(ClusterLayout layout) {
+    return withSettings(layout, "usher.mail.directory = " + file(layout.workDir(), "data/mail"));
+  }
+
+  /** Appends HOCON to the file of every node. Call it before they start. */
+  public static ClusterLayout withSettings(ClusterLayout layout, String settings) {
+    for (var node : layout.nodes()) {
+      try {
+        Files.writeString(node.config(), settings + "\n", StandardOpenOption.APPEND);
+      } catch (IOException e) {
+        throw new LocalCluster.LocalClusterException("cannot write " + node.config(), e);
+      }
+    }
+    return layout;
   }
 
   private static String address(int node, List<Integer> ports) {

@@ -56,6 +56,7 @@ import dev.usher.grpc.payment.SettlementRpcHandler;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
+import dev.usher.mail.AccountMails;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentSetupCheck;
@@ -101,6 +102,7 @@ public final class EdgeServices {
       PaymentBackend payments,
       ChatBackend chat,
       ClusterBackend cluster,
+      MailBackend mail,
       WebSettings web,
       EdgeRuntime runtime) {}
 
@@ -117,6 +119,9 @@ public final class EdgeServices {
       PaymentWebhookHandler webhook,
       PaymentSetupCheck setupCheck,
       PaymentReconciliation reconciliation) {}
+
+  /** For the calls that send mail. */
+  public record MailBackend(AccountMails accounts) {}
 
   /**
    * For ChatbotService.

@@ -22,6 +22,8 @@ import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
+import dev.usher.mail.AccountMails;
+import dev.usher.mail.TestInbox;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentClient;
@@ -105,6 +107,8 @@ public final class EdgeFixture implements AutoCloseable {
   public final Path auditDirectory = temporaryDirectory();
   private final AuditLogs audit = openAudit(auditDirectory);
   public final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
+  public final TestInbox inbox = new TestInbox();
+  private final AccountMails accountMails = inbox.accountMails();
   private final PaymentWebhookHandler webhook;
   public final EdgeServer server;
   public final GrpcTestClient client;
@@ -215,6 +219,7 @@ public final class EdgeFixture implements AutoCloseable {
                 cluster,
                 new TestMemberControl(),
                 () -> CompletableFuture.completedFuture("usher_uptime_seconds 42.0\n")),
+            new EdgeServices.MailBackend(accountMails),
             WEB,
             new EdgeServices.EdgeRuntime(
                 () -> ready,

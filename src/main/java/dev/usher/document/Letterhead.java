@@ -1,0 +1,46 @@
+package dev.usher.document;
+
+import com.google.protobuf.ByteString;
+import java.util.List;
+
+/**
+ * The house as mails and documents show it.
+ *
+ * @param logo a picture file; empty if there is none
+ * @param color the accent, as 0xRRGGBB
+ * @param seller legal name and postal address, line by line
+ * @param contact how buyers reach the house, line by line
+ * @param sender the address that mails come from
+ * @param replyTo empty: replies go to the sender
+ * @param shopUrl without a slash at the end
+ */
+public record Letterhead(
+    String name,
+    ByteString logo,
+    int color,
+    List<String> seller,
+    List<String> contact,
+    String sender,
+    String replyTo,
+    String shopUrl) {
+
+  public static final int DEFAULT_COLOR = 0x9c1c4a;
+
+  /** For a house without settings. */
+  public static Letterhead plain(String sender, String shopUrl) {
+    return new Letterhead(
+        "Usher", ByteString.EMPTY, DEFAULT_COLOR, List.of(), List.of(), sender, "", shopUrl);
+  }
+
+  /** Black or white, whichever has more contrast with the accent (WCAG 2). */
+  public int colorOnAccent() {
+    double luminance =
+        0.2126 * linear(color >> 16) + 0.7152 * linear(color >> 8) + 0.0722 * linear(color);
+    return luminance > 0.179 ? 0x000000 : 0xffffff;
+  }
+
+  private static double linear(int channel) {
+    double value = (channel & 0xff) / 255.0;
+    return value <= 0.04045 ? value / 12.92 : Math.pow((value + 0.055) / 1.055, 2.4);
+  }
+}

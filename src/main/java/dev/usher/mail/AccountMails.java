@@ -1,0 +1,173 @@
+package dev.usher.mail;
+
+import dev.usher.document.Letterhead;
+import dev.usher.document.Wording;
+import dev.usher.mail.letter.Letter;
+import dev.usher.mail.transport.MailTransport;
+import dev.usher.mail.transport.MailTransport.Delivery;
+import dev.usher.mail.transport.MailTransport.RelayException;
+import java.time.Duration;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Mails that a caller asks for. This node sends them at once, on a thread of their own, and tries
+ * once: the user can ask again. No method blocks, and callers need not wait for the result. Limits
+ * per recipient and caller are the caller's task.
+ *
+ * <p>A link is a path in the shop with its leading slash, such as {@code /reset#TOKEN}. Results
+ * fail with a {@link RelayException} if mail is off, the relay takes no mail, or {@link
+ * #MAX_WAITING} mails wait already.
+ */
+public final class AccountMails implements AutoCloseable {
+  public static final int MAX_WAITING = 256;
+  public static final int MAX_BOOKINGS = 50;
+
+  private static final Logger log = LoggerFactory.getLogger(AccountMails.class);
+
+  /**
+   * @param language a BCP 47 tag; English if it is empty or has no words
+   */
+  public record Addressee(String address, String language) {
+    @Override
+    public String toString() {
+      return "Addressee[" + language + "]";
+    }
+  }
+
+  /**
+   * @param start in the venue's zone
+   * @param number the booking's short number
+   */
+  public record FoundBooking(
+      String eventName, ZonedDateTime start, String venueName, String number, String link) {}
+
+  private final Optional<MailTransport> transport;
+  private final Supplier<Letterhead> house;
+  private final ThreadPoolExecutor thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.MINUTES,
+          new ArrayBlockingQueue<>(MAX_WAITING),
+          Thread.ofPlatform().name("usher-account-mail").daemon().factory());
+
+  /**
+   * @param transport empty: mail is off
+   * @param house may block
+   */
+  public AccountMails(Optional<MailTransport> transport, Supplier<Letterhead> house) {
+    this.transport = transport;
+    this.house = house;
+  }
+
+  /** Whether this node has a relay or a directory for mail. */
+  public boolean isOn() {
+    return transport.isPresent();
+  }
+
+  public CompletionStage<Delivery> confirmAddress(Addressee to, String link, Duration validFor) {
+    return sendLink("confirm", to, link, validFor);
+  }
+
+  public CompletionStage<Delivery> resetPassword(Addressee to, String link, Duration validFor) {
+    return sendLink("reset", to, link, validFor);
+  }
+
+  private CompletionStage<Delivery> sendLink(
+      String kind, Addressee to, String link, Duration validFor) {
+    return send(
+        kind,
+        to,
+        (house, words) ->
+            new Letter(house, words, words.say(kind + ".subject"))
+                .heading(words.say(kind + ".subject"))
+                .paragraph(words.say(kind + ".text", house.name()))
+                .button(words.say(kind + ".button"), link)
+                .note(words.say(kind + ".note", words.duration(validFor))));
+  }
+
+  /** Lists the first {@link #MAX_BOOKINGS}, or says that there is none. */
+  public CompletionStage<Delivery> findMyTickets(Addressee to, List<FoundBooking> bookings) {
+    var listed = bookings.stream().limit(MAX_BOOKINGS).toList();
+    return send(
+        "find",
+        to,
+        (house, words) -> {
+          var subject = words.say("find.subject", house.name());
+          var letter = new Letter(house, words, subject).heading(subject);
+          if (listed.isEmpty()) {
+            return letter.paragraph(words.say("find.none"));
+          }
+          letter.paragraph(words.say("find.text"));
+          for (var booking : listed) {
+            letter
+                .subheading(booking.eventName())
+                .paragraph(words.dayAndTime(booking.start()) + "\n" + booking.venueName())
+                .button(words.say("find.button", booking.number()), booking.link());
+          }
+          return letter.note(words.say("link.private"));
+        });
+  }
+
+  /**
+   * Sends any letter.
+   *
+   * @param kind a word in small letters, for the {@code Message-ID} and the log
+   */
+  public CompletionStage<Delivery> send(
+      String kind, Addressee to, BiFunction<Letterhead, Wording, Letter> letter) {
+    if (transport.isEmpty()) {
+      return CompletableFuture.failedStage(new RelayException("mail is off; see usher.mail"));
+    }
+    var result = new CompletableFuture<Delivery>();
+    try {
+      thread.execute(
+          () -> {
+            try {
+              result.complete(deliver(kind, to, letter));
+            } catch (RelayException | RuntimeException e) {
+              log.warn("mail={} not sent: cause={}", kind, e.getMessage());
+              result.completeExceptionally(e);
+            }
+          });
+    } catch (RejectedExecutionException e) {
+      result.completeExceptionally(new RelayException(MAX_WAITING + " mails wait for the relay"));
+    }
+    return result;
+  }
+
+  private Delivery deliver(
+      String kind, Addressee to, BiFunction<Letterhead, Wording, Letter> letter)
+      throws RelayException {
+    var mail =
+        letter
+            .apply(house.get(), Wording.of(to.language()))
+            .to(to.address(), kind + "." + UUID.randomUUID());
+    try (var connection = transport.orElseThrow().open()) {
+      var delivery = connection.send(mail);
+      if (delivery.verdict() != MailTransport.Verdict.ACCEPTED) {
+        log.info("mail={} not accepted: status={}", kind, delivery.status());
+      }
+      return delivery;
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+  }
+}

@@ -1,0 +1,139 @@
+package dev.usher.mail.transport;
+
+import jakarta.activation.DataHandler;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Part;
+import jakarta.mail.Session;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.util.ByteArrayDataSource;
+import java.io.UnsupportedEncodingException;
+import java.net.IDN;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Turns a {@link Mail} into MIME. No text can add a header or a recipient. */
+public final class MimeWriter {
+  private static final String CHARSET = "UTF-8";
+  private static final int MAX_HEADER_CHARACTERS = 200;
+  private static final Pattern BREAKS = Pattern.compile("[\\p{Cc}\\u2028\\u2029]+");
+
+  /** RFC 5321's Dot-string and Domain. */
+  private static final Pattern ADDRESS =
+      Pattern.compile("[\\w!#$%&'*+/=?^`{|}~.-]{1,64}@[A-Za-z0-9.-]{1,253}");
+
+  private MimeWriter() {}
+
+  /**
+   * The address as SMTP takes it, with an international domain in its ASCII form. Empty if it is
+   * not exactly one address, or has other than ASCII characters before the {@code @}.
+   */
+  public static Optional<InternetAddress> address(String text) {
+    int at = text.lastIndexOf('@');
+    try {
+      var ascii = text.substring(0, at + 1) + IDN.toASCII(text.substring(at + 1));
+      return ADDRESS.matcher(ascii).matches()
+          ? Optional.of(new InternetAddress(ascii, true))
+          : Optional.empty();
+    } catch (AddressException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Empty if the recipient is no {@link #address}. */
+  static Optional<MimeMessage> write(Mail mail, Session session)
+      throws MessagingException, MailTransport.RelayException {
+    var to = address(mail.to());
+    if (to.isEmpty()) {
+      return Optional.empty();
+    }
+    var from = sender(mail.from());
+    var id = "<" + mail.id() + from.getAddress().substring(from.getAddress().indexOf('@')) + ">";
+    var message =
+        new MimeMessage(session) {
+          @Override
+          protected void updateMessageID() throws MessagingException {
+            setHeader("Message-ID", id);
+          }
+        };
+    message.setFrom(from);
+    var replyTo = address(mail.from().replyTo());
+    if (replyTo.isPresent()) {
+      message.setReplyTo(new InternetAddress[] {replyTo.get()});
+    }
+    message.setRecipient(Message.RecipientType.TO, to.get());
+    message.setSubject(headerText(mail.subject()), CHARSET);
+    // RFC 3834: keeps out-of-office replies away.
+    message.setHeader("Auto-Submitted", "auto-generated");
+    message.setContent(body(mail));
+    message.saveChanges();
+    return Optional.of(message);
+  }
+
+  private static InternetAddress sender(Mail.Sender sender) throws MailTransport.RelayException {
+    var from =
+        address(sender.address())
+            .orElseThrow(
+                () -> new MailTransport.RelayException("the sender is not an email address"));
+    try {
+      from.setPersonal(headerText(sender.name()), CHARSET);
+    } catch (UnsupportedEncodingException e) {
+      throw new IllegalStateException(e);
+    }
+    return from;
+  }
+
+  /** One short line. A space after {@code =} keeps readers from decoding a typed encoded word. */
+  private static String headerText(String text) {
+    var line = BREAKS.matcher(text).replaceAll(" ").replace("=?", "= ?").strip();
+    return line.codePointCount(0, line.length()) <= MAX_HEADER_CHARACTERS
+        ? line
+        : line.substring(0, line.offsetByCodePoints(0, MAX_HEADER_CHARACTERS - 1)) + "…";
+  }
+
+  private static MimeMultipart body(Mail mail) throws MessagingException {
+    var html = text(mail.html(), "text/html");
+    var related = new MimeMultipart("related", html);
+    var texts = new MimeMultipart("alternative", text(mail.text(), "text/plain"));
+    var mixed = new MimeMultipart("mixed");
+    for (var attachment : mail.attachments()) {
+      var part = part(attachment.content().toByteArray(), attachment.type());
+      part.setHeader("Content-Transfer-Encoding", "base64");
+      part.setDisposition(attachment.isInline() ? Part.INLINE : Part.ATTACHMENT);
+      part.setFileName(attachment.fileName());
+      if (attachment.isInline()) {
+        part.setContentID("<" + attachment.fileName() + ">");
+      }
+      (attachment.isInline() ? related : mixed).addBodyPart(part);
+    }
+    texts.addBodyPart(related.getCount() == 1 ? html : nested(related));
+    if (mixed.getCount() == 0) {
+      return texts;
+    }
+    mixed.addBodyPart(nested(texts), 0);
+    return mixed;
+  }
+
+  private static MimeBodyPart nested(MimeMultipart parts) throws MessagingException {
+    var part = new MimeBodyPart();
+    part.setContent(parts);
+    return part;
+  }
+
+  private static MimeBodyPart text(String text, String type) throws MessagingException {
+    var part = part(text.getBytes(StandardCharsets.UTF_8), type + "; charset=" + CHARSET);
+    part.setHeader("Content-Transfer-Encoding", "quoted-printable");
+    return part;
+  }
+
+  private static MimeBodyPart part(byte[] content, String type) throws MessagingException {
+    var part = new MimeBodyPart();
+    part.setDataHandler(new DataHandler(new ByteArrayDataSource(content, type)));
+    return part;
+  }
+}
