@@ -4,6 +4,7 @@ import type { BookingService } from '@api/booking/v1/booking_service_pb.js';
 import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
 import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
 import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
+import type { HouseService } from '@api/house/v1/house_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
 
@@ -13,6 +14,7 @@ interface Services {
   'catalog.CatalogService': typeof CatalogService;
   'chatbot.ChatbotService': typeof ChatbotService;
   'cluster.ClusterService': typeof ClusterService;
+  'house.HouseService': typeof HouseService;
   'payment.PaymentService': typeof PaymentService;
 }
 

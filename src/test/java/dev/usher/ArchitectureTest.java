@@ -111,6 +111,7 @@ class ArchitectureTest {
     allow("mail.transport");
     allow("mail.letter", "document", "picture", "mail.transport");
     allow("mail", "document", "mail.letter", "mail.transport");
+    allow("receipt", "directory", "seats.ledger", "seats.proto", "ticket");
     allow("payment");
     allow("payment.stripe", "payment");
     allow("payment.sandbox", "payment", "payment.stripe");

@@ -29,6 +29,11 @@ public final class AccountDirectoryClient {
     return replica.read(query, timeout);
   }
 
+  /** The house's settings in this node's replica, which may lag behind. Cheap; needs no quorum. */
+  public CompletionStage<HouseSettings> house() {
+    return replica.readStale(AccountDirectoryView::house);
+  }
+
   /**
    * @param requestKey see {@link Proposal}
    * @param fingerprint of the caller's request. Not derived from the command, which may have a new

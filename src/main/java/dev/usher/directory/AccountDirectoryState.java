@@ -30,6 +30,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
+  private final HouseTable house = new HouseTable();
   private final AccountDirectoryView view = new View();
 
   private int clusterVersion = ClusterVersion.V1;
@@ -94,6 +95,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_TICKET_KEY -> ticketKeys.create(command.getCreateTicketKey());
       case EXTEND_TICKET_KEYS -> ticketKeys.extend(command.getExtendTicketKeys());
       case ROTATE_TICKET_KEY -> ticketKeys.rotate(timeMs, command.getRotateTicketKey());
+      case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
   }
@@ -167,7 +169,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             sessions.snapshot(),
             paymentMethods.snapshot(),
             journal.snapshot(),
-            ticketKeys.snapshot())
+            ticketKeys.snapshot(),
+            house.snapshot())
         .reduce(Stream.empty(), Stream::concat)
         .map(piece -> Bytes.wrap(piece.toByteArray()))
         .iterator();
@@ -181,6 +184,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     paymentMethods.clear();
     journal.clear();
     ticketKeys.clear();
+    house.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -196,6 +200,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case JOURNAL_EMPTY -> journal.restore(piece.getJournalEmpty());
         case TICKET_KEY -> ticketKeys.restore(piece.getTicketKey());
         case OLD_TICKET_KEY -> ticketKeys.restore(piece.getOldTicketKey());
+        case HOUSE -> house.restore(piece.getHouse());
+        case SELLER -> house.restore(piece.getSeller());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
       }
@@ -222,6 +228,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     paymentMethods.digest(digest);
     journal.digest(digest, clusterVersion);
     ticketKeys.digest(digest);
+    house.digest(digest);
     return digest.finish();
   }
 
@@ -289,6 +296,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Optional<TicketKeys> ticketKeys() {
       return ticketKeys.keys();
+    }
+
+    @Override
+    public HouseSettings house() {
+      return house.get();
     }
 
     @Override

@@ -55,6 +55,8 @@ public interface AccountDirectoryView {
   /** The keys that sign the codes of tickets. */
   Optional<TicketKeys> ticketKeys();
 
+  HouseSettings house();
+
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();
 

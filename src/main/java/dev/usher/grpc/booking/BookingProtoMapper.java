@@ -11,7 +11,6 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.booking.v1.SeatMapChange;
 import dev.usher.api.booking.v1.Ticket;
-import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.MoneyCodec;
@@ -29,6 +28,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
+import dev.usher.ticket.BookingNumber;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,6 +190,7 @@ final class BookingProtoMapper {
   static Booking paymentUnknown(String eventId, String bookingId, String userId) {
     return Booking.newBuilder()
         .setName(ResourceNames.booking(eventId, bookingId))
+        .setNumber(BookingNumber.of(eventId, bookingId))
         .setState(Booking.State.STATE_PAYMENT_UNKNOWN)
         .setUser(ResourceNames.user(userId))
         .build();
@@ -199,6 +200,7 @@ final class BookingProtoMapper {
   static Booking authorizing(BookingCoordinator.Authorizing booking, String userId) {
     return Booking.newBuilder()
         .setName(ResourceNames.booking(booking.eventId(), booking.bookingId()))
+        .setNumber(BookingNumber.of(booking.eventId(), booking.bookingId()))
         .setState(Booking.State.STATE_AUTHORIZING)
         .setUser(ResourceNames.user(userId))
         .setNextActionUri(booking.nextActionUri())
@@ -221,6 +223,7 @@ final class BookingProtoMapper {
     var message =
         Booking.newBuilder()
             .setName(ResourceNames.booking(eventId, record.getBookingId()))
+            .setNumber(BookingNumber.of(eventId, record.getBookingId()))
             .setState(state)
             .setUser(ResourceNames.user(record.getUserId()))
             .setTotal(MoneyCodec.toProto(record.getTotalMinor(), currency))
@@ -249,14 +252,7 @@ final class BookingProtoMapper {
 
   private static BookingLine line(String eventId, String currency, TicketLine line) {
     return BookingLine.newBuilder()
-        .setSold(
-            TicketPrice.newBuilder()
-                .setSeat(ResourceNames.seat(eventId, line.getSeatId()))
-                .setKindId(line.getKindId().isEmpty() ? "full" : line.getKindId())
-                .setKindDisplayName(line.getKindDisplayName())
-                .setNeedsProof(line.getNeedsProof())
-                .setPrice(MoneyCodec.toProto(line.getPriceMinor(), currency))
-                .setFee(MoneyCodec.toProto(line.getFeeMinor(), currency)))
+        .setSold(TicketKinds.toProto(eventId, currency, line))
         .setCredited(MoneyCodec.toProto(line.getCreditedMinor(), currency))
         .setReturned(line.getReturned())
         .build();

@@ -1,8 +1,11 @@
 package dev.usher.grpc.booking;
 
 import static dev.usher.seats.price.TicketPrice.FULL;
+import static dev.usher.seats.price.TicketPrice.percent;
+import static dev.usher.seats.price.TicketPrice.vatInside;
 
 import dev.usher.api.booking.v1.TicketPrice;
+import dev.usher.api.booking.v1.Vat;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -43,13 +46,26 @@ final class TicketKinds {
   }
 
   static TicketPrice toProto(String eventId, String currency, TicketLine line) {
-    return TicketPrice.newBuilder()
-        .setSeat(ResourceNames.seat(eventId, line.getSeatId()))
-        .setKindId(line.getKindId().isEmpty() ? FULL : line.getKindId())
-        .setKindDisplayName(line.getKindDisplayName())
-        .setNeedsProof(line.getNeedsProof())
-        .setPrice(MoneyCodec.toProto(line.getPriceMinor(), currency))
-        .setFee(MoneyCodec.toProto(line.getFeeMinor(), currency))
-        .build();
+    var price =
+        TicketPrice.newBuilder()
+            .setSeat(ResourceNames.seat(eventId, line.getSeatId()))
+            .setKindId(line.getKindId().isEmpty() ? FULL : line.getKindId())
+            .setKindDisplayName(line.getKindDisplayName())
+            .setNeedsProof(line.getNeedsProof())
+            .setPrice(MoneyCodec.toProto(line.getPriceMinor(), currency))
+            .setFee(MoneyCodec.toProto(line.getFeeMinor(), currency));
+    if (line.hasVatRate()) {
+      price.setVat(vat(line.getPriceMinor() - line.getFeeMinor(), line.getVatRate(), currency));
+    }
+    if (line.hasFeeVatRate() && line.getFeeMinor() > 0) {
+      price.setFeeVat(vat(line.getFeeMinor(), line.getFeeVatRate(), currency));
+    }
+    return price.build();
+  }
+
+  private static Vat.Builder vat(long grossMinor, int rate, String currency) {
+    return Vat.newBuilder()
+        .setPercent(percent(rate))
+        .setAmount(MoneyCodec.toProto(vatInside(grossMinor, rate), currency));
   }
 }

@@ -8,6 +8,7 @@ import dev.usher.api.catalog.v1.CatalogProto;
 import dev.usher.api.chatbot.v1.ChatbotProto;
 import dev.usher.api.cluster.v1.ClusterProto;
 import dev.usher.api.health.v1.Health;
+import dev.usher.api.house.v1.HouseProto;
 import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
@@ -44,6 +45,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               CatalogProto.getDescriptor(),
               ChatbotProto.getDescriptor(),
               ClusterProto.getDescriptor(),
+              HouseProto.getDescriptor(),
               PaymentProto.getDescriptor(),
               Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())

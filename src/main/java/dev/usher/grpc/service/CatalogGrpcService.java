@@ -24,6 +24,7 @@ import dev.usher.api.catalog.v1.SetEventPictureRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
@@ -60,10 +61,11 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
       SeatGroups seats,
       RequestIds requestIds,
       Clock clock,
-      TicketCodeService ticketCodes) {
+      TicketCodeService ticketCodes,
+      AccountDirectoryClient directory) {
     this.authorizer = authorizer;
     this.seats = seats;
-    this.venues = new VenueRpcHandler(seats, requestIds, clock.getZone());
+    this.venues = new VenueRpcHandler(seats, directory, requestIds, clock.getZone());
     this.events = new EventRpcHandler(seats, requestIds, clock, venues, ticketCodes);
     this.runs = new RunRpcHandler(venues, events);
     this.pictures = new PictureRpcHandler(seats, requestIds, events);

@@ -20,6 +20,8 @@ import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.cluster.v1.ClusterServicePowerApiHandlerFactory;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthPowerApiHandlerFactory;
+import dev.usher.api.house.v1.HouseService;
+import dev.usher.api.house.v1.HouseServicePowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
@@ -69,6 +71,7 @@ import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -163,6 +166,7 @@ public final class EdgeServices {
       List.of(
           AuthService.description,
           CatalogService.description,
+          HouseService.description,
           BookingService.description,
           PaymentService.description,
           ChatbotService.description,
@@ -206,7 +210,10 @@ public final class EdgeServices {
     var router =
         new WebRouter(
             new PaymentHttpRoutes(deps.payments().webhook(), system),
-            new PictureRoute(pictureId -> PictureRpcHandler.find(deps.seats(), pictureId)),
+            new PictureRoute(
+                pictureId ->
+                    HouseGrpcService.findPicture(
+                        deps.payments().directory(), deps.seats(), pictureId)),
             new RequestRouter(
                 edge.handlers(watchSettings),
                 edge.drainControl,
@@ -238,25 +245,33 @@ public final class EdgeServices {
             deps.payments().declines(),
             deps.payments().acceptsCardNumbers(),
             requestIds);
-    return Map.of(
+    var handlers = new HashMap<String, RequestRouter.Handler>();
+    handlers.put(
         AuthService.name,
         AuthServicePowerApiHandlerFactory.create(
                 new AuthGrpcService(authorizer(), system, deps.auth(), cards, requestIds),
                 exceptionMapper,
                 system)
-            ::apply,
+            ::apply);
+    handlers.put(
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
                 new CatalogGrpcService(
-                    authorizer(), deps.seats(), requestIds, deps.runtime().clock(), ticketCodes()),
+                    authorizer(),
+                    deps.seats(),
+                    requestIds,
+                    deps.runtime().clock(),
+                    ticketCodes(),
+                    deps.payments().directory()),
                 exceptionMapper,
                 system)
-            ::apply,
-        BookingService.name,
-        bookings(watchSettings),
+            ::apply);
+    handlers.put(BookingService.name, bookings(watchSettings));
+    handlers.put(
         PaymentService.name,
         PaymentServicePowerApiHandlerFactory.create(payments(cards), exceptionMapper, system)
-            ::apply,
+            ::apply);
+    handlers.put(
         ChatbotService.name,
         ChatbotServicePowerApiHandlerFactory.create(
                 new ChatbotGrpcService(
@@ -267,13 +282,17 @@ public final class EdgeServices {
                     limits),
                 exceptionMapper,
                 system)
-            ::apply,
+            ::apply);
+    handlers.put(
         ClusterService.name,
-        ClusterServicePowerApiHandlerFactory.create(cluster(), exceptionMapper, system)::apply,
-        Health.name,
-        HealthPowerApiHandlerFactory.create(health(), exceptionMapper, system)::apply,
-        RequestRouter.REFLECTION,
-        reflection());
+        ClusterServicePowerApiHandlerFactory.create(cluster(), exceptionMapper, system)::apply);
+    handlers.put(
+        Health.name, HealthPowerApiHandlerFactory.create(health(), exceptionMapper, system)::apply);
+    handlers.put(RequestRouter.REFLECTION, reflection());
+    handlers.put(
+        HouseService.name,
+        HouseServicePowerApiHandlerFactory.create(house(), exceptionMapper, system)::apply);
+    return handlers;
   }
 
   /**
@@ -296,6 +315,11 @@ public final class EdgeServices {
         FutureConverters.asJava(
                 handler.apply((org.apache.pekko.http.scaladsl.model.HttpRequest) request))
             .thenApply(response -> response);
+  }
+
+  private HouseGrpcService house() {
+    return new HouseGrpcService(
+        authorizer(), deps.payments().directory(), requestIds, deps.runtime().clock().getZone());
   }
 
   private TicketCodeService ticketCodes() {

@@ -115,8 +115,8 @@ record EventPrices(PriceUpdate update) {
     if (list.getFeeMinor() > 0) {
       out.setFee(MoneyCodec.toProto(list.getFeeMinor(), event.currency()));
     }
-    out.setVatPercent(list.hasVatRate() ? percent(list.getVatRate()) : "");
-    out.setFeeVatPercent(list.hasFeeVatRate() ? percent(list.getFeeVatRate()) : "");
+    out.setVatPercent(list.hasVatRate() ? TicketPrice.percent(list.getVatRate()) : "");
+    out.setFeeVatPercent(list.hasFeeVatRate() ? TicketPrice.percent(list.getFeeVatRate()) : "");
   }
 
   private static List<CategoryPrice> toProto(List<PriceRecord> prices, String currency) {
@@ -128,10 +128,6 @@ record EventPrices(PriceUpdate update) {
                     .setPrice(MoneyCodec.toProto(price.getPriceMinor(), currency))
                     .build())
         .toList();
-  }
-
-  private static String percent(int rate) {
-    return BigDecimal.valueOf(rate, 2).stripTrailingZeros().toPlainString();
   }
 
   /** Parses the fields of one request. Its first amount sets the currency. */

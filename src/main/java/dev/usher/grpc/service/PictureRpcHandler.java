@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Sets the pictures of events, and finds them for {@link PictureRoute}. */
 final class PictureRpcHandler {
-  private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
+  static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
   private final SeatGroups seats;
   private final CatalogProposer proposer;
@@ -66,7 +66,7 @@ final class PictureRpcHandler {
         .thenCompose(done -> ApiErrors.readBack(events.read(eventId, true, call)));
   }
 
-  private static String idOf(ByteString content, Violations violations) {
+  static String idOf(ByteString content, Violations violations) {
     if (content.size() > SeatLimits.MAX_PICTURE_BYTES) {
       violations.add("content", "is larger than " + (SeatLimits.MAX_PICTURE_BYTES >> 20) + " MiB");
       return "";

@@ -8,6 +8,8 @@ import dev.usher.api.catalog.v1.ListVenuesRequest;
 import dev.usher.api.catalog.v1.ListVenuesResponse;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -39,12 +41,18 @@ final class VenueRpcHandler {
   private static final Paginator VENUE_PAGES = new Paginator("ListVenues", 50, 500);
 
   private final SeatGroups seats;
+  private final AccountDirectoryClient directory;
   private final CatalogProposer proposer;
   private final RequestIds requestIds;
   private final ZoneId clusterZone;
 
-  VenueRpcHandler(SeatGroups seats, RequestIds requestIds, ZoneId clusterZone) {
+  VenueRpcHandler(
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      RequestIds requestIds,
+      ZoneId clusterZone) {
     this.seats = seats;
+    this.directory = directory;
     this.proposer = new CatalogProposer(seats);
     this.requestIds = requestIds;
     this.clusterZone = clusterZone;
@@ -63,11 +71,16 @@ final class VenueRpcHandler {
     var command = VenueImport.command(in, violations).toBuilder();
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    if (in.getVenue().getTimeZone().isEmpty() && canChange()) {
-      command.getCreateVenueBuilder().setDefaultTimeZone(clusterZone.getId());
-    }
-    return proposer
-        .propose(call, "CreateVenue", requestId, in.getVenueId(), command.build())
+    return directory
+        .read(AccountDirectoryView::house, call.timeout())
+        .thenCompose(
+            house -> {
+              if (in.getVenue().getTimeZone().isEmpty() && canChange()) {
+                command.getCreateVenueBuilder().setDefaultTimeZone(house.zone(clusterZone).getId());
+              }
+              return proposer.propose(
+                  call, "CreateVenue", requestId, in.getVenueId(), command.build());
+            })
         .thenCompose(done -> ApiErrors.readBack(read(in.getVenueId(), call)));
   }
 

@@ -3,6 +3,7 @@ package dev.usher.seats.price;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -49,6 +50,11 @@ public record TicketPrice(
       }
     }
     return Optional.empty();
+  }
+
+  /** A rate as a percentage, such as {@code 7} or {@code 8.1}. */
+  public static String percent(int rate) {
+    return BigDecimal.valueOf(rate, 2).stripTrailingZeros().toPlainString();
   }
 
   /**

@@ -190,6 +190,11 @@ final class Bookkeeper {
         .setDisplayName(event.row().getDisplayName())
         .setStartTimeMillis(event.row().getStartTimeMillis())
         .setCurrency(event.currency())
+        .setTimeZone(
+            event.row().getTimeZone().isEmpty()
+                ? event.row().getVenue().getTimeZone()
+                : event.row().getTimeZone())
+        .setVenueDisplayName(event.row().getVenue().getDisplayName())
         .build();
   }
 

@@ -1,0 +1,79 @@
+package dev.usher.directory;
+
+import dev.usher.directory.proto.HouseLogo;
+import dev.usher.directory.proto.HouseRecord;
+import dev.usher.directory.proto.HouseState;
+import dev.usher.directory.proto.SellerRecord;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/** The settings of the house, with every earlier version of the seller's details. Immutable. */
+public record HouseSettings(HouseState state) {
+  /** Before the first update. */
+  public static final HouseSettings NONE = new HouseSettings(HouseState.getDefaultInstance());
+
+  /** Characters in a setting, apart from the long texts. */
+  public static final int MAX_SETTING_LENGTH = 500;
+
+  /** Characters in each of terms, privacy policy and legal notice. */
+  public static final int MAX_TEXT_LENGTH = 50_000;
+
+  public static final int MAX_LOGO_BYTES = 512 << 10;
+
+  /** Changes of the seller's details. None is dropped, since a receipt may need it. */
+  public static final int MAX_SELLER_VERSIONS = 1_000;
+
+  /** A setting that was never made is empty. */
+  public HouseRecord current() {
+    return state.getSettings();
+  }
+
+  /** From 1; grows with every update. */
+  public long version() {
+    return state.getUpdateCount() + 1;
+  }
+
+  /** The name to show: the display name, or else the legal name, or else "Usher". */
+  public String name() {
+    var name = current().getDisplayName();
+    var known = name.isEmpty() ? current().getLegalName() : name;
+    return known.isEmpty() ? "Usher" : known;
+  }
+
+  /** For buyers whose language is not known. */
+  public String languageCode() {
+    return current().getLanguageCode().isEmpty() ? "en" : current().getLanguageCode();
+  }
+
+  public ZoneId zone(ZoneId clusterZone) {
+    return current().getTimeZone().isEmpty() ? clusterZone : ZoneId.of(current().getTimeZone());
+  }
+
+  public Optional<HouseLogo> logo() {
+    return state.hasLogo() ? Optional.of(state.getLogo()) : Optional.empty();
+  }
+
+  /**
+   * The seller's details at a log time. A time before the first version gets that version, since a
+   * cluster can sell before it has settings. All fields are empty while there is none.
+   */
+  public SellerRecord sellerAt(long timeMs) {
+    var versions = state.getSellersList();
+    for (int i = versions.size() - 1; i >= 0; i--) {
+      if (i == 0 || versions.get(i).getStartTimeMillis() <= timeMs) {
+        return versions.get(i).getSeller();
+      }
+    }
+    return SellerRecord.getDefaultInstance();
+  }
+
+  /** Whether a field of {@link HouseRecord} is one of the long texts. */
+  public static boolean isLongText(String field) {
+    return field.equals("terms") || field.equals("privacy_policy") || field.equals("legal_notice");
+  }
+
+  @Override
+  public String toString() {
+    return "HouseSettings[version=" + version() + "]";
+  }
+}

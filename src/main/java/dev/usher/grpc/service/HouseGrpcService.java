@@ -1,0 +1,147 @@
+package dev.usher.grpc.service;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.house.v1.GetHouseRequest;
+import dev.usher.api.house.v1.House;
+import dev.usher.api.house.v1.HouseServicePowerApi;
+import dev.usher.api.house.v1.SetHouseLogoRequest;
+import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.HouseLogo;
+import dev.usher.directory.proto.UpdateHouse;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallAuthorizer;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.Violations;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.SeatGroups;
+import java.time.ZoneId;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.grpc.javadsl.Metadata;
+
+/** The settings of the house, and its logo. */
+final class HouseGrpcService implements HouseServicePowerApi {
+  private final CallAuthorizer authorizer;
+  private final AccountDirectoryClient directory;
+  private final RequestIds requestIds;
+  private final ZoneId clusterZone;
+
+  HouseGrpcService(
+      CallAuthorizer authorizer,
+      AccountDirectoryClient directory,
+      RequestIds requestIds,
+      ZoneId clusterZone) {
+    this.authorizer = authorizer;
+    this.directory = directory;
+    this.requestIds = requestIds;
+    this.clusterZone = clusterZone;
+  }
+
+  @Override
+  public CompletionStage<House> getHouse(GetHouseRequest in, Metadata metadata) {
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
+            (in.getAllowStale() ? directory.house() : read(call))
+                .thenApply(house -> HouseMapper.toProto(house, clusterZone, in.getOmitTexts())));
+  }
+
+  private CompletionStage<HouseSettings> read(CallContext call) {
+    return directory.read(AccountDirectoryView::house, call.timeout());
+  }
+
+  @Override
+  public CompletionStage<House> updateHouse(UpdateHouseRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> update(in, call));
+  }
+
+  private CompletionStage<House> update(UpdateHouseRequest in, CallContext call) {
+    var violations = new Violations();
+    var house = in.getHouse();
+    var paths = UpdateMasks.paths(in.getUpdateMask(), house, HouseMapper::isEditable, violations);
+    var update =
+        UpdateHouse.newBuilder()
+            .addAllFields(paths)
+            .setValues(HouseMapper.parse(house, paths, violations))
+            .setVersion(Etags.parse("house.etag", house.getEtag(), violations));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return propose("UpdateHouse", requestId, update.build(), call);
+  }
+
+  @Override
+  public CompletionStage<House> setHouseLogo(SetHouseLogoRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> setLogo(in, call));
+  }
+
+  private CompletionStage<House> setLogo(SetHouseLogoRequest in, CallContext call) {
+    var violations = new Violations();
+    var logo = HouseLogo.newBuilder().setContent(in.getContent());
+    if (in.getContent().size() > HouseSettings.MAX_LOGO_BYTES) {
+      violations.add("content", "is larger than " + (HouseSettings.MAX_LOGO_BYTES >> 10) + " KiB");
+    } else if (!in.getContent().isEmpty()) {
+      logo.setPictureId(PictureRpcHandler.idOf(in.getContent(), violations));
+    }
+    var update =
+        UpdateHouse.newBuilder()
+            .setLogo(logo)
+            .setVersion(Etags.parse("etag", in.getEtag(), violations));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return propose("SetHouseLogo", requestId, update.build(), call);
+  }
+
+  private CompletionStage<House> propose(
+      String method, String requestId, UpdateHouse update, CallContext call) {
+    if (directory.replica().clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    Bytes fingerprint = new StateDigest().add(update).finish();
+    return directory
+        .propose(
+            RequestIds.idempotencyKey(call.userId(), method, requestId),
+            fingerprint,
+            DirectoryCommand.newBuilder().setUpdateHouse(update).build(),
+            call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenCompose(applied -> ApiErrors.readBack(read(call)))
+        .thenApply(house -> HouseMapper.toProto(house, clusterZone, false));
+  }
+
+  /** Finds the logo or the picture of an event, also one that has not reached this node yet. */
+  static CompletionStage<Optional<ByteString>> findPicture(
+      AccountDirectoryClient directory, SeatGroups seats, String pictureId) {
+    return directory
+        .house()
+        .thenApply(house -> logo(house, pictureId))
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedStage(found)
+                    : PictureRpcHandler.find(seats, pictureId))
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedStage(found)
+                    : directory.read(
+                        view -> logo(view.house(), pictureId), PictureRpcHandler.READ_TIMEOUT));
+  }
+
+  private static Optional<ByteString> logo(HouseSettings house, String pictureId) {
+    return house
+        .logo()
+        .filter(logo -> logo.getPictureId().equals(pictureId))
+        .map(HouseLogo::getContent);
+  }
+}

@@ -1,0 +1,170 @@
+package dev.usher.grpc.service;
+
+import dev.usher.api.house.v1.House;
+import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.HouseRecord;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.web.PictureRoute;
+import java.net.IDN;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Converts between the public House and the log's record, whose fields have the same names. */
+final class HouseMapper {
+  private static final int MAX_LINE_LENGTH = 200;
+
+  /** Nothing that has a meaning of its own in a mail's header. */
+  private static final Pattern EMAIL =
+      Pattern.compile("[\\w.!#$%&'*+/=?^`{|}~-]{1,64}@[\\p{L}\\p{N}-]+(\\.[\\p{L}\\p{N}-]+)+");
+
+  private static final Pattern WEB_ADDRESS =
+      Pattern.compile("(?i)(?:(https?)://)?([^/?#:@\\[\\s]+|\\[[0-9a-f:]+])(:\\d+)?([/?#]\\S*)?");
+
+  private static final Pattern COLOR = Pattern.compile("#?([0-9a-f]{6}|[0-9a-f]{3})");
+  private static final Pattern LANGUAGE = Pattern.compile("(en|de)([-_][a-z]{2})?");
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
+
+  private HouseMapper() {}
+
+  static boolean isEditable(String path) {
+    return HouseRecord.getDescriptor().findFieldByName(path) != null;
+  }
+
+  /** The named settings in their stored form. */
+  static HouseRecord parse(House house, List<String> paths, Violations violations) {
+    var record = HouseRecord.newBuilder();
+    for (var path : paths) {
+      var typed = (String) house.getField(House.getDescriptor().findFieldByName(path));
+      record.setField(
+          HouseRecord.getDescriptor().findFieldByName(path), parse(path, typed, violations));
+    }
+    return record.build();
+  }
+
+  private static String parse(String path, String typed, Violations violations) {
+    var field = "house." + path;
+    boolean hasLines = path.equals("postal_address") || path.equals("box_office_hours");
+    var text = withPlainLineEnds(typed);
+    if (CONTROL.matcher(text).find()) {
+      violations.add(field, "must be plain text, but has control characters");
+      return "";
+    }
+    if (HouseSettings.isLongText(path)) {
+      return violations.limited(field, text, HouseSettings.MAX_TEXT_LENGTH);
+    }
+    if (hasLines || text.isEmpty()) {
+      return violations.limited(field, text, HouseSettings.MAX_SETTING_LENGTH);
+    }
+    if (text.contains("\n")) {
+      violations.add(field, "must be one line");
+      return "";
+    }
+    var line =
+        text.length() > MAX_LINE_LENGTH
+            ? text
+            : parseLine(path, text.replace('\t', ' '), violations);
+    return violations.limited(field, line, MAX_LINE_LENGTH);
+  }
+
+  private static String withPlainLineEnds(String text) {
+    var lines = text.replace("\uFEFF", "").split("\\R", -1);
+    for (int i = 0; i < lines.length; i++) {
+      lines[i] = lines[i].stripTrailing();
+    }
+    return String.join("\n", lines).strip();
+  }
+
+  private static String parseLine(String path, String text, Violations violations) {
+    var field = "house." + path;
+    var lower = text.toLowerCase(Locale.ROOT);
+    return switch (path) {
+      case "contact_email", "mail_sender" ->
+          require(
+              Optional.of(text).filter(EMAIL.asMatchPredicate()),
+              field,
+              "must be one email address without a name, such as tickets@example.org",
+              violations);
+      case "website_uri" ->
+          require(
+              webAddress(text),
+              field,
+              "must be a web address, such as https://example.org",
+              violations);
+      case "shop_uri" ->
+          require(
+              webAddress(text)
+                  .filter(uri -> !uri.contains("?") && !uri.contains("#"))
+                  .map(uri -> uri.replaceFirst("/+$", "")),
+              field,
+              "must be a web address without ? and #, such as https://tickets.example.org",
+              violations);
+      case "accent_color" ->
+          require(
+              firstGroup(COLOR, lower)
+                  .map(hex -> "#" + (hex.length() == 3 ? hex.replaceAll(".", "$0$0") : hex)),
+              field,
+              "must be a colour in hex digits, such as #a4243b",
+              violations);
+      case "language_code" ->
+          require(firstGroup(LANGUAGE, lower), field, "must be en or de", violations);
+      case "time_zone" -> VenueMapper.parseZone(field, text, violations);
+      default -> text;
+    };
+  }
+
+  private static Optional<String> firstGroup(Pattern pattern, String text) {
+    var parts = pattern.matcher(text);
+    return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
+  }
+
+  private static String require(
+      Optional<String> value, String field, String problem, Violations violations) {
+    if (value.isEmpty()) {
+      violations.add(field, problem);
+    }
+    return value.orElse("");
+  }
+
+  /** In ASCII, with a scheme. Only HTTP and HTTPS, so a link to it never runs a script. */
+  private static Optional<String> webAddress(String text) {
+    var parts = WEB_ADDRESS.matcher(text);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    try {
+      var scheme = parts.group(1) == null ? "https" : parts.group(1);
+      var origin = (scheme + "://" + IDN.toASCII(parts.group(2))).toLowerCase(Locale.ROOT);
+      var uri = new URI(origin + text.substring(parts.end(2))).parseServerAuthority();
+      return Optional.of(uri.toASCIIString());
+    } catch (URISyntaxException | IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  static House toProto(HouseSettings settings, ZoneId clusterZone, boolean omitsTexts) {
+    var house = House.newBuilder();
+    settings
+        .current()
+        .getAllFields()
+        .forEach(
+            (field, value) -> {
+              boolean isLongText = HouseSettings.isLongText(field.getName());
+              if (isLongText) {
+                house.addTexts(field.getName());
+              }
+              if (!(isLongText && omitsTexts)) {
+                house.setField(House.getDescriptor().findFieldByName(field.getName()), value);
+              }
+            });
+    settings.logo().ifPresent(logo -> house.setLogoUri(PictureRoute.PATH + logo.getPictureId()));
+    return house
+        .setTimeZone(settings.zone(clusterZone).getId())
+        .setEtag(Etags.of(settings.version()))
+        .build();
+  }
+}
