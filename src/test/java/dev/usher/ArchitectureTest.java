@@ -251,6 +251,7 @@ class ArchitectureTest {
     // Earlier releases, and the places that read or print what they stored or offered
     allow("upgrade", "raft", "raft.log", "replica.statemachine", "seats.proto", "directory.proto");
     Stream.of(
+            "seats.plan",
             "seats.state",
             "directory",
             "journal",

@@ -180,8 +180,7 @@ public final class ActionExecutor {
         .groupOf(eventId)
         .read(
             view ->
-                new EventSeats(
-                    view.event(eventId).filter(Event::published), List.copyOf(view.seats(eventId))),
+                new EventSeats(view.event(eventId).filter(Event::published), view.seats(eventId)),
             timeout);
   }
 

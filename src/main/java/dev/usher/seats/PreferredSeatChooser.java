@@ -1,36 +1,34 @@
 package dev.usher.seats;
 
 import dev.usher.seats.SeatGroupView.Seat;
-import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.plan.SeatChooser;
+import dev.usher.seats.plan.SeatLayout;
 import dev.usher.seats.plan.SeatPlanGeometry;
 import dev.usher.seats.proto.BestSeats;
-import dev.usher.seats.proto.PlanSeat;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
 /**
- * Chooses seats by a preference that {@link BestSeats} in the log does not support. A reader
- * chooses them from its copy and then holds them by name, so they may be taken in the meantime; the
- * reader must then choose again. Avoids orphans like {@link SeatChooser}. Immutable; made for one
- * reading of the seats.
+ * Chooses seats with the log's {@link SeatChooser}, by a preference that {@link BestSeats} does not
+ * support. A reader chooses them from its copy and then holds them by name, so they may be taken in
+ * the meantime; the reader must then choose again. Immutable; made for one reading of the seats.
  */
 public final class PreferredSeatChooser {
-  /** The preferred part of the venue. All but {@link #NEAREST} prefer the middle of a row. */
+  /** The preferred part of the venue. Within a row, all prefer its centre. */
   public enum Place {
-    /** Near the middle of the stage, as the log chooses. */
+    /** As the log chooses. */
     NEAREST,
     FRONT,
     MIDDLE,
     BACK
   }
 
-  /** Weight of a seat's sideways offset, relative to the distance of its row. */
-  private static final double ASIDE = 0.05;
+  /** So small that it only decides within a row. */
+  private static final double ASIDE_WEIGHT = 0.001;
 
   /**
    * Chosen seats.
@@ -39,29 +37,14 @@ public final class PreferredSeatChooser {
    */
   public record Chosen(List<Seat> seats, boolean adjacent) {}
 
-  private final List<Seat> seats;
-  private final List<PlanSeat> plan;
+  private final EventSeatList seats;
+  private final SeatLayout layout;
   private final SeatPlanGeometry rows;
 
-  /**
-   * @param seats of an event, in plan order
-   */
-  public PreferredSeatChooser(List<Seat> seats) {
+  public PreferredSeatChooser(EventSeatList seats) {
     this.seats = seats;
-    this.plan = seats.stream().map(PreferredSeatChooser::planSeat).toList();
-    this.rows = new SeatPlanGeometry(plan);
-  }
-
-  private static PlanSeat planSeat(Seat seat) {
-    return PlanSeat.newBuilder()
-        .setSeatId(seat.seatId())
-        .setSection(seat.section())
-        .setRow(seat.row())
-        .setNumber(seat.number())
-        .setCategory(seat.category())
-        .setX(seat.x())
-        .setY(seat.y())
-        .build();
+    this.layout = seats.plan().layout();
+    this.rows = seats.plan().rows();
   }
 
   /**
@@ -73,56 +56,65 @@ public final class PreferredSeatChooser {
    */
   public Optional<Chosen> choose(
       int count, Predicate<Seat> allowed, Place place, boolean aisle, boolean split) {
-    var free = new BitSet();
-    for (int i = 0; i < seats.size(); i++) {
-      if (seats.get(i).state() == SeatState.FREE && allowed.test(seats.get(i))) {
-        free.set(rows.rank(i));
-      }
+    var among = new BitSet();
+    var all = seats.stream().filter(allowed).mapToInt(Seat::position).toArray();
+    for (int position : all) {
+      among.set(rows.rank(position));
     }
-    var measured =
-        place == Place.NEAREST && !aisle ? rows : new SeatPlanGeometry(plan, measure(place, aisle));
+    var measured = place == Place.NEAREST && !aisle ? rows : rows.by(measure(all, place, aisle));
     var request = BestSeats.newBuilder().setCount(count).setAllowSplit(split).build();
-    return switch (SeatChooser.choose(measured, free, request)) {
-      case SeatChooser.Chosen chosen -> Optional.of(chosen(chosen.ranks()));
+    return choose(seats, measured, among, request);
+  }
+
+  /**
+   * @param among by rank
+   */
+  static Optional<Chosen> choose(
+      EventSeatList seats, SeatPlanGeometry rows, BitSet among, BestSeats request) {
+    return switch (SeatChooser.chooseAmong(rows, seats.free(), among, request)) {
+      case SeatChooser.Chosen(var ranks) ->
+          Optional.of(
+              new Chosen(
+                  ranks.stream().mapToObj(rank -> seats.get(rows.position(rank))).toList(),
+                  ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length()));
       case SeatChooser.Insufficient few -> Optional.empty();
     };
   }
 
-  private Chosen chosen(BitSet ranks) {
-    var chosen = ranks.stream().mapToObj(rank -> seats.get(rows.position(rank))).toList();
-    return new Chosen(chosen, ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length());
-  }
-
   /** Whether the seats are side by side, with no aisle between them. */
   public boolean areAdjacent(List<Seat> some) {
-    var ranks = some.stream().mapToInt(seat -> rows.rank(seats.indexOf(seat))).summaryStatistics();
+    var ranks = some.stream().mapToInt(seat -> rows.rank(seat.position())).summaryStatistics();
     return ranks.getMax() - ranks.getMin() + 1 == some.size();
   }
 
   /** Whether a seat is at the end of a row, or beside an aisle in it. */
   public boolean isAtAisle(Seat seat) {
-    int rank = rows.rank(seats.indexOf(seat));
-    var all = rows.all();
-    return !all.get(rank + 1) || rank == 0 || !all.get(rank - 1);
+    return rows.isAtEnd(seat.position());
   }
 
-  private ToDoubleFunction<PlanSeat> measure(Place place, boolean aisle) {
-    var across = seats.stream().mapToDouble(Seat::x).summaryStatistics();
-    var back = seats.stream().mapToDouble(Seat::y).summaryStatistics();
-    double middleX = (across.getMin() + across.getMax()) / 2;
-    double middleY = (back.getMin() + back.getMax()) / 2;
-    double size = Math.max(1, across.getMax() - across.getMin() + back.getMax() - back.getMin());
-    var atAisle =
-        seats.stream().filter(this::isAtAisle).map(Seat::seatId).collect(Collectors.toSet());
+  /** Grows with the distance of the seat's row from the stage. The same for all seats of a row. */
+  public double depth(Seat seat) {
+    return layout.depth(seat.position());
+  }
+
+  /** Where seats are on average: 0 is left and 1 is right, for somebody who faces the stage. */
+  public double side(List<Seat> some) {
+    var sides = layout.sides();
+    return some.stream().mapToDouble(seat -> sides[seat.position()]).average().orElseThrow();
+  }
+
+  /** The middle is that of the allowed seats, such as those of the balcony. */
+  private IntToDoubleFunction measure(int[] allowed, Place place, boolean aisle) {
+    var depths = Arrays.stream(allowed).mapToDouble(layout::depth).summaryStatistics();
+    double middle = allowed.length == 0 ? 0 : (depths.getMin() + depths.getMax()) / 2;
     return seat -> {
       double rowsAway =
           switch (place) {
-            case NEAREST, FRONT -> seat.getY() - back.getMin();
-            case MIDDLE -> Math.abs(seat.getY() - middleY);
-            case BACK -> back.getMax() - seat.getY();
+            case NEAREST, FRONT -> layout.depth(seat);
+            case MIDDLE -> Math.abs(layout.depth(seat) - middle);
+            case BACK -> 1 - layout.depth(seat);
           };
-      double aside = aisle ? 0 : ASIDE * Math.abs(seat.getX() - middleX);
-      return (rowsAway + aside) / size + (aisle && !atAisle.contains(seat.getSeatId()) ? 1 : 0);
+      return rowsAway + ASIDE_WEIGHT * layout.aside(seat) + (aisle && !rows.isAtEnd(seat) ? 1 : 0);
     };
   }
 }

@@ -57,7 +57,7 @@ public interface SeatGroupView {
   EventPreview preview(UpdateEvent command, long nowMs);
 
   /** All seats of an event; empty when there is no such event. */
-  List<Seat> seats(String eventId);
+  EventSeatList seats(String eventId);
 
   Optional<Seat> seat(String eventId, String seatId);
 

@@ -1,6 +1,7 @@
 package dev.usher.chat.dialogue;
 
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.BookingRecord;
@@ -129,7 +130,7 @@ public sealed interface DialogueAction {
    *
    * @param event empty when it is not on sale
    */
-  record EventSeats(Optional<SeatGroupView.Event> event, List<SeatGroupView.Seat> seats) {}
+  record EventSeats(Optional<SeatGroupView.Event> event, EventSeatList seats) {}
 
   record OwnBooking(
       BookingRecord booking, Optional<SeatGroupView.Event> event, CancellationTerms terms) {}

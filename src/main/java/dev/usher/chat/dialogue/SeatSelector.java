@@ -5,6 +5,7 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.PreferredSeatChooser;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
@@ -42,7 +43,7 @@ final class SeatSelector {
 
   record NothingFree(DialogueReply reply) implements NoSeats {}
 
-  SeatChoice choose(Event event, List<Seat> plan, Form.SlotValues slots) {
+  SeatChoice choose(Event event, EventSeatList plan, Form.SlotValues slots) {
     if (!slots.seats().isEmpty()) {
       return chooseNamed(event, plan, slots);
     }
@@ -71,22 +72,24 @@ final class SeatSelector {
    * Chooses seats by limits and preferences. The remark names unmet wishes, so that the user sees
    * them before confirming.
    */
-  private SeatChoice chooseByWishes(Event event, List<Seat> plan, Form.SlotValues slots) {
+  private SeatChoice chooseByWishes(Event event, EventSeatList plan, Form.SlotValues slots) {
     var wishes = slots.wishes();
     var section = SeatMatcher.inSection(plan, slots.section());
     if (section.isEmpty()) {
       return askForSection(event, plan, slots);
     }
+    var preferred = new PreferredSeatChooser(plan);
     if (wishes.has(Wish.ACCESSIBLE)) {
-      return chooseAccessible(event, section, slots);
+      return chooseAccessible(event, preferred, section, slots);
     }
     boolean marked = section.stream().allMatch(SeatMatcher::isAccessible);
+    boolean standing = section.stream().allMatch(Seat::isStanding);
     var scope =
         section.stream()
+            .filter(seat -> standing || !seat.isStanding())
             .filter(seat -> marked || !SeatMatcher.isAccessible(seat))
             .collect(Collectors.toSet());
     int count = slots.quantity();
-    var preferred = new PreferredSeatChooser(plan);
     var place = place(wishes);
     boolean aisle = wishes.has(Wish.AISLE);
     long limitMinor = limitMinor(event, wishes, count);
@@ -97,13 +100,15 @@ final class SeatSelector {
       Predicate<Seat> allowed = seat -> scope.contains(seat) && seat.priceMinor() <= limit;
       var found = preferred.choose(count, allowed, place, aisle, false);
       if (found.isPresent()) {
-        return chosen(scope, found.get(), place, aisle && !isAtAisle(preferred, found.get()), "");
+        return chosen(
+            preferred, scope, found.get(), place, aisle && !isAtAisle(preferred, found.get()), "");
       }
     }
     Predicate<Seat> affordable = seat -> scope.contains(seat) && seat.priceMinor() <= limitMinor;
     var apart = preferred.choose(count, affordable, place, aisle, true);
     if (apart.isPresent()) {
       return chosen(
+          preferred,
           scope,
           apart.get(),
           place,
@@ -159,19 +164,20 @@ final class SeatSelector {
    * @param noAisle whether an aisle was asked for and not found
    */
   private Chosen chosen(
+      PreferredSeatChooser preferred,
       Set<Seat> scope,
       PreferredSeatChooser.Chosen found,
       PreferredSeatChooser.Place place,
       boolean noAisle,
       String remark) {
     var remarks = new StringJoiner(" ").add(remark);
-    var rows = found.seats().stream().mapToDouble(Seat::y).summaryStatistics();
+    var rows = found.seats().stream().mapToDouble(preferred::depth).summaryStatistics();
     if (place == PreferredSeatChooser.Place.FRONT
-        && scope.stream().anyMatch(seat -> seat.y() < rows.getMin())) {
+        && scope.stream().anyMatch(seat -> preferred.depth(seat) < rows.getMin())) {
       remarks.add(formatter.text(ReplyId.NOT_FURTHER_FORWARD));
     }
     if (place == PreferredSeatChooser.Place.BACK
-        && scope.stream().anyMatch(seat -> seat.y() > rows.getMax())) {
+        && scope.stream().anyMatch(seat -> preferred.depth(seat) > rows.getMax())) {
       remarks.add(formatter.text(ReplyId.NOT_FURTHER_BACK));
     }
     if (noAisle) {
@@ -182,11 +188,11 @@ final class SeatSelector {
   }
 
   /** A place that the plan marks for a wheelchair, and the free seats nearest to it. */
-  private SeatChoice chooseAccessible(Event event, List<Seat> section, Form.SlotValues slots) {
+  private SeatChoice chooseAccessible(
+      Event event, PreferredSeatChooser preferred, List<Seat> section, Form.SlotValues slots) {
     int count = slots.quantity();
     long limitMinor = limitMinor(event, slots.wishes(), count);
     var free = section.stream().filter(SeatMatcher::isFree).toList();
-    var preferred = new PreferredSeatChooser(section);
     var best =
         free.stream()
             .filter(SeatSelector::isWheelchairPlace)

@@ -9,6 +9,7 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.PreferredSeatChooser;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
@@ -217,7 +218,7 @@ final class VisitorQuestionHandler {
   }
 
   /** A line for each row, and one about the aisles. */
-  private String places(List<Seat> plan, List<Seat> seats, boolean aisle) {
+  private String places(EventSeatList plan, List<Seat> seats, boolean aisle) {
     var lines = new ArrayList<String>();
     seats.stream()
         .collect(
@@ -242,25 +243,23 @@ final class VisitorQuestionHandler {
     return String.join("\n", lines);
   }
 
-  /** Plans show the stage at their upper edge. */
-  private String place(List<Seat> plan, List<Seat> seats) {
+  private String place(EventSeatList plan, List<Seat> seats) {
     var section = seats.getFirst().section();
     var row = seats.getFirst().row();
     var names = formatter.join(SeatMatcher.seatIds(seats));
-    var across = plan.stream().mapToDouble(Seat::x).summaryStatistics();
-    double width = across.getMax() - across.getMin();
-    if (width <= 0) {
+    var preferred = new PreferredSeatChooser(plan);
+    if (seats.getFirst().isStanding()
+        || plan.stream().mapToDouble(Seat::x).distinct().count() == 1) {
       return formatter.text(
           ReplyId.SEAT_PLACE_PLAIN, "seats", names, "section", section, "row", row);
     }
     var fronts =
         plan.stream()
             .filter(seat -> seat.section().equals(section))
-            .collect(Collectors.toMap(Seat::row, Seat::y, Math::min));
+            .collect(Collectors.toMap(Seat::row, preferred::depth, Math::min));
     double front = fronts.getOrDefault(row, 0.0);
     long before = fronts.values().stream().filter(other -> other < front).count();
-    double aside =
-        (seats.stream().mapToDouble(Seat::x).average().orElseThrow() - across.getMin()) / width;
+    double aside = preferred.side(seats);
     return formatter.text(
         ReplyId.SEAT_PLACE,
         "seats",

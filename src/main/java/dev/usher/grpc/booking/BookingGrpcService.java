@@ -26,6 +26,8 @@ import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
+import dev.usher.api.booking.v1.SuggestSeatsRequest;
+import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.UpdateHoldRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
@@ -74,6 +76,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
   private final HoldRpcHandler holds;
+  private final SeatOfferRpcHandler offers;
   private final BookingRpcHandler bookings;
   private final CreditRpcHandler credits;
   private final TicketCodeService ticketCodes;
@@ -94,6 +97,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.authorizer = authorizer;
     this.seats = seats;
     this.holds = new HoldRpcHandler(seats);
+    this.offers = new SeatOfferRpcHandler(seats);
     this.bookings = bookings;
     this.credits = credits;
     this.ticketCodes = ticketCodes;
@@ -120,6 +124,13 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     return authorizer
         .inTurn(call, () -> readSeats(in, eventId, call, SeatSnapshot::new))
         .thenApply(snapshot -> response(snapshot, pages, window));
+  }
+
+  @Override
+  public CompletionStage<SuggestSeatsResponse> suggestSeats(
+      SuggestSeatsRequest in, Metadata metadata) {
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> offers.suggest(in, call)));
   }
 
   private <R> CompletionStage<R> readSeats(

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  *   <li>It leaves no orphan, a single free seat between others.
  *   <li>An even number of seats does not leave an odd number free on both sides, because couples
  *       who book there next would leave two orphans.
- *   <li>It is nearest to the focal point; then, first in the plan.
+ *   <li>It has the lowest {@link SeatLayout#cost}; then, first in the plan.
  * </ol>
  *
  * A pure function of the plan, the free seats and the request. Takes at most one pass over the
@@ -50,13 +50,20 @@ public final class SeatChooser {
   private final BitSet matching;
 
   private SeatChooser(SeatPlanGeometry rows, BitSet free, BestSeats request) {
+    this(rows, free, matching(rows, free, request), request);
+  }
+
+  private SeatChooser(SeatPlanGeometry rows, BitSet free, BitSet matching, BestSeats request) {
     this.rows = rows;
     this.free = free;
     this.request = request;
-    this.matching = matching(rows, free, request);
+    this.matching = matching;
   }
 
-  /** Excludes seats for wheelchair users and companions, unless their category is named. */
+  /**
+   * Excludes seats for wheelchair users and companions unless their category is named, and standing
+   * places unless their category or area is.
+   */
   private static BitSet matching(SeatPlanGeometry rows, BitSet free, BestSeats request) {
     var matching =
         request.getCategory().isEmpty()
@@ -67,6 +74,9 @@ public final class SeatChooser {
     }
     if (request.getCategory().isEmpty()) {
       matching.andNot(rows.accessible(matching));
+      if (request.getSection().isEmpty()) {
+        rows.preferSeats(matching);
+      }
     }
     return matching;
   }
@@ -81,9 +91,22 @@ public final class SeatChooser {
    * @param request for at least one seat
    */
   public static Choice choose(SeatPlanGeometry rows, BitSet free, BestSeats request) {
-    var chooser = new SeatChooser(rows, free, request);
-    var block = chooser.best(request.getCount());
-    return block.found() ? new Chosen(block.addTo(new BitSet())) : chooser.split();
+    return new SeatChooser(rows, free, request).choose();
+  }
+
+  /**
+   * @param among ranks of the seats that may be chosen, in place of the request's category
+   */
+  public static Choice chooseAmong(
+      SeatPlanGeometry rows, BitSet free, BitSet among, BestSeats request) {
+    var matching = (BitSet) among.clone();
+    matching.and(free);
+    return new SeatChooser(rows, free, matching, request).choose();
+  }
+
+  private Choice choose() {
+    var block = best(request.getCount());
+    return block.found() ? new Chosen(block.addTo(new BitSet())) : split();
   }
 
   /** Whether the plan has a matching seat, free or not. */
@@ -147,6 +170,12 @@ public final class SeatChooser {
 
     @Override
     public void add(int begin, int end) {
+      if (rows.isStanding(begin)) {
+        if (end - begin >= count) {
+          offer(FLAWLESS, rows.distance(begin, begin + count), begin);
+        }
+        return;
+      }
       // Free neighbours count even if they do not match the request: they may become orphans.
       int left = free.previousClearBit(begin) + 1;
       int right = free.nextClearBit(begin);
@@ -196,7 +225,10 @@ public final class SeatChooser {
     }
     var left = (BitSet) free.clone();
     left.andNot(taken);
-    return new Chosen(new SeatChooser(rows, left, request).best(missing).addTo(taken));
+    var stillMatching = (BitSet) matching.clone();
+    stillMatching.andNot(taken);
+    var rest = new SeatChooser(rows, left, stillMatching, request);
+    return new Chosen(rest.best(missing).addTo(taken));
   }
 
   private record Block(int from, int to, long distance) {

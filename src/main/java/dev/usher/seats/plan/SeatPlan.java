@@ -4,6 +4,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.upgrade.Version4SeatOrder;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -17,11 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class SeatPlan {
   private static final int ID_BYTES = 16;
 
+  public static final SeatPlan EMPTY = new SeatPlan(Plan.getDefaultInstance());
+
   private final Plan definition;
   private final Bytes digest;
   private final String id;
   private final Map<String, Integer> positions;
+  private final SeatLayout layout;
   private final SeatPlanGeometry rows;
+  private volatile @Nullable SeatPlanGeometry version4Rows;
 
   private SeatPlan(Plan definition) {
     this.definition = definition;
@@ -31,7 +36,8 @@ public final class SeatPlan {
     for (int i = 0; i < definition.getSeatsCount(); i++) {
       positions.put(definition.getSeats(i).getSeatId(), i);
     }
-    this.rows = new SeatPlanGeometry(definition.getSeatsList());
+    this.layout = new SeatLayout(definition);
+    this.rows = new SeatPlanGeometry(definition, layout.blocks(), layout::cost);
   }
 
   public Plan definition() {
@@ -49,6 +55,23 @@ public final class SeatPlan {
 
   public SeatPlanGeometry rows() {
     return rows;
+  }
+
+  public SeatLayout layout() {
+    return layout;
+  }
+
+  /** By which the log chooses below cluster version 5. Its ranks are not those of {@link #rows}. */
+  public SeatPlanGeometry version4Rows() {
+    var old = version4Rows;
+    if (old == null) {
+      var seats = definition.getSeatsList();
+      old =
+          new SeatPlanGeometry(
+              definition, Version4SeatOrder.blocks(seats), Version4SeatOrder.distances(seats));
+      version4Rows = old;
+    }
+    return old;
   }
 
   public int count() {

@@ -1,30 +1,26 @@
 package dev.usher.seats.plan;
 
+import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * The geometry of a seating plan: which seats are neighbours, and how far each is from the focal
- * point, the middle of the plan's upper edge, where plans show the stage. Immutable.
+ * The seats of a plan, indexed for {@link SeatChooser}: which are neighbours, and how far each is
+ * from the best place. Immutable.
  *
  * <p>Seats are numbered by rank: row by row, from one end of a row to the other, with one unused
  * rank after each row. So seats are side by side exactly when their ranks are consecutive.
  */
 public final class SeatPlanGeometry {
-  /** Two seats have an aisle between them if their distance is this many times the row's median. */
-  private static final double AISLE_GAP_FACTOR = 1.5;
-
   /** Distances are integer fractions of the plan's size, so that sums do not depend on order. */
   private static final double DISTANCE_SCALE = 1e9;
 
@@ -33,11 +29,12 @@ public final class SeatPlanGeometry {
    *
    * @param from first rank
    * @param to last rank + 1
-   * @param nearest distance of the seat nearest to the focal point
+   * @param nearest distance of the seat nearest to the best place
    */
   record Row(String section, String name, int from, int to, long nearest) {}
 
-  private record Label(String section, String row) {}
+  private final Plan definition;
+  private final List<int[]> blocks;
 
   // A position is an index into the plan.
   private final int[] positions;
@@ -52,18 +49,17 @@ public final class SeatPlanGeometry {
   private final BitSet wheelchairs = new BitSet();
   private final BitSet companions = new BitSet();
 
-  /**
-   * @param plan seats in plan order, those of a row from one end to the other
-   */
-  public SeatPlanGeometry(List<PlanSeat> plan) {
-    this(plan, Focus.of(plan)::distance);
-  }
+  private final BitSet standing = new BitSet();
+  private final Map<String, BitSet> sections = new HashMap<>();
 
   /**
-   * @param measure a seat's distance from the preferred place, on the order of 1
+   * @param blocks the positions of seats side by side; each seat is in one
+   * @param measure by position: the distance from the best place, on the order of 1
    */
-  public SeatPlanGeometry(List<PlanSeat> plan, ToDoubleFunction<PlanSeat> measure) {
-    var blocks = blocks(plan);
+  SeatPlanGeometry(Plan definition, List<int[]> blocks, IntToDoubleFunction measure) {
+    this.definition = definition;
+    this.blocks = blocks;
+    var plan = definition.getSeatsList();
     int count = plan.size() + blocks.size();
     positions = new int[count];
     ranks = new int[plan.size()];
@@ -82,11 +78,16 @@ public final class SeatPlanGeometry {
     }
   }
 
-  private Row add(int from, int[] block, List<PlanSeat> plan, ToDoubleFunction<PlanSeat> measure) {
+  /** With the same ranks, and another best place. */
+  public SeatPlanGeometry by(IntToDoubleFunction measure) {
+    return new SeatPlanGeometry(definition, blocks, measure);
+  }
+
+  private Row add(int from, int[] block, List<PlanSeat> plan, IntToDoubleFunction measure) {
     long nearest = Long.MAX_VALUE;
     int rank = from;
     for (int position : block) {
-      long distance = (long) (measure.applyAsDouble(plan.get(position)) * DISTANCE_SCALE);
+      long distance = (long) (measure.applyAsDouble(position) * DISTANCE_SCALE);
       nearest = Math.min(nearest, distance);
       positions[rank] = position;
       ranks[position] = rank;
@@ -98,43 +99,9 @@ public final class SeatPlanGeometry {
       rank++;
     }
     var first = plan.get(block[0]);
+    sections.computeIfAbsent(first.getSection(), s -> new BitSet()).set(from, rank);
+    standing.set(from, rank, block[0] >= StandingAreas.numberedSeats(definition));
     return new Row(first.getSection(), first.getRow(), from, rank, nearest);
-  }
-
-  /** Positions of seats side by side, a block each. */
-  private static List<int[]> blocks(List<PlanSeat> plan) {
-    var labelled = new LinkedHashMap<Label, List<Integer>>();
-    for (int i = 0; i < plan.size(); i++) {
-      var label = new Label(plan.get(i).getSection(), plan.get(i).getRow());
-      labelled.computeIfAbsent(label, l -> new ArrayList<>()).add(i);
-    }
-    var blocks = new ArrayList<int[]>();
-    for (var row : labelled.values()) {
-      blocks.addAll(cutAtAisles(plan, row.stream().mapToInt(i -> i).toArray()));
-    }
-    return blocks;
-  }
-
-  private static Collection<int[]> cutAtAisles(List<PlanSeat> plan, int[] row) {
-    var gaps = new double[row.length - 1];
-    for (int i = 0; i < gaps.length; i++) {
-      var one = plan.get(row[i]);
-      var next = plan.get(row[i + 1]);
-      gaps[i] = length(one.getX() - next.getX(), one.getY() - next.getY());
-    }
-    var sorted = gaps.clone();
-    Arrays.sort(sorted);
-    double median = gaps.length == 0 ? 0 : sorted[(gaps.length - 1) / 2];
-    var parts = new ArrayList<int[]>();
-    int from = 0;
-    for (int i = 0; i < gaps.length; i++) {
-      if (median > 0 && gaps[i] > median * AISLE_GAP_FACTOR) {
-        parts.add(Arrays.copyOfRange(row, from, i + 1));
-        from = i + 1;
-      }
-    }
-    parts.add(Arrays.copyOfRange(row, from, row.length));
-    return parts;
   }
 
   /** The rows with at least one of these ranks, the row with the nearest seat first. */
@@ -185,29 +152,25 @@ public final class SeatPlanGeometry {
     return positions[rank];
   }
 
-  /** Not {@code Math.hypot}, whose last bit may differ between machines. */
-  private static double length(double x, double y) {
-    return Math.sqrt(x * x + y * y);
+  /** Whether the seat at a position has a neighbour on at most one side. */
+  public boolean isAtEnd(int position) {
+    int rank = ranks[position];
+    return rank == 0 || !seats.get(rank - 1) || !seats.get(rank + 1);
   }
 
-  private record Focus(double x, double y, double size) {
-    static Focus of(List<PlanSeat> plan) {
-      double left = Double.MAX_VALUE;
-      double right = -Double.MAX_VALUE;
-      double top = Double.MAX_VALUE;
-      double bottom = -Double.MAX_VALUE;
-      for (var seat : plan) {
-        left = Math.min(left, seat.getX());
-        right = Math.max(right, seat.getX());
-        top = Math.min(top, seat.getY());
-        bottom = Math.max(bottom, seat.getY());
-      }
-      return new Focus((left + right) / 2, top, length(right - left, bottom - top));
-    }
+  /** The ranks of a section's seats. */
+  public BitSet ofSection(String section) {
+    return (BitSet) sections.getOrDefault(section, new BitSet()).clone();
+  }
 
-    /** 0 when all seats of the plan are at the same point. */
-    double distance(PlanSeat seat) {
-      return size > 0 ? length(seat.getX() - x, seat.getY() - y) / size : 0;
+  boolean isStanding(int rank) {
+    return standing.get(rank);
+  }
+
+  /** Removes standing places, unless the plan has nothing else. */
+  void preferSeats(BitSet ranks) {
+    if (StandingAreas.numberedSeats(definition) > 0) {
+      ranks.andNot(standing);
     }
   }
 }

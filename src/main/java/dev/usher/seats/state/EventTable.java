@@ -72,7 +72,10 @@ final class EventTable {
     return followsFirstRelease;
   }
 
-  /** From cluster version 5 on, venues can change and the id of an event can be used again. */
+  /**
+   * From cluster version 5 on, venues can change, the id of an event can be used again, and best
+   * seats follow the positions.
+   */
   void allowChanges() {
     allowsChanges = true;
   }
@@ -120,7 +123,8 @@ final class EventTable {
             row,
             plan,
             position -> watches.recordChange(id, position),
-            this::followsFirstRelease);
+            this::followsFirstRelease,
+            () -> allowsChanges);
     events.put(id, event);
     archiveQueue.add(event.archiveMs, id);
     return event;
@@ -388,7 +392,8 @@ final class EventTable {
         EventRecord row,
         SeatPlan plan,
         IntConsumer changed,
-        BooleanSupplier neverEnds) {
+        BooleanSupplier neverEnds,
+        BooleanSupplier followsPositions) {
       this.neverEnds = neverEnds;
       this.definition = definition;
       this.plan = plan;
@@ -396,7 +401,7 @@ final class EventTable {
       priceLists.add(PriceLists.first(definition));
       Map<String, Long> prices = new HashMap<>();
       definition.getPricesList().forEach(p -> prices.put(p.getCategory(), p.getPriceMinor()));
-      this.seats = new SeatInventory(plan, prices, row.getRevision(), changed);
+      this.seats = new SeatInventory(plan, prices, row.getRevision(), changed, followsPositions);
       this.archiveMs = usualArchiveMs();
     }
 

@@ -7,6 +7,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
@@ -472,8 +473,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
-    public List<Seat> seats(String eventId) {
-      return events.find(eventId).map(event -> event.seats().all()).orElse(List.of());
+    public EventSeatList seats(String eventId) {
+      return events.find(eventId).map(event -> event.seats().all()).orElse(EventSeatList.NONE);
     }
 
     @Override

@@ -1,23 +1,25 @@
 package dev.usher.seats.state;
 
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatMap;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.plan.SeatChooser;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.plan.SeatPlanGeometry;
 import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
-import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -44,6 +46,7 @@ final class SeatInventory {
 
   private final SeatPlan plan;
   private final IntConsumer changed;
+  private final BooleanSupplier followsPositions;
 
   private Map<String, Long> priceByCategory;
 
@@ -64,9 +67,15 @@ final class SeatInventory {
   /**
    * @param revision at which the event is created
    * @param changed called with the position of each seat that changes
+   * @param followsPositions false below cluster version 5, where rows are in the order of the plan
    */
   SeatInventory(
-      SeatPlan plan, Map<String, Long> priceByCategory, long revision, IntConsumer changed) {
+      SeatPlan plan,
+      Map<String, Long> priceByCategory,
+      long revision,
+      IntConsumer changed,
+      BooleanSupplier followsPositions) {
+    this.followsPositions = followsPositions;
     this.plan = plan;
     this.priceByCategory = Map.copyOf(priceByCategory);
     this.changed = changed;
@@ -96,21 +105,12 @@ final class SeatInventory {
   }
 
   /** The seats as they are now, in two bits each. Any thread may read the list. */
-  List<Seat> all() {
+  EventSeatList all() {
     var freeNow = (BitSet) free.clone();
     var bookedNow = (BitSet) booked.clone();
     var pricesNow = priceByCategory;
-    return new AbstractList<>() {
-      @Override
-      public Seat get(int position) {
-        return at(position, state(position, freeNow, bookedNow), pricesNow);
-      }
-
-      @Override
-      public int size() {
-        return plan.count();
-      }
-    };
+    return new EventSeatList(
+        plan, freeNow, position -> at(position, state(position, freeNow, bookedNow), pricesNow));
   }
 
   Seat at(int position) {
@@ -206,20 +206,30 @@ final class SeatInventory {
   }
 
   SeatChooser.Choice best(BestSeats request) {
-    return SeatChooser.choose(plan.rows(), free, request);
+    var rows = decidingRows();
+    if (followsPositions.getAsBoolean()) {
+      return SeatChooser.choose(rows, free, request);
+    }
+    var freeInRows = new BitSet();
+    free.stream().forEach(rank -> freeInRows.set(rows.rank(plan.rows().position(rank))));
+    return SeatChooser.choose(rows, freeInRows, request);
   }
 
-  /** Row by row. */
+  private SeatPlanGeometry decidingRows() {
+    return followsPositions.getAsBoolean() ? plan.rows() : plan.version4Rows();
+  }
+
+  /** Of the seats that {@link #best} has chosen, row by row. */
   List<String> ids(BitSet ranks) {
     return ranks.stream()
-        .mapToObj(rank -> plan.seat(plan.rows().position(rank)).getSeatId())
+        .mapToObj(rank -> plan.seat(decidingRows().position(rank)).getSeatId())
         .toList();
   }
 
   /** Whether the seats are side by side in one row. */
   boolean adjacent(List<String> seatIds) {
     var ranks = new BitSet();
-    seatIds.forEach(id -> ranks.set(plan.rows().rank(plan.requirePosition(id))));
+    seatIds.forEach(id -> ranks.set(decidingRows().rank(plan.requirePosition(id))));
     return ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length();
   }
 

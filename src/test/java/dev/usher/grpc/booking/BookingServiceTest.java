@@ -20,6 +20,8 @@ import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.booking.v1.SuggestSeatsRequest;
+import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
@@ -33,6 +35,7 @@ import dev.usher.grpc.testing.TestAuthActor;
 import io.grpc.Status.Code;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -69,6 +72,44 @@ class BookingServiceTest {
     assertThat(seats.get(0).getState()).isEqualTo(Seat.State.STATE_HELD);
     assertThat(seats.get(1).getState()).isEqualTo(Seat.State.STATE_FREE);
     assertThat(seats.get(0).getPrice()).isEqualTo(PRICE);
+  }
+
+  @Test
+  void freeSeatsAreSuggestedWithoutBeingHeld() {
+    hold("1", plays.seat(1), plays.seat(2));
+    var request = SuggestSeatsRequest.newBuilder().setParent(plays.event()).setCount(2);
+
+    var offers = call("SuggestSeats", request.build(), SuggestSeatsResponse.getDefaultInstance());
+
+    assertThat(offers.getOffers(0).getSeatsList().stream().map(Seat::getName))
+        .containsExactly(plays.seat(3), plays.seat(4));
+    hold("2", plays.seat(3));
+    assertThat(call("SuggestSeats", request.build(), offers).getOffersList()).isEmpty();
+  }
+
+  @Test
+  void aSuggestionHasLimits() {
+    var most =
+        SuggestSeatsRequest.newBuilder()
+            .setParent(plays.event())
+            .setCount(1)
+            .addAllExcludedSeatIds(
+                Collections.nCopies(SeatOfferRpcHandler.MAX_EXCLUDED_SEATS, "x"));
+
+    assertThat(
+            call("SuggestSeats", most.build(), SuggestSeatsResponse.getDefaultInstance())
+                .getOffersList())
+        .isNotEmpty();
+    assertThat(
+            List.of(
+                most.clone().addExcludedSeatIds("y"),
+                most.clone().setCount(0),
+                most.clone().setCount(101),
+                most.clone().setMaxPriceCategory("Roof")))
+        .allSatisfy(
+            wrong ->
+                assertThat(refused("SuggestSeats", wrong.build()).reason())
+                    .isEqualTo("FIELD_INVALID"));
   }
 
   @Test

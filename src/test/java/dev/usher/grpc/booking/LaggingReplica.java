@@ -6,6 +6,7 @@ import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.ledger.LedgerView;
@@ -127,8 +128,8 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
-    public List<Seat> seats(String eventId) {
-      return empty ? List.of() : now.seats(eventId);
+    public EventSeatList seats(String eventId) {
+      return empty ? EventSeatList.NONE : now.seats(eventId);
     }
 
     @Override

@@ -2,12 +2,15 @@ package dev.usher.seats.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BestSeats;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
@@ -59,6 +62,26 @@ class SeatChooserProperties {
   void noPlaceIsBetterThanTheOneChosen(
       @ForAll("plans") String[] rows, @ForAll("requests") BestSeats request) {
     var plan = SeatPlanFixture.of(rows);
+    var view = plan.group.view();
+    var planId = view.seatMap(SeatGroupStateFixture.EVENT).orElseThrow().planId();
+    var layout = new SeatPlan.Plans().share(view.seatingPlan(planId).orElseThrow()).layout();
+
+    assertBestIsChosen(
+        plan,
+        request,
+        place -> place.stream().mapToInt(Seat::position).mapToDouble(layout::cost).sum());
+  }
+
+  @Property(tries = 500, edgeCases = EdgeCasesMode.NONE)
+  void belowVersion5NoPlaceIsNearerToTheMiddleOfTheUpperEdge(
+      @ForAll("plans") String[] rows, @ForAll("requests") BestSeats request) {
+    var plan = SeatPlanFixture.of(ClusterVersion.V4, rows);
+
+    assertBestIsChosen(plan, request, place -> distance(plan.seats(), place));
+  }
+
+  private static void assertBestIsChosen(
+      SeatPlanFixture plan, BestSeats request, ToDoubleFunction<List<Seat>> cost) {
     var before = plan.seats();
     var places = places(before, request);
 
@@ -74,11 +97,12 @@ class SeatChooserProperties {
       assertThat(hold.getAdjacent()).isTrue();
       assertThat(places).contains(chosen);
       int flaw = flaw(before, chosen);
-      double distance = distance(before, chosen);
+      double distance = cost.applyAsDouble(chosen);
       assertThat(places)
           .allSatisfy(place -> assertThat(flaw).isLessThanOrEqualTo(flaw(before, place)))
           .filteredOn(place -> flaw(before, place) == flaw)
-          .allSatisfy(place -> assertThat(distance).isLessThan(distance(before, place) + ROUNDING));
+          .allSatisfy(
+              place -> assertThat(distance).isLessThan(cost.applyAsDouble(place) + ROUNDING));
     } else if (request.getAllowSplit()
         && before.stream().filter(matches(request)).count() >= request.getCount()) {
       assertThat(chosen).hasSize(request.getCount());

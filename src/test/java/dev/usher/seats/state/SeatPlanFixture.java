@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
@@ -29,6 +30,10 @@ final class SeatPlanFixture {
   }
 
   static SeatPlanFixture of(String... rows) {
+    return of(ClusterVersion.NEWEST, rows);
+  }
+
+  static SeatPlanFixture of(int clusterVersion, String... rows) {
     var plan = Plan.newBuilder().addCategories("Stalls").addCategories("Balcony");
     var taken = new ArrayList<String>();
     for (int r = 0; r < rows.length; r++) {
@@ -51,7 +56,7 @@ final class SeatPlanFixture {
         .getCreateEventBuilder()
         .setPlan(plan)
         .setSeatLimitPerBooking(SeatLimits.MAX_SEATS_PER_BOOKING);
-    var fixture = new SeatPlanFixture(SeatGroupStateFixture.withEvent(event));
+    var fixture = new SeatPlanFixture(new SeatGroupStateFixture(clusterVersion).with(event));
     taken.forEach(id -> fixture.group.done(SeatGroupStateFixture.hold("taken-" + id, "bob", id)));
     return fixture;
   }

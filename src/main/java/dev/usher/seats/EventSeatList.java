@@ -1,0 +1,51 @@
+package dev.usher.seats;
+
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.plan.SeatPlan;
+import java.util.AbstractList;
+import java.util.BitSet;
+import java.util.RandomAccess;
+import java.util.function.IntFunction;
+
+/** All seats of an event at one revision, in plan order, with their plan. Immutable. */
+public final class EventSeatList extends AbstractList<Seat> implements RandomAccess {
+  /** Of an event that does not exist. */
+  public static final EventSeatList NONE =
+      new EventSeatList(
+          SeatPlan.EMPTY,
+          new BitSet(),
+          position -> {
+            throw new IndexOutOfBoundsException(position);
+          });
+
+  private final SeatPlan plan;
+  private final BitSet free;
+  private final IntFunction<Seat> seats;
+
+  /**
+   * @param free by the ranks of {@link SeatPlan#rows}; must not change
+   */
+  public EventSeatList(SeatPlan plan, BitSet free, IntFunction<Seat> seats) {
+    this.plan = plan;
+    this.free = free;
+    this.seats = seats;
+  }
+
+  SeatPlan plan() {
+    return plan;
+  }
+
+  BitSet free() {
+    return free;
+  }
+
+  @Override
+  public Seat get(int position) {
+    return seats.apply(position);
+  }
+
+  @Override
+  public int size() {
+    return plan.count();
+  }
+}
