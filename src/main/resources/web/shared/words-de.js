@@ -366,6 +366,26 @@ export const de = {
     PASSWORD_EXPIRED: { title: 'Wählen Sie ein eigenes Passwort', text: 'Das bisherige galt nur für einmal.' },
     USER_DISABLED: { title: 'Dieses Konto ist geschlossen', text: 'Die Theaterkasse hilft Ihnen weiter.' },
     LOGIN_THROTTLED: { title: 'Zu viele Versuche', text: 'Bitte warten Sie einige Minuten.' },
+    ACCOUNT_REQUIRED: {
+      title: 'Dafür brauchen Sie ein Konto',
+      text: 'Melden Sie sich an oder legen Sie ein Konto an.',
+    },
+    EMAIL_REQUIRED: {
+      title: 'Wohin sollen die Tickets gehen?',
+      text: 'Geben Sie Ihre E-Mail-Adresse ein.',
+    },
+    GUEST_HOLD_LIMIT: {
+      title: 'Gerade wählen sehr viele ihre Plätze',
+      text: 'Melden Sie sich an, um sofort zu reservieren, oder versuchen Sie es in einigen Minuten noch einmal.',
+    },
+    LINK_INVALID: {
+      title: 'Dieser Link funktioniert nicht',
+      text: 'Er ist vielleicht alt oder unvollständig. Fordern Sie einen neuen an.',
+    },
+    MAIL_UNAVAILABLE: {
+      title: 'Dieser Shop versendet keine E-Mails',
+      text: 'Melden Sie sich an oder fragen Sie an der Kasse.',
+    },
     USER_EXISTS: { title: 'Zu dieser E-Mail gibt es schon ein Konto', text: 'Melden Sie sich an.' },
     PASSWORD_WEAK: {
       title: 'Dieses Passwort ist leicht zu erraten',

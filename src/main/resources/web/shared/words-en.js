@@ -328,6 +328,26 @@ export const en = {
     PASSWORD_EXPIRED: { title: 'Choose a password of your own', text: 'The one you have was for one use only.' },
     USER_DISABLED: { title: 'This account is closed', text: 'The box office can help you.' },
     LOGIN_THROTTLED: { title: 'Too many attempts', text: 'Please wait a few minutes before you try again.' },
+    ACCOUNT_REQUIRED: {
+      title: 'This needs an account',
+      text: 'Log in, or create an account.',
+    },
+    EMAIL_REQUIRED: {
+      title: 'Where should the tickets go?',
+      text: 'Enter your email address.',
+    },
+    GUEST_HOLD_LIMIT: {
+      title: 'Many people are choosing seats right now',
+      text: 'Log in to reserve now, or try again in a few minutes.',
+    },
+    LINK_INVALID: {
+      title: 'This link does not work',
+      text: 'It may be old or incomplete. Ask for a new one.',
+    },
+    MAIL_UNAVAILABLE: {
+      title: 'This shop sends no email',
+      text: 'Log in, or ask the box office.',
+    },
     USER_EXISTS: { title: 'There is an account with this email', text: 'Log in instead.' },
     PASSWORD_WEAK: {
       title: 'This password is easy to guess',

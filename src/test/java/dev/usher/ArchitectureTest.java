@@ -104,7 +104,8 @@ class ArchitectureTest {
         "directory");
     // Application
     allow("auth.audit");
-    allow("auth", "raft", "replica..", "directory");
+    allow("auth.link", "raft", "replica..", "directory");
+    allow("auth", "raft", "replica..", "directory", "auth.link");
     allow("ticket");
     allow("picture");
     allow("document", "ticket", "picture");

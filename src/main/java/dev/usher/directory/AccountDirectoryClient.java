@@ -6,6 +6,8 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -32,6 +34,21 @@ public final class AccountDirectoryClient {
   /** The house's settings in this node's replica, which may lag behind. Cheap; needs no quorum. */
   public CompletionStage<HouseSettings> house() {
     return replica.readStale(AccountDirectoryView::house);
+  }
+
+  /**
+   * A user with its address and language, from this node's replica, which may lag behind. Only a
+   * user that is missing there costs a linearizable read, so empty means erased.
+   */
+  public CompletionStage<Optional<AccountDirectoryView.User>> user(
+      String userId, Duration timeout) {
+    return replica
+        .readStale(view -> view.user(userId))
+        .thenCompose(
+            local ->
+                local.isPresent()
+                    ? CompletableFuture.completedStage(local)
+                    : read(view -> view.user(userId), timeout));
   }
 
   /**

@@ -6,6 +6,21 @@ import java.time.Duration;
 public final class AccountDirectoryLimits {
   public static final int MAX_USERS = 1_000_000;
 
+  /** Counted apart from the accounts. Another one replaces the oldest guest without an address. */
+  public static final int MAX_GUESTS = 200_000;
+
+  /** Shorter than {@link #FIRST_GUEST_REVIEW}, so that a guest under review can buy nothing. */
+  public static final Duration MAX_GUEST_SESSION_LIFETIME = Duration.ofHours(12);
+
+  /** A guest who has bought nothing is erased this long after its creation. */
+  public static final Duration FIRST_GUEST_REVIEW = Duration.ofDays(1);
+
+  /** Guests that one command reviews. */
+  public static final int MAX_REVIEWED_GUESTS = 200;
+
+  /** Characters in a language tag (RFC 5646 §4.4.1). */
+  public static final int MAX_LANGUAGE_LENGTH = 35;
+
   /** Another login ends the account's oldest session. */
   public static final int MAX_SESSIONS_PER_USER = 100;
 

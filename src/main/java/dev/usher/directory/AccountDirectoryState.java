@@ -1,6 +1,8 @@
 package dev.usher.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.directory.proto.CreateLinkSecret;
+import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryClock;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryResult;
@@ -25,8 +27,12 @@ import java.util.stream.Stream;
 
 /** The state of the system group. Passes each command to the table that it changes. */
 public final class AccountDirectoryState implements StateMachine<AccountDirectoryView> {
-  private final UserTable users = new UserTable();
+  private static final int LINK_SECRET_BYTES = 32;
+
+  private final GuestTable guests = new GuestTable();
+  private final UserTable users = new UserTable(guests);
   private final SessionTable sessions = new SessionTable(users);
+  private final ContactHandler contacts = new ContactHandler(users, guests, sessions);
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
@@ -34,6 +40,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final AccountDirectoryView view = new View();
 
   private int clusterVersion = ClusterVersion.V1;
+  private Optional<CreateLinkSecret> linkSecret = Optional.empty();
   private long revision;
   private long timeMs;
 
@@ -52,6 +59,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     this.timeMs = timeMs;
     users.expireLockouts(timeMs);
     sessions.expire(timeMs);
+    contacts.expire(timeMs);
     journal.expire(timeMs);
     ticketKeys.expire(timeMs);
   }
@@ -76,7 +84,12 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       return DirectoryResults.malformed("command: not a directory command");
     }
     return switch (command.getCommandCase()) {
-      case CREATE_USER -> users.create(timeMs, command.getCreateUser());
+      case CREATE_USER -> createUser(timeMs, command.getCreateUser());
+      case CREATE_GUEST -> contacts.createGuest(timeMs, command.getCreateGuest());
+      case SET_CONTACT -> contacts.setContact(command.getSetContact());
+      case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
+      case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
+      case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
       case RECORD_LOGIN_FAILURE ->
           users.recordLoginFailure(timeMs, command.getRecordLoginFailure());
       case CREATE_SESSION -> sessions.create(timeMs, command.getCreateSession());
@@ -98,6 +111,24 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
+  }
+
+  private DirectoryResult createUser(long timeMs, CreateUser command) {
+    boolean wasGuest = guests.find(command.getUserId()).isPresent();
+    var result = users.create(timeMs, command);
+    if (wasGuest && result.hasDone()) {
+      sessions.endAll(command.getUserId(), "");
+    }
+    return result;
+  }
+
+  /** The first secret is kept, so that all nodes can propose one. */
+  private DirectoryResult createLinkSecret(CreateLinkSecret command) {
+    if (command.getSecret().size() != LINK_SECRET_BYTES) {
+      return DirectoryResults.malformed("secret: " + LINK_SECRET_BYTES + " bytes are needed");
+    }
+    linkSecret = linkSecret.or(() -> Optional.of(command));
+    return DirectoryResults.done();
   }
 
   private DirectoryResult setPassword(long timeMs, SetPassword command) {
@@ -140,6 +171,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   public OptionalLong nextDeadlineMs() {
     return Stream.of(
             sessions.nextExpiryMs(),
+            contacts.nextExpiryMs(),
             users.nextLockoutEndMs(),
             journal.nextExpiryMs(),
             ticketKeys.nextExpiryMs())
@@ -170,7 +202,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             paymentMethods.snapshot(),
             journal.snapshot(),
             ticketKeys.snapshot(),
-            house.snapshot())
+            house.snapshot(),
+            linkSecret.stream()
+                .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
         .map(piece -> Bytes.wrap(piece.toByteArray()))
         .iterator();
@@ -183,6 +217,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     sessions.clear();
     paymentMethods.clear();
     journal.clear();
+    linkSecret = Optional.empty();
     ticketKeys.clear();
     house.clear();
     var clock = DirectoryClock.getDefaultInstance();
@@ -198,6 +233,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case JOURNAL_SNAPSHOT -> journal.restore(piece.getJournalSnapshot());
         case JOURNAL_PENDING -> journal.restore(piece.getJournalPending());
         case JOURNAL_EMPTY -> journal.restore(piece.getJournalEmpty());
+        case LINK_SECRET -> linkSecret = Optional.of(piece.getLinkSecret());
         case TICKET_KEY -> ticketKeys.restore(piece.getTicketKey());
         case OLD_TICKET_KEY -> ticketKeys.restore(piece.getOldTicketKey());
         case HOUSE -> house.restore(piece.getHouse());
@@ -227,6 +263,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     sessions.digest(digest, clusterVersion);
     paymentMethods.digest(digest);
     journal.digest(digest, clusterVersion);
+    linkSecret.ifPresent(digest::add);
     ticketKeys.digest(digest);
     house.digest(digest);
     return digest.finish();
@@ -251,6 +288,21 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Optional<User> user(String userId) {
       return users.find(userId);
+    }
+
+    @Override
+    public Stream<User> guestsByEmail(String email) {
+      return guests.findByEmail(email);
+    }
+
+    @Override
+    public List<User> guestsToReview(long timeMs, int limit) {
+      return guests.toReview(timeMs, limit);
+    }
+
+    @Override
+    public Optional<Bytes> linkSecret() {
+      return linkSecret.map(created -> Bytes.wrap(created.getSecret().toByteArray()));
     }
 
     @Override
@@ -307,6 +359,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     public Map<String, Integer> tableSizes() {
       return Map.of(
           "accounts", users.count(),
+          "guests", guests.count(),
           "sessions", sessions.count(),
           "journal", journal.rowCount());
     }

@@ -20,11 +20,28 @@ public interface AccountDirectoryView {
   /** Log time in milliseconds since 1970. */
   long timeMs();
 
+  /** Accounts, without guests. */
   int userCount();
 
+  /** An account or a guest. */
   Optional<User> user(String userId);
 
   /**
+   * The guests that gave this address, the newest first. Do not keep the stream.
+   *
+   * @param email in lower case
+   */
+  Stream<User> guestsByEmail(String email);
+
+  /** Guests with an address whose review is due at this time, the longest due first. */
+  List<User> guestsToReview(long timeMs, int limit);
+
+  /** Signs the tokens of mailed links. Must not be logged. */
+  Optional<Bytes> linkSecret();
+
+  /**
+   * The account with this address; never a guest.
+   *
    * @param email in lower case
    */
   Optional<User> userByEmail(String email);
@@ -61,7 +78,8 @@ public interface AccountDirectoryView {
   Map<String, Integer> tableSizes();
 
   /**
-   * @param passwordHash Argon2id, encoded
+   * @param email empty for a guest who has not given one
+   * @param passwordHash Argon2id, encoded; empty for a guest
    * @param roles names without the prefix, for example CUSTOMER
    * @param loginFailures always 0 from {@code ClusterVersion.V3} on
    * @param lockedUntilMs log time before which no login succeeds; 0 when not locked
@@ -76,6 +94,32 @@ public interface AccountDirectoryView {
       int loginFailures,
       long lockedUntilMs,
       AccountState account) {
+    public boolean guest() {
+      return account.getGuest();
+    }
+
+    /** A language tag such as {@code de} or {@code en-GB}; empty if unknown. */
+    public String language() {
+      return account.getLanguage();
+    }
+
+    public boolean emailConfirmed() {
+      return account.getEmailConfirmed();
+    }
+
+    User withEmail(String address) {
+      return new User(
+          userId,
+          address,
+          displayName,
+          passwordHash,
+          roles,
+          createTimeMs,
+          loginFailures,
+          lockedUntilMs,
+          account);
+    }
+
     User withPasswordHash(String hash) {
       return new User(
           userId,

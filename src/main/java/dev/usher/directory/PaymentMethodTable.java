@@ -36,7 +36,7 @@ final class PaymentMethodTable {
       return problem.get();
     }
     var userId = method.getUserId();
-    if (users.find(userId).isEmpty()) {
+    if (users.findAccount(userId).isEmpty()) {
       return DirectoryResults.notFound("users/" + userId);
     }
     var existing = methods.get(method.getPaymentMethodId());

@@ -90,6 +90,13 @@ final class SessionTable {
     return DirectoryResults.done();
   }
 
+  /** Whether this command has been applied. */
+  boolean has(CreateSession command) {
+    var row = rows.get(command.getSessionId());
+    return row != null
+        && isRepeat(row, command.getUserId(), Bytes.wrap(command.getTokenSha256().toByteArray()));
+  }
+
   private static boolean isRepeat(Row existing, String userId, Bytes token) {
     return existing.session().userId().equals(userId) && existing.tokenSha256().equals(token);
   }

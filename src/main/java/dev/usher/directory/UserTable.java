@@ -31,7 +31,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The accounts, with unique ids and email addresses.
+ * The accounts, with unique ids and email addresses. {@link #find}, {@link #put}, {@link #erase}
+ * and the snapshot also cover the users of the {@link GuestTable}.
  *
  * <p>Up to {@link ClusterVersion#V2} failed logins lock an account. A lockout is a deadline of the
  * state machine ({@link #nextLockoutEndMs}), so it ends even if nothing else is written.
@@ -47,12 +48,21 @@ final class UserTable {
   /** Accounts with the role OPERATOR that are not disabled. */
   private final Set<String> operators = new HashSet<>();
 
+  private final GuestTable guests;
+
+  UserTable(GuestTable guests) {
+    this.guests = guests;
+  }
+
   DirectoryResult create(long timeMs, CreateUser command) {
     var problem = check(command);
     if (problem.isPresent()) {
       return problem.get();
     }
-    var user = user(command, timeMs, 0, 0, AccountState.getDefaultInstance());
+    var guest = guests.find(command.getUserId());
+    var account = AccountState.newBuilder().setLanguage(command.getLanguage());
+    guest.ifPresent(former -> account.setLinkVersion(former.account().getLinkVersion()));
+    var user = user(command, timeMs, 0, 0, account.build());
     var existing = users.get(command.getUserId());
     if (existing != null || idsByEmail.containsKey(command.getEmail())) {
       return existing != null && isRepeat(existing, user)
@@ -61,11 +71,15 @@ final class UserTable {
               ErrorReason.USER_EXISTS,
               "An account with this email address already exists; log in instead.");
     }
+    if (guest.isPresent() != command.getFromGuest()) {
+      return DirectoryResults.notFound("users/" + command.getUserId());
+    }
     if (users.size() >= AccountDirectoryLimits.MAX_USERS) {
       return DirectoryResults.refused(
           ErrorReason.DIRECTORY_FULL,
           "The directory is full: it has " + AccountDirectoryLimits.MAX_USERS + " accounts.");
     }
+    guests.remove(user.userId());
     put(user);
     return DirectoryResults.done();
   }
@@ -100,15 +114,23 @@ final class UserTable {
         .or(() -> checkPasswordHash(command.getPasswordHash()))
         .or(() -> checkRoles(command.getRolesList()))
         .or(() -> DirectoryResults.checkId("user_id", command.getUserId()))
-        .or(
-            () ->
-                DirectoryResults.checkText("email", email, AccountDirectoryLimits.MAX_EMAIL_LENGTH))
+        .or(() -> checkEmail(email))
+        .or(() -> checkLanguage(command.getLanguage()))
         .or(
             () ->
                 DirectoryResults.checkText(
                     "display_name",
                     command.getDisplayName(),
                     AccountDirectoryLimits.MAX_TEXT_LENGTH));
+  }
+
+  static Optional<DirectoryResult> checkEmail(String email) {
+    return DirectoryResults.checkText("email", email, AccountDirectoryLimits.MAX_EMAIL_LENGTH);
+  }
+
+  static Optional<DirectoryResult> checkLanguage(String language) {
+    return DirectoryResults.checkText(
+        "language", language, AccountDirectoryLimits.MAX_LANGUAGE_LENGTH);
   }
 
   private static Optional<DirectoryResult> checkPasswordHash(String hash) {
@@ -161,6 +183,7 @@ final class UserTable {
             .withPasswordHash(command.getPasswordHash())
             .withAccount(
                 nextVersion(changed)
+                    .setEmailConfirmed(changed.emailConfirmed() || command.getConfirmsEmail())
                     .setPasswordExpireMillis(temporaryMs == 0 ? 0 : timeMs + temporaryMs)));
     return DirectoryResults.done();
   }
@@ -199,6 +222,10 @@ final class UserTable {
 
   /** Sessions and payment methods must be deleted as well. */
   DirectoryResult erase(EraseUser command) {
+    if (guests.find(command.getUserId()).isPresent()) {
+      guests.remove(command.getUserId());
+      return DirectoryResults.done();
+    }
     var user = users.get(command.getUserId());
     if (user == null) {
       return DirectoryResults.notFound("users/" + command.getUserId());
@@ -281,7 +308,7 @@ final class UserTable {
     return Optional.empty();
   }
 
-  private static Optional<DirectoryResult> checkVersion(User user, long checked) {
+  static Optional<DirectoryResult> checkVersion(User user, long checked) {
     return checked == user.account().getCredentialsVersion()
         ? Optional.empty()
         : Optional.of(
@@ -290,7 +317,7 @@ final class UserTable {
                 "The account was changed at the same time; try again."));
   }
 
-  private static AccountState.Builder nextVersion(User user) {
+  static AccountState.Builder nextVersion(User user) {
     var account = user.account();
     return account.toBuilder().setCredentialsVersion(account.getCredentialsVersion() + 1);
   }
@@ -360,8 +387,15 @@ final class UserTable {
     put(user.withFailures(failures, lockedUntilMs));
   }
 
-  private void put(User user) {
-    users.put(user.userId(), user);
+  void put(User user) {
+    if (user.guest()) {
+      guests.put(user);
+      return;
+    }
+    var before = users.put(user.userId(), user);
+    if (before != null) {
+      idsByEmail.remove(before.email());
+    }
     idsByEmail.put(user.email(), user.userId());
     if (isOperator(user)) {
       operators.add(user.userId());
@@ -383,6 +417,10 @@ final class UserTable {
   }
 
   Optional<User> find(String userId) {
+    return findAccount(userId).or(() -> guests.find(userId));
+  }
+
+  Optional<User> findAccount(String userId) {
     return Optional.ofNullable(users.get(userId));
   }
 
@@ -396,7 +434,7 @@ final class UserTable {
   }
 
   Stream<DirectorySnapshotPiece> snapshot() {
-    return List.copyOf(users.values()).stream()
+    return Stream.concat(List.copyOf(users.values()).stream(), List.copyOf(guests.all()).stream())
         .map(user -> DirectorySnapshotPiece.newBuilder().setUser(state(user)).build());
   }
 
@@ -435,6 +473,7 @@ final class UserTable {
 
   void clear() {
     users.clear();
+    guests.clear();
     idsByEmail.clear();
     lockoutEnds.clear();
     operators.clear();
@@ -455,5 +494,6 @@ final class UserTable {
         digest.add(user.account());
       }
     }
+    guests.all().forEach(guest -> digest.add(state(guest)));
   }
 }

@@ -87,6 +87,10 @@ public enum ErrorReason {
   BOOKING_FENCED(Code.FAILED_PRECONDITION),
   /** The booking is paid, so it can be cancelled but not released; name. */
   BOOKING_PAID(Code.FAILED_PRECONDITION),
+  /** A guest has to give an address before booking. */
+  EMAIL_REQUIRED(Code.FAILED_PRECONDITION),
+  /** The cluster has no mail relay, so there are no guests and no mailed links. */
+  MAIL_UNAVAILABLE(Code.FAILED_PRECONDITION),
   TRANSFER_ABORTED(Code.FAILED_PRECONDITION),
   LAST_OPERATOR(Code.FAILED_PRECONDITION),
   MEMBER_NOT_POSSIBLE(Code.FAILED_PRECONDITION),
@@ -99,6 +103,8 @@ public enum ErrorReason {
   SEAT_LIMIT_PER_BOOKING(Code.RESOURCE_EXHAUSTED),
   /** The user holds too many seats of the event; limit, held. */
   SEAT_LIMIT_PER_USER(Code.RESOURCE_EXHAUSTED),
+  /** Guests who are not paying hold their share of the event's unsold seats; name. */
+  GUEST_HOLD_LIMIT(Code.RESOURCE_EXHAUSTED),
   MESSAGE_TOO_LARGE(Code.RESOURCE_EXHAUSTED),
   LOGIN_THROTTLED(Code.RESOURCE_EXHAUSTED, true),
   PAYMENT_THROTTLED(Code.RESOURCE_EXHAUSTED, true),
@@ -131,6 +137,10 @@ public enum ErrorReason {
   PASSWORD_EXPIRED(Code.UNAUTHENTICATED),
   USER_DISABLED(Code.UNAUTHENTICATED),
   ROLE_REQUIRED(Code.PERMISSION_DENIED),
+  /** A guest cannot do this. */
+  ACCOUNT_REQUIRED(Code.PERMISSION_DENIED),
+  /** The token of a mailed link is wrong, used or expired. */
+  LINK_INVALID(Code.PERMISSION_DENIED),
   RESOURCE_NOT_FOUND(Code.NOT_FOUND),
   /** The venue id is in use for another plan; name. */
   VENUE_EXISTS(Code.ALREADY_EXISTS),
@@ -217,6 +227,11 @@ public enum ErrorReason {
           EMAIL_MALFORMED,
           USER_DISABLED,
           USER_EXISTS,
+          ACCOUNT_REQUIRED,
+          EMAIL_REQUIRED,
+          GUEST_HOLD_LIMIT,
+          LINK_INVALID,
+          MAIL_UNAVAILABLE,
           LOGIN_THROTTLED,
           PAYMENT_METHOD_LIMIT);
 

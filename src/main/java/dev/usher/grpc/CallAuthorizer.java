@@ -225,7 +225,7 @@ public final class CallAuthorizer {
             .orElse(ClientAddress.UNKNOWN);
     var anonymous = new CallContext(Optional.empty(), client, deadline);
     var session = policy.declared().getSession();
-    if (session == Policy.Session.SESSION_IGNORED) {
+    if (session == Policy.Session.SESSION_IGNORED || session == Policy.Session.SESSION_IF_VALID) {
       return CompletableFuture.completedFuture(anonymous);
     }
     var token = token(metadata);

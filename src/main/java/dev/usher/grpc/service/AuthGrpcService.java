@@ -5,6 +5,8 @@ import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.auth.v1.AuthServicePowerApi;
 import dev.usher.api.auth.v1.ChangePasswordRequest;
+import dev.usher.api.auth.v1.ConfirmEmailRequest;
+import dev.usher.api.auth.v1.CreateGuestSessionRequest;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateTotpSecretRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
@@ -18,10 +20,16 @@ import dev.usher.api.auth.v1.ListSessionsRequest;
 import dev.usher.api.auth.v1.ListSessionsResponse;
 import dev.usher.api.auth.v1.ListUsersRequest;
 import dev.usher.api.auth.v1.ListUsersResponse;
+import dev.usher.api.auth.v1.RecoverAccountRequest;
 import dev.usher.api.auth.v1.ResetPasswordRequest;
 import dev.usher.api.auth.v1.ResetPasswordResponse;
+import dev.usher.api.auth.v1.SendBookingLinksRequest;
+import dev.usher.api.auth.v1.SendConfirmationLinkRequest;
+import dev.usher.api.auth.v1.SendPasswordLinkRequest;
 import dev.usher.api.auth.v1.Session;
+import dev.usher.api.auth.v1.SignUpRequest;
 import dev.usher.api.auth.v1.TotpSecret;
+import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.auth.v1.UpdateUserRequest;
 import dev.usher.api.auth.v1.User;
 import dev.usher.auth.AuthActorMessages;
@@ -429,6 +437,52 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 });
   }
 
+  @Override
+  public CompletionStage<Session> createGuestSession(
+      CreateGuestSessionRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<Session> signUp(SignUpRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<User> updateContact(UpdateContactRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<Empty> sendConfirmationLink(
+      SendConfirmationLinkRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<Empty> confirmEmail(ConfirmEmailRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<Empty> sendPasswordLink(SendPasswordLinkRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<Session> recoverAccount(RecoverAccountRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  @Override
+  public CompletionStage<Empty> sendBookingLinks(SendBookingLinksRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> notServedYet());
+  }
+
+  private static <T> CompletionStage<T> notServedYet() {
+    throw ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "This version does not serve the method yet.");
+  }
+
   private <R> CompletionStage<R> ask(
       Function<ActorRef<R>, AuthActorMessages.Request> message, Duration timeout) {
     return AskPattern.ask(auth, message, timeout, system.scheduler());
@@ -513,6 +567,9 @@ final class AuthGrpcService implements AuthServicePowerApi {
             .setDisplayName(user.displayName())
             .setCreateTime(Timestamps.fromMillis(user.createTimeMs()))
             .setDisabled(user.account().getDisabled())
+            .setGuest(user.guest())
+            .setLanguage(user.language())
+            .setEmailConfirmed(user.emailConfirmed())
             .setTotpEnabled(!user.account().getTotpSecret().isEmpty());
     if (user.account().getPasswordExpireMillis() != 0) {
       message.setPasswordExpireTime(

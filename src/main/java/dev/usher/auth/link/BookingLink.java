@@ -1,0 +1,19 @@
+package dev.usher.auth.link;
+
+/**
+ * The link that opens one booking for one user, without a login.
+ *
+ * @param path {@code /tickets/EVENT/BOOKING}
+ * @param token goes into the fragment, which browsers send to no server
+ */
+public record BookingLink(String path, String token) {
+  /** To be appended to the shop's address. */
+  public String pathAndFragment() {
+    return path + "#" + token;
+  }
+
+  @Override
+  public String toString() {
+    return "BookingLink[" + path + "]";
+  }
+}

@@ -1,0 +1,130 @@
+package dev.usher.auth.link;
+
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.raft.Bytes;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Makes and checks the tokens of links. A token names its user and signs parts of the user's
+ * record, so it stops working when they change or the user is erased. Get one from {@link
+ * LinkSigners}.
+ */
+public final class LinkSigner {
+  /** What a link to an account page allows. */
+  public enum Purpose {
+    /** Works until the address changes. */
+    CONFIRM_EMAIL("/account/confirm", Duration.ofDays(7)),
+    /** Works until the address or any credential changes, and therefore once. */
+    RESET_PASSWORD("/account/reset", Duration.ofHours(1));
+
+    private final String path;
+    private final Duration lifetime;
+
+    Purpose(String path, Duration lifetime) {
+      this.path = path;
+      this.lifetime = lifetime;
+    }
+
+    public Duration lifetime() {
+      return lifetime;
+    }
+  }
+
+  private static final String ALGORITHM = "HmacSHA256";
+
+  /** Half of the hash, the least that RFC 2104 §5 recommends. */
+  private static final int MAC_BYTES = 16;
+
+  /** User, expiry in seconds since 1970, MAC. */
+  private static final Pattern ACCOUNT_TOKEN = Pattern.compile("([^.]+)\\.([0-9]{1,12})\\.[^.]+");
+
+  private final SecretKeySpec key;
+
+  LinkSigner(Bytes secret) {
+    this.key = new SecretKeySpec(secret.toArray(), ALGORITHM);
+  }
+
+  /** Empty until the first link has been made. */
+  public static Optional<LinkSigner> of(AccountDirectoryView view) {
+    return view.linkSecret().map(LinkSigner::new);
+  }
+
+  /** Does not check that the user has a right to the booking; the calls made with it do. */
+  public BookingLink bookingLink(User user, String eventId, String bookingId) {
+    var version = Integer.toString(user.account().getLinkVersion());
+    return new BookingLink(
+        "/tickets/" + eventId + "/" + bookingId,
+        user.userId() + "." + mac("BOOKING", user.userId(), version, eventId, bookingId));
+  }
+
+  /** The user of a genuine token for this booking, unless its account is disabled. */
+  public Optional<User> checkBookingToken(
+      String token, String eventId, String bookingId, Function<String, Optional<User>> users) {
+    return users
+        .apply(token.substring(0, Math.max(0, token.indexOf('.'))))
+        .filter(user -> !user.account().getDisabled())
+        .filter(user -> isEqual(token, bookingLink(user, eventId, bookingId).token()));
+  }
+
+  /** Path and fragment, to be appended to the shop's address. */
+  public String accountLink(Purpose purpose, User user, long nowMs) {
+    long expireSeconds = purpose.lifetime.plusMillis(nowMs).toSeconds();
+    return purpose.path + "#" + accountToken(purpose, user, expireSeconds);
+  }
+
+  /** The user of a genuine token that has not expired, unless its account is disabled. */
+  public Optional<User> checkAccountToken(
+      Purpose purpose, String token, long nowMs, Function<String, Optional<User>> users) {
+    var parts = ACCOUNT_TOKEN.matcher(token);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    long expireSeconds = Long.parseLong(parts.group(2));
+    return users
+        .apply(parts.group(1))
+        .filter(user -> nowMs < expireSeconds * 1000 && !user.account().getDisabled())
+        .filter(user -> isEqual(token, accountToken(purpose, user, expireSeconds)));
+  }
+
+  private String accountToken(Purpose purpose, User user, long expireSeconds) {
+    var signed = user.userId() + "." + expireSeconds;
+    var version =
+        switch (purpose) {
+          case CONFIRM_EMAIL -> "";
+          case RESET_PASSWORD -> Long.toString(user.account().getCredentialsVersion());
+        };
+    return signed + "." + mac(purpose.name(), signed, user.email(), version);
+  }
+
+  /** Signs each part with its length, so that different lists cannot collide. */
+  private String mac(String... parts) {
+    try {
+      var mac = Mac.getInstance(ALGORITHM);
+      mac.init(key);
+      for (var part : parts) {
+        mac.update((part.length() + ":" + part).getBytes(StandardCharsets.UTF_8));
+      }
+      return Base64.getUrlEncoder()
+          .withoutPadding()
+          .encodeToString(Arrays.copyOf(mac.doFinal(), MAC_BYTES));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has " + ALGORITHM, e);
+    }
+  }
+
+  private static boolean isEqual(String given, String expected) {
+    return MessageDigest.isEqual(
+        expected.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
+  }
+}

@@ -1,0 +1,69 @@
+package dev.usher.auth.link;
+
+import com.google.protobuf.ByteString;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.CreateLinkSecret;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+
+/**
+ * Provides the cluster's {@link LinkSigner}. The first call that needs its secret creates it, and
+ * it never changes. Safe for any thread.
+ */
+public final class LinkSigners {
+  private static final int SECRET_BYTES = 32;
+
+  private final AccountDirectoryClient directory;
+  private final RandomGenerator random;
+  private volatile Optional<LinkSigner> known = Optional.empty();
+
+  /**
+   * @param random cryptographically strong
+   */
+  public LinkSigners(AccountDirectoryClient directory, RandomGenerator random) {
+    this.directory = directory;
+    this.random = random;
+  }
+
+  /**
+   * Empty below cluster version 5, and if the secret could not be created in time. May fail as a
+   * linearizable read does.
+   */
+  public CompletionStage<Optional<LinkSigner>> get(Duration timeout) {
+    if (known.isPresent() || directory.replica().clusterVersion() < ClusterVersion.V5) {
+      return CompletableFuture.completedStage(known);
+    }
+    return directory
+        .replica()
+        .readStale(LinkSigner::of)
+        .thenCompose(
+            local -> local.isPresent() ? CompletableFuture.completedStage(local) : create(timeout))
+        .thenApply(
+            signer -> {
+              if (signer.isPresent()) {
+                known = signer;
+              }
+              return signer;
+            });
+  }
+
+  private CompletionStage<Optional<LinkSigner>> create(Duration timeout) {
+    var secret = new byte[SECRET_BYTES];
+    random.nextBytes(secret);
+    var command = CreateLinkSecret.newBuilder().setSecret(ByteString.copyFrom(secret));
+    return directory
+        .propose(
+            "",
+            Bytes.EMPTY,
+            DirectoryCommand.newBuilder().setCreateLinkSecret(command).build(),
+            timeout)
+        // Another node may have created it first.
+        .thenCompose(outcome -> directory.read(LinkSigner::of, timeout));
+  }
+}

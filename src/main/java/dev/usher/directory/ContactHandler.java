@@ -1,0 +1,153 @@
+package dev.usher.directory;
+
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.ConfirmEmail;
+import dev.usher.directory.proto.CreateGuest;
+import dev.usher.directory.proto.DirectoryResult;
+import dev.usher.directory.proto.ReviewGuests;
+import dev.usher.directory.proto.SetContact;
+import dev.usher.error.ErrorReason;
+import java.util.OptionalLong;
+
+/** Applies the commands about guests, and about the address and language of any user. */
+final class ContactHandler {
+  private final UserTable users;
+  private final GuestTable guests;
+  private final SessionTable sessions;
+
+  ContactHandler(UserTable users, GuestTable guests, SessionTable sessions) {
+    this.users = users;
+    this.guests = guests;
+    this.sessions = sessions;
+  }
+
+  DirectoryResult createGuest(long timeMs, CreateGuest command) {
+    var session = command.getSession();
+    var problem =
+        DirectoryResults.checkId("user_id", session.getUserId())
+            .or(() -> UserTable.checkLanguage(command.getLanguage()))
+            .or(
+                () ->
+                    DirectoryResults.malformedIf(
+                        session.getAbsoluteLifetimeMillis()
+                            > AccountDirectoryLimits.MAX_GUEST_SESSION_LIFETIME.toMillis(),
+                        "absolute_lifetime_millis: too long for a guest"));
+    if (problem.isPresent()) {
+      return problem.get();
+    }
+    if (users.find(session.getUserId()).isPresent()) {
+      return sessions.has(session)
+          ? DirectoryResults.done()
+          : DirectoryResults.refused(ErrorReason.USER_EXISTS, "This user already exists.");
+    }
+    boolean isFull = guests.count() >= AccountDirectoryLimits.MAX_GUESTS;
+    var oldest = guests.oldestWithoutEmail();
+    if (isFull && oldest.isEmpty()) {
+      return DirectoryResults.refused(
+          ErrorReason.ACCOUNT_REQUIRED, "There are too many guests. Log in, or create an account.");
+    }
+    guests.create(timeMs, session.getUserId(), command.getLanguage());
+    var result = sessions.create(timeMs, session);
+    if (result.hasRefusal()) {
+      guests.remove(session.getUserId());
+    } else if (isFull) {
+      oldest.ifPresent(this::erase);
+    }
+    return result;
+  }
+
+  DirectoryResult setContact(SetContact command) {
+    var found =
+        users.find(command.getUserId()).filter(user -> user.guest() || !command.getByStaff());
+    if (found.isEmpty()) {
+      return DirectoryResults.notFound("users/" + command.getUserId());
+    }
+    var user = found.get();
+    var email = command.getEmail().isEmpty() ? user.email() : command.getEmail();
+    boolean isNew = !email.equals(user.email());
+    var problem = UserTable.checkLanguage(command.getLanguage());
+    if (isNew) {
+      problem = problem.or(() -> UserTable.checkEmail(email));
+    }
+    if (isNew && !user.guest()) {
+      problem =
+          problem
+              .or(() -> UserTable.checkVersion(user, command.getCredentialsVersion()))
+              .or(
+                  () ->
+                      users
+                          .findByEmail(email)
+                          .map(
+                              other ->
+                                  DirectoryResults.refused(
+                                      ErrorReason.USER_EXISTS,
+                                      "Another account has this email address.")));
+    }
+    if (problem.isPresent()) {
+      return problem.get();
+    }
+    var account =
+        isNew ? UserTable.nextVersion(user).clearEmailConfirmed() : user.account().toBuilder();
+    if (isNew && command.getByStaff()) {
+      account.setLinkVersion(account.getLinkVersion() + 1);
+    }
+    if (!command.getLanguage().isEmpty()) {
+      account.setLanguage(command.getLanguage());
+    }
+    users.put(user.withEmail(email).withAccount(account));
+    return DirectoryResults.done();
+  }
+
+  DirectoryResult confirmEmail(ConfirmEmail command) {
+    var user =
+        users
+            .findByEmail(command.getEmail())
+            .filter(found -> found.userId().equals(command.getUserId()));
+    if (user.isEmpty()) {
+      return DirectoryResults.refused(
+          ErrorReason.LINK_INVALID, "The account no longer has this address; ask for a new link.");
+    }
+    users.put(user.get().withAccount(user.get().account().toBuilder().setEmailConfirmed(true)));
+    return DirectoryResults.done();
+  }
+
+  DirectoryResult review(long timeMs, ReviewGuests command) {
+    if (command.getReviewsCount() > AccountDirectoryLimits.MAX_REVIEWED_GUESTS) {
+      return DirectoryResults.malformed(
+          "reviews: at most " + AccountDirectoryLimits.MAX_REVIEWED_GUESTS);
+    }
+    for (var review : command.getReviewsList()) {
+      var due =
+          guests.find(review.getUserId()).filter(guest -> GuestTable.reviewMs(guest) <= timeMs);
+      long untilMs = review.getKeepUntilMillis();
+      if (untilMs == 0) {
+        due.ifPresent(this::erase);
+      } else {
+        due.ifPresent(
+            guest ->
+                guests.put(
+                    guest.withAccount(guest.account().toBuilder().setReviewMillis(untilMs))));
+      }
+    }
+    return DirectoryResults.done();
+  }
+
+  /** Erases the guests that have not given an address in time. */
+  void expire(long timeMs) {
+    while (nextExpiryMs().orElse(Long.MAX_VALUE) <= timeMs) {
+      erase(guests.oldestWithoutEmail().orElseThrow());
+    }
+  }
+
+  OptionalLong nextExpiryMs() {
+    return guests
+        .oldestWithoutEmail()
+        .map(guest -> OptionalLong.of(GuestTable.reviewMs(guest)))
+        .orElse(OptionalLong.empty());
+  }
+
+  private void erase(User guest) {
+    guests.remove(guest.userId());
+    sessions.endAll(guest.userId(), "");
+  }
+}

@@ -1,0 +1,106 @@
+package dev.usher.directory;
+
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.AccountState;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The users without a password. Their addresses are not unique, and they take no place of an
+ * account.
+ *
+ * <p>A guest without an address cannot have bought anything, so the state machine erases it by
+ * itself. Whether the others are still needed is known only to the seat groups; see {@code
+ * ReviewGuests}.
+ */
+final class GuestTable {
+  private static final Set<String> ROLES = Set.of("CUSTOMER");
+  private static final Comparator<User> BY_REVIEW =
+      Comparator.comparingLong(GuestTable::reviewMs).thenComparing(User::userId);
+  private static final Comparator<User> NEWEST_FIRST =
+      Comparator.comparingLong(User::createTimeMs).thenComparing(User::userId).reversed();
+
+  private final TreeMap<String, User> guests = new TreeMap<>();
+  private final TreeSet<User> withoutEmail = new TreeSet<>(BY_REVIEW);
+  private final TreeSet<User> withEmail = new TreeSet<>(BY_REVIEW);
+  // A hash map: never iterate over it, its order may differ between replicas.
+  private final Map<String, TreeSet<User>> byEmail = new HashMap<>();
+
+  static long reviewMs(User guest) {
+    return guest.account().getReviewMillis();
+  }
+
+  void create(long timeMs, String userId, String language) {
+    var account =
+        AccountState.newBuilder()
+            .setGuest(true)
+            .setLanguage(language)
+            .setReviewMillis(timeMs + AccountDirectoryLimits.FIRST_GUEST_REVIEW.toMillis());
+    put(new User(userId, "", "", "", ROLES, timeMs, 0, 0, account.build()));
+  }
+
+  void put(User guest) {
+    remove(guest.userId());
+    guests.put(guest.userId(), guest);
+    if (guest.email().isEmpty()) {
+      withoutEmail.add(guest);
+    } else {
+      withEmail.add(guest);
+      byEmail.computeIfAbsent(guest.email(), email -> new TreeSet<>(NEWEST_FIRST)).add(guest);
+    }
+  }
+
+  void remove(String userId) {
+    var guest = guests.remove(userId);
+    if (guest != null) {
+      withoutEmail.remove(guest);
+      withEmail.remove(guest);
+      byEmail.computeIfPresent(
+          guest.email(),
+          (email, same) -> {
+            same.remove(guest);
+            return same.isEmpty() ? null : same;
+          });
+    }
+  }
+
+  Optional<User> find(String userId) {
+    return Optional.ofNullable(guests.get(userId));
+  }
+
+  Stream<User> findByEmail(String email) {
+    return byEmail.getOrDefault(email, new TreeSet<>(NEWEST_FIRST)).stream();
+  }
+
+  Optional<User> oldestWithoutEmail() {
+    return withoutEmail.isEmpty() ? Optional.empty() : Optional.of(withoutEmail.first());
+  }
+
+  List<User> toReview(long timeMs, int limit) {
+    return withEmail.stream().takeWhile(guest -> reviewMs(guest) <= timeMs).limit(limit).toList();
+  }
+
+  int count() {
+    return guests.size();
+  }
+
+  /** By id. */
+  Collection<User> all() {
+    return guests.values();
+  }
+
+  void clear() {
+    guests.clear();
+    withoutEmail.clear();
+    withEmail.clear();
+    byEmail.clear();
+  }
+}
