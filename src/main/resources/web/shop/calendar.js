@@ -2,7 +2,14 @@
 import { w } from '../shared/words.js';
 
 const time = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');
-const escape = (text) => text.replace(/[\\;,]/g, '\\$&').replace(/\r\n?|\n/g, '\\n');
+
+/** TEXT has no control characters (§3.3.11). Names that an earlier release stored can. */
+const escape = (text) =>
+  text
+    .replace(/[\\;,]/g, '\\$&')
+    .replace(/\r\n?|[\n\u0085\u2028\u2029]/g, '\\n')
+    .replace(/[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu, ' ')
+    .replace(/\p{Cs}/gu, '\ufffd');
 
 const MAX_LINE_OCTETS = 75;
 

@@ -20,11 +20,13 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
@@ -83,7 +85,7 @@ final class BookingCommands {
           split = ",",
           hideParamSyntax = true,
           paramLabel = "SEAT,…",
-          description = "Seats to book.",
+          description = "Seats to book, such as stalls-a-5 or 'Stalls row A seats 5-8'.",
           order = 1)
       List<String> seats = List.of();
 
@@ -116,23 +118,26 @@ final class BookingCommands {
 
     @Override
     protected int run(UsherClient client) {
-      String parent = ShortNames.expand("events", event);
+      String parent = CatalogLookup.event(client, event);
+      var lookup = new SeatLookup(client, parent);
+      var seats = lookup.seats(selection.seats);
+      var best = selection.best == null ? null : selection.best.toProto(lookup);
       var request =
           CreateBookingRequest.newBuilder()
               .setParent(parent)
               .setPaymentMethod(paymentMethod(client, parent))
               .setInteractive(!unattended)
               .setRequestId(requestId.id());
-      if (selection.best != null) {
-        request.setHold(requirePayable(client, holdBest(client, parent, selection.best)).getName());
+      if (best != null) {
+        request.setHold(requirePayable(client, holdBest(client, parent, best)).getName());
       } else if (selection.hold.isPresent()) {
         request.setHold(ShortNames.expandUnder(parent, "holds", selection.hold.get()));
         if (kinds.isPresent()) {
           setKinds(client, request.getHold());
         }
       } else {
-        request.getBookingBuilder().addAllSeats(seatNames(parent, selection.seats));
-        request.addAllKindIds(kinds.forSeats(selection.seats.size()));
+        request.getBookingBuilder().addAllSeats(seats);
+        request.addAllKindIds(kinds.forSeats(seats.size()));
       }
       Booking booking = book(client, request.build());
       print(booking, () -> text(booking));
@@ -270,12 +275,12 @@ final class BookingCommands {
     }
 
     /** Uses the booking's request id, so a retry gets the same hold, even if it was booked. */
-    private Hold holdBest(UsherClient client, String parent, BestSeatsOptions best) {
+    private Hold holdBest(UsherClient client, String parent, BestAvailable best) {
       var request =
           CreateHoldRequest.newBuilder()
               .setParent(parent)
-              .setBestAvailable(best.toProto())
-              .addAllKindIds(kinds.forSeats(best.toProto().getCount()))
+              .setBestAvailable(best)
+              .addAllKindIds(kinds.forSeats(best.getCount()))
               .setRequestId(requestId.id())
               .build();
       return requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request);
@@ -343,7 +348,7 @@ final class BookingCommands {
     private List<Booking> list(UsherClient client, boolean unfinished) {
       var request =
           ListBookingsRequest.newBuilder()
-              .setParent(ShortNames.expand("events", event.orElse("-")))
+              .setParent(CatalogLookup.event(client, event.orElse("-")))
               .setUnfinished(unfinished);
       return PageFetcher.all(
           page ->
@@ -456,12 +461,6 @@ final class BookingCommands {
     return isFree(total) ? "free" : Amounts.text(total);
   }
 
-  static List<String> seatNames(String event, List<String> seats) {
-    return seats.stream()
-        .map(seat -> ShortNames.expandUnder(event, "seats", seat.strip()))
-        .toList();
-  }
-
   static String seatIds(List<String> names, String separator) {
     return names.stream().map(ShortNames::id).collect(Collectors.joining(separator));
   }
@@ -503,12 +502,13 @@ final class BookingCommands {
         order = 7)
     boolean split;
 
-    BestAvailable toProto() {
+    BestAvailable toProto(SeatLookup lookup) {
+      var inSection = lookup.section(section);
       return BestAvailable.newBuilder()
           .setCount(count)
-          .setSection(section)
-          .setRow(row)
-          .setCategory(category)
+          .setSection(inSection)
+          .setRow(lookup.row(inSection, row))
+          .setCategory(lookup.category(category))
           .setAllowSplit(split)
           .build();
     }

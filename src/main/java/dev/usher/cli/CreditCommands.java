@@ -11,6 +11,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.Amounts;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,7 +84,7 @@ final class CreditCommands {
       var request =
           ReturnTicketsRequest.newBuilder()
               .setName(name)
-              .addAllSeats(seatNames(name, seats))
+              .addAllSeats(new SeatLookup(client, name).seats(seats))
               .setReason(reason)
               .setKeepFee(keepFee)
               .setValidateOnly(dryRun)
@@ -153,7 +154,7 @@ final class CreditCommands {
       var request =
           CreditTicketsRequest.newBuilder()
               .setName(name)
-              .addAllSeats(seatNames(name, seats))
+              .addAllSeats(new SeatLookup(client, name).seats(seats))
               .setReason(reason)
               .setValidateOnly(dryRun)
               .setRequestId(requestId.id());
@@ -178,11 +179,6 @@ final class CreditCommands {
               + (full ? " in full" : " " + Amounts.text(request.getAmount()) + " each for");
       return print(response, () -> text(verb, response.getCredit(), response.getBooking(), dryRun));
     }
-  }
-
-  private static List<String> seatNames(String booking, List<String> seats) {
-    return BookingCommands.seatNames(
-        booking.substring(0, booking.lastIndexOf("/bookings/")), seats);
   }
 
   private static String text(String verb, Credit credit, Booking booking, boolean dryRun) {

@@ -3,7 +3,6 @@ package dev.usher.cli;
 import static dev.usher.cli.BookingCommands.isFree;
 import static dev.usher.cli.BookingCommands.price;
 import static dev.usher.cli.BookingCommands.seatIds;
-import static dev.usher.cli.BookingCommands.seatNames;
 
 import com.google.protobuf.Duration;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
@@ -18,10 +17,13 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -77,6 +79,7 @@ final class HoldCommands {
 
     @Option(
         names = "--minutes",
+        converter = DurationOption.Minutes.class,
         paramLabel = "N",
         description = "Duration of the hold (default: 15, maximum: 120).",
         order = 20)
@@ -90,15 +93,16 @@ final class HoldCommands {
 
     @Override
     protected int run(UsherClient client) {
-      String parent = ShortNames.expand("events", event);
+      String parent = CatalogLookup.event(client, event);
+      var lookup = new SeatLookup(client, parent);
+      var seats = lookup.seats(selection.seats);
       var request = CreateHoldRequest.newBuilder().setParent(parent).setRequestId(requestId.id());
       if (selection.best != null) {
-        request.setBestAvailable(selection.best.toProto());
+        request.setBestAvailable(selection.best.toProto(lookup));
       } else {
-        request.getHoldBuilder().addAllSeats(seatNames(parent, selection.seats));
+        request.getHoldBuilder().addAllSeats(seats);
       }
-      int count =
-          selection.best == null ? selection.seats.size() : request.getBestAvailable().getCount();
+      int count = selection.best == null ? seats.size() : request.getBestAvailable().getCount();
       request.addAllKindIds(kinds.forSeats(count));
       minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
       Hold hold =
@@ -134,7 +138,7 @@ final class HoldCommands {
     @Override
     protected int run(UsherClient client) {
       var request =
-          ListHoldsRequest.newBuilder().setParent(ShortNames.expand("events", event.orElse("-")));
+          ListHoldsRequest.newBuilder().setParent(CatalogLookup.event(client, event.orElse("-")));
       var nodeTime = new AtomicReference<Instant>();
       List<Hold> holds =
           PageFetcher.all(

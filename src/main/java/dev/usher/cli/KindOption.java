@@ -2,6 +2,7 @@ package dev.usher.cli;
 
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.event.KindIds;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import java.util.Collections;
@@ -32,14 +33,14 @@ final class KindOption {
   /** One for each seat, or none if the option is not given. */
   List<String> forSeats(int count) {
     if (kindIds.size() == 1) {
-      return Collections.nCopies(Math.clamp(count, 0, MAX_SEATS), kindIds.getFirst());
+      return Collections.nCopies(Math.clamp(count, 0, MAX_SEATS), KindIds.of(kindIds.getFirst()));
     }
     if (isPresent() && kindIds.size() != count) {
       throw CliException.usage(
           "--kind names %d kinds for %d seats; give one for all, or one for each"
               .formatted(kindIds.size(), count));
     }
-    return kindIds;
+    return KindIds.of(kindIds);
   }
 
   /** A line for each ticket, each after a line break; nothing if all have the full price. */

@@ -26,6 +26,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
@@ -485,6 +486,7 @@ final class PaymentCommands {
 
     @Option(
         names = "--days",
+        converter = DurationOption.Days.class,
         paramLabel = "N",
         description =
             "Compare only payments and bookings of the last N days. Default: all, which can take"

@@ -14,12 +14,14 @@ import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TicketKey;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
@@ -144,8 +146,9 @@ final class TicketCommands {
     protected int run(UsherClient client) {
       var redeemed = new ArrayList<Ticket>();
       try {
-        for (var request : requests()) {
-          event.ifPresent(name -> request.setEvent(ShortNames.expand("events", name)));
+        var only = event.map(name -> CatalogLookup.event(client, name));
+        for (var request : requests(client)) {
+          only.ifPresent(request::setEvent);
           redeemed.add(
               requestId.call(
                   cli, client, BookingServiceGrpc.getRedeemTicketMethod(), request.build()));
@@ -160,7 +163,7 @@ final class TicketCommands {
     }
 
     /** The shortest code has 130 characters, all of them letters and digits. */
-    private List<RedeemTicketRequest.Builder> requests() {
+    private List<RedeemTicketRequest.Builder> requests(UsherClient client) {
       var requests = new ArrayList<RedeemTicketRequest.Builder>();
       if (tickets.getFirst().matches("[0-9A-Za-z]{100,}")) {
         for (int i = 0; i < tickets.size(); i++) {
@@ -172,7 +175,7 @@ final class TicketCommands {
       if (tickets.size() == 1) {
         throw CliException.usage("missing seats: give the booking and the seats of its tickets");
       }
-      for (var seat : tickets.subList(1, tickets.size())) {
+      for (var seat : new SeatLookup(client, booking).seats(tickets.subList(1, tickets.size()))) {
         var id = ShortNames.id(seat);
         requests.add(request(id).setName(booking + "/tickets/" + id));
       }

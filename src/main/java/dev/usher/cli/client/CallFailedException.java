@@ -63,6 +63,17 @@ public final class CallFailedException extends RuntimeException {
     this.retryDelay = retryDelay;
   }
 
+  /** A name that the client has looked for in a list, as a node would report it. */
+  public static CallFailedException notFound(String name, String message) {
+    return new CallFailedException(
+        Status.Code.NOT_FOUND,
+        "RESOURCE_NOT_FOUND",
+        message,
+        Map.of("name", name),
+        List.of(),
+        Optional.empty());
+  }
+
   /** Extracts the error details of a status. Without details, the reason is empty. */
   public static CallFailedException of(StatusRuntimeException e) {
     String reason = "";

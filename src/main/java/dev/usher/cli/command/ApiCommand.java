@@ -1,6 +1,7 @@
 package dev.usher.cli.command;
 
 import com.google.protobuf.Message;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.NodeChannels;
 import dev.usher.cli.client.UsherClient;
@@ -31,6 +32,7 @@ public abstract class ApiCommand implements Callable<Integer> {
   @Option(
       names = "--timeout",
       paramLabel = "SECONDS",
+      converter = DurationOption.Seconds.class,
       description = "Time limit of a call, including retries (default: ${DEFAULT-VALUE}).",
       order = 102)
   protected int timeoutSeconds = 30;
@@ -53,8 +55,13 @@ public abstract class ApiCommand implements Callable<Integer> {
     }
     try (var channels = channels()) {
       var client = UsherClient.of(channels, Duration.ofSeconds(timeoutSeconds), cli.clock());
-      return run(
-          cli.sessions().load().map(session -> client.withToken(session.token())).orElse(client));
+      var loggedIn =
+          cli.sessions().load().map(session -> client.withToken(session.token())).orElse(client);
+      try {
+        return run(loggedIn);
+      } catch (CallFailedException e) {
+        throw CatalogLookup.withExisting(loggedIn, e);
+      }
     }
   }
 

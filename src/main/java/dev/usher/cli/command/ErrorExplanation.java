@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * A failed call as users see it.
@@ -98,9 +99,7 @@ public record ErrorExplanation(
           Map.entry("SESSION_EXPIRED", "Log in again: usher login"),
           Map.entry("SESSION_REVOKED", "Log in again: usher login"),
           Map.entry("ROLE_REQUIRED", "Log in with an account that has the role"),
-          Map.entry(
-              "RESOURCE_NOT_FOUND",
-              "Check the name with usher events, bookings or payment-methods"),
+          Map.entry("RESOURCE_NOT_FOUND", "Check the name"),
           Map.entry(
               "REQUEST_ID_REUSED",
               "Repeat the original request unchanged, or check it with usher bookings and then omit"
@@ -137,6 +136,22 @@ public record ErrorExplanation(
               "CERTIFICATE_NOT_TRUSTED",
               "Specify the certificate of the cluster's authority with --ca FILE, and call the"
                   + " node by a host name in its certificate"));
+
+  /** The command that lists a collection. */
+  private static final Map<String, String> LISTS =
+      Map.of(
+          "events", "events",
+          "venues", "venues",
+          "seats", "seats EVENT --list",
+          "holds", "holds",
+          "bookings", "bookings",
+          "tickets", "tickets BOOKING",
+          "payments", "payments",
+          "paymentMethods", "payment-methods",
+          "users", "user list",
+          "sessions", "user sessions");
+
+  private static final Pattern RESOURCE = Pattern.compile("\\b[A-Za-z]+/[\\w/~-]+");
 
   public static ErrorExplanation of(CallFailedException e) {
     var details = new ArrayList<String>();
@@ -189,7 +204,10 @@ public record ErrorExplanation(
   }
 
   private static String nextStep(CallFailedException e) {
-    var known = nextStepFor(e.reason());
+    var known =
+        e.reason().equals("RESOURCE_NOT_FOUND")
+            ? listCommand(e).or(() -> nextStepFor(e.reason()))
+            : nextStepFor(e.reason());
     if (known.isPresent()) {
       return known.get();
     }
@@ -201,6 +219,16 @@ public record ErrorExplanation(
       case UNIMPLEMENTED -> "Use the same version of usher as the nodes";
       default -> "";
     };
+  }
+
+  /** For the innermost collection of the name that was not found. */
+  private static Optional<String> listCommand(CallFailedException e) {
+    var inMessage = RESOURCE.matcher(String.valueOf(e.getMessage()));
+    var name = e.metadata().getOrDefault("name", inMessage.find() ? inMessage.group() : "");
+    var parts = name.split("/", -1);
+    return Optional.ofNullable(LISTS.get(parts[(parts.length - 1) / 2 * 2]))
+        .map(command -> parts.length > 2 ? command.replace("EVENT", parts[1]) : command)
+        .map(command -> "Check the name: usher " + command);
   }
 
   private static int exitCode(CallFailedException e) {

@@ -6,11 +6,11 @@ import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
-import dev.usher.cli.term.ShortNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -58,7 +58,7 @@ final class CancelEventCommand extends ApiCommand {
 
   @Override
   protected int run(UsherClient client) {
-    var name = ShortNames.expand("events", event);
+    var name = CatalogLookup.event(client, event);
     var request = CancelEventRequest.newBuilder().setName(name).setReason(reason).build();
     var preview = call(client, request.toBuilder().setValidateOnly(true));
     if (dryRun) {

@@ -14,7 +14,7 @@ import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.command.CatalogLookup;
 import java.util.List;
 import java.util.UUID;
 
@@ -25,13 +25,13 @@ record CatalogCalls(UsherClient client) {
   Event event(String name) {
     return client.call(
         CatalogServiceGrpc.getGetEventMethod(),
-        GetEventRequest.newBuilder().setName(ShortNames.expand("events", name)).build());
+        GetEventRequest.newBuilder().setName(CatalogLookup.event(client, name)).build());
   }
 
   Venue venue(String name) {
     return client.call(
         CatalogServiceGrpc.getGetVenueMethod(),
-        GetVenueRequest.newBuilder().setName(ShortNames.expand("venues", name)).build());
+        GetVenueRequest.newBuilder().setName(CatalogLookup.venue(client, name)).build());
   }
 
   /**

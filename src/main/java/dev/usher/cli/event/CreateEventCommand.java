@@ -4,16 +4,17 @@ import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.CreateRunRequest;
 import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
-import dev.usher.cli.term.ShortNames;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,9 +66,9 @@ final class CreateEventCommand extends ApiCommand {
   @Option(
       names = "--currency",
       paramLabel = "CODE",
-      description = "Currency of the prices, ISO 4217 (default: ${DEFAULT-VALUE}).",
+      description = "Currency of the prices, ISO 4217 (default: the one they name, or EUR).",
       order = 19)
-  String currency = "EUR";
+  Optional<String> currency = Optional.empty();
 
   @Option(names = "--publish", description = "Put the event on sale immediately.", order = 40)
   boolean publish;
@@ -86,12 +87,12 @@ final class CreateEventCommand extends ApiCommand {
       throw CliException.usage("--price is required, for example --price 45");
     }
     // Finds most mistakes before the first call.
-    EventOptions.parsed(() -> event(List.of(), ZoneOffset.UTC));
+    EventOptions.parsed(() -> event(Venue.getDefaultInstance(), ZoneOffset.UTC));
     var picture = options.readPicture();
     var catalog = new CatalogCalls(client);
     var at = catalog.venue(venue);
     var zone = options.zone(at.getTimeZone(), at::getTimeZone);
-    var event = EventOptions.parsed(() -> event(at.getCategoriesList(), zone));
+    var event = EventOptions.parsed(() -> event(at, zone));
     var starts = EventOptions.parsed(() -> dates.expand(zone));
     UnaryOperator<Event> finish =
         draft -> {
@@ -122,14 +123,14 @@ final class CreateEventCommand extends ApiCommand {
                 : EventText.withSale(created));
   }
 
-  private Event event(List<String> categories, ZoneId zone) {
+  private Event event(Venue at, ZoneId zone) {
     var event =
         Event.newBuilder()
             .setDisplayName(name)
-            .setVenue(ShortNames.expand("venues", venue))
+            .setVenue(at.getName())
             .setStartTime(dates.first(zone));
     options.apply(event, zone);
-    prices.apply(event, categories, currency);
+    prices.apply(event, at.getCategoriesList(), currency.or(prices::currency).orElse("EUR"));
     return event.build();
   }
 

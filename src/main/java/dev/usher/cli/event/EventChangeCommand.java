@@ -4,10 +4,12 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ShortNames;
+import dev.usher.text.Names;
 import io.grpc.Status;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -53,7 +55,7 @@ abstract class EventChangeCommand extends ApiCommand {
       var after = change(catalog, read(catalog));
       return print(after, () -> text(after));
     }
-    var events = event.isEmpty() ? List.<Event>of() : catalog.events(event);
+    var events = event.isEmpty() ? List.<Event>of() : catalog.events(Names.key(event));
     if (events.isEmpty()) {
       throw new CliException(ExitCode.REFUSED, "there is no run " + event + "; see usher events");
     }
@@ -64,8 +66,9 @@ abstract class EventChangeCommand extends ApiCommand {
   }
 
   private Event read(CatalogCalls catalog) {
+    var name = CatalogLookup.event(catalog.client(), event);
     try {
-      return catalog.event(event);
+      return catalog.event(name);
     } catch (CallFailedException e) {
       if (e.code() != Status.Code.NOT_FOUND) {
         throw e;
@@ -74,7 +77,7 @@ abstract class EventChangeCommand extends ApiCommand {
         throw CliException.usage(event + " is a run; add --run to change all its performances");
       }
       // Drafts are hidden from other roles, so the call that changes it has the better error.
-      return Event.newBuilder().setName(ShortNames.expand("events", event)).build();
+      return Event.newBuilder().setName(name).build();
     }
   }
 }

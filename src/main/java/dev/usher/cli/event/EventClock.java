@@ -6,6 +6,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Times;
+import dev.usher.text.TimeReader;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -29,7 +30,9 @@ public final class EventClock {
   /** Nodes of an older version name no zone; then it is this machine's. */
   static ZoneId zone(String name) {
     try {
-      return name.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(name);
+      return name.isEmpty()
+          ? ZoneId.systemDefault()
+          : TimeReader.zone(name).orElseGet(() -> ZoneId.of(name));
     } catch (DateTimeException e) {
       throw CliException.usage("unknown time zone " + name + "; use a name such as Europe/Berlin");
     }

@@ -5,12 +5,16 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.term.Times;
 import dev.usher.picture.PictureFormat;
+import dev.usher.text.Names;
+import dev.usher.text.TimeReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -41,14 +45,15 @@ final class EventOptions {
   @Option(
       names = "--doors",
       paramLabel = "TIME",
-      description = "Time the doors open, in the same format as --start, or none.",
+      description = "Time the doors open, such as 19:00 on the day of the start, or none.",
       order = 22)
   Optional<String> doors = Optional.empty();
 
   @Option(
       names = "--minutes",
+      converter = DurationOption.Minutes.class,
       paramLabel = "N",
-      description = "Length of the performance, including intervals.",
+      description = "Length of the performance, including intervals, such as 150 or 2h30.",
       order = 23)
   Optional<Integer> minutes = Optional.empty();
 
@@ -104,42 +109,52 @@ final class EventOptions {
   /** Whether a time is given that only fits one performance. */
   boolean hasTimeOfOnePerformance() {
     return List.of(doors, saleEnd, refundEnd).stream()
-        .anyMatch(time -> time.filter(text -> !text.equals(NONE)).isPresent());
+        .anyMatch(time -> time.filter(text -> !isNone(text)).isPresent());
   }
 
   /** The zone of the times that are given. */
   ZoneId zone(String current, Supplier<String> ofVenue) {
-    return EventClock.zone(
-        zone.map(name -> name.equals(NONE) ? ofVenue.get() : name).orElse(current));
+    return EventClock.zone(zone.map(name -> isNone(name) ? ofVenue.get() : name).orElse(current));
   }
 
   /**
-   * Sets the fields that are given.
+   * Sets the fields that are given. The event must have its start.
    *
    * @return their paths
    * @throws IllegalArgumentException if an option is invalid
    */
   List<String> apply(Event.Builder event, ZoneId timeZone) {
+    var start = Times.instant(event.getStartTime()).atZone(timeZone);
     var fields = new LinkedHashMap<String, Optional<?>>();
     fields.put("description", description.map(event::setDescription));
     fields.put("seat_limit_per_booking", seatLimit.map(event::setSeatLimitPerBooking));
     fields.put("seat_limit_per_user", seatsPerPerson.map(event::setSeatLimitPerUser));
     fields.put("keep_fee_on_return", keepFee.map(event::setKeepFeeOnReturn));
-    fields.put("time_zone", zone.map(name -> event.setTimeZone(name.equals(NONE) ? "" : name)));
+    fields.put("time_zone", zone.map(name -> event.setTimeZone(isNone(name) ? "" : name)));
     fields.put(
         "duration",
         minutes.map(
             n -> n == 0 ? event.clearDuration() : event.setDuration(Durations.fromMinutes(n))));
-    fields.put("doors_open_time", doors.map(t -> event.setDoorsOpenTime(time(t, timeZone))));
+    fields.put("doors_open_time", doors.map(t -> event.setDoorsOpenTime(nearStart(t, start))));
     fields.put("sale_start_time", saleStart.map(t -> event.setSaleStartTime(time(t, timeZone))));
-    fields.put("sale_end_time", saleEnd.map(t -> event.setSaleEndTime(time(t, timeZone))));
-    fields.put("refund_end_time", refundEnd.map(t -> event.setRefundEndTime(time(t, timeZone))));
+    fields.put("sale_end_time", saleEnd.map(t -> event.setSaleEndTime(nearStart(t, start))));
+    fields.put("refund_end_time", refundEnd.map(t -> event.setRefundEndTime(nearStart(t, start))));
     fields.values().removeIf(Optional::isEmpty);
     return List.copyOf(fields.keySet());
   }
 
+  static boolean isNone(String text) {
+    return Names.key(text).equals(NONE);
+  }
+
+  private static Timestamp nearStart(String text, ZonedDateTime start) {
+    return isNone(text)
+        ? Timestamp.getDefaultInstance()
+        : Times.timestamp(TimeReader.readOnDayOf(text, start).toInstant());
+  }
+
   static Timestamp time(String text, ZoneId zone) {
-    return text.equals(NONE) ? Timestamp.getDefaultInstance() : Times.parse(text, zone);
+    return isNone(text) ? Timestamp.getDefaultInstance() : Times.parse(text, zone);
   }
 
   /** The checked content of the picture; empty content to remove it. */

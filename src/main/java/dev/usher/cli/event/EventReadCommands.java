@@ -4,6 +4,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.ShortNames;
+import dev.usher.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +32,7 @@ final class EventReadCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var events = new CatalogCalls(client).events(run);
+      var events = new CatalogCalls(client).events(Names.key(run));
       return print(
           events,
           () ->

@@ -5,6 +5,9 @@ import dev.usher.api.catalog.v1.CategoryPrice;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.TicketKind;
 import dev.usher.cli.term.Amounts;
+import dev.usher.text.AmountReader;
+import dev.usher.text.Characters;
+import dev.usher.text.Names;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +87,14 @@ final class PriceOptions {
     return prices.isEmpty() && !namesKinds() && fee.isEmpty() && vat.isEmpty() && feeVat.isEmpty();
   }
 
+  /** The currency that a price names, as {@code 45 CHF} does. */
+  Optional<String> currency() {
+    return prices.stream()
+        .flatMap(
+            price -> AmountReader.currencyOf(price.substring(price.lastIndexOf('=') + 1)).stream())
+        .findFirst();
+  }
+
   private boolean namesKinds() {
     return !(kinds.isEmpty()
         && kindNames.isEmpty()
@@ -111,7 +122,7 @@ final class PriceOptions {
       paths.add("ticket_kinds");
     }
     if (fee.isPresent()) {
-      event.setFee(Amounts.parse(fee.get().equals(EventOptions.NONE) ? "0" : fee.get(), currency));
+      event.setFee(Amounts.parse(EventOptions.isNone(fee.get()) ? "0" : fee.get(), currency));
       paths.add("fee");
     }
     if (vat.isPresent()) {
@@ -126,7 +137,7 @@ final class PriceOptions {
   }
 
   private static String percent(String text) {
-    return text.equals(EventOptions.NONE) ? "" : text.replace("%", "").replace(',', '.').strip();
+    return EventOptions.isNone(text) ? "" : AmountReader.percent(text).toPlainString();
   }
 
   /** Prices by category. The price without a category has the key "". */
@@ -146,7 +157,14 @@ final class PriceOptions {
   }
 
   private static List<CategoryPrice> merge(
-      List<CategoryPrice> before, Map<String, Money> given, List<String> categories) {
+      List<CategoryPrice> before, Map<String, Money> typed, List<String> categories) {
+    var given = new LinkedHashMap<String, Money>();
+    typed.forEach(
+        (name, price) -> {
+          if (given.put(category(name, categories), price) != null) {
+            throw new IllegalArgumentException("duplicate price for category " + name);
+          }
+        });
     var merged = new LinkedHashMap<String, Money>();
     before.forEach(price -> merged.put(price.getCategory(), price.getPrice()));
     merged.putAll(given);
@@ -161,6 +179,23 @@ final class PriceOptions {
         .toList();
   }
 
+  /** The venue's spelling. Until the venue is read, there are no categories to compare with. */
+  private static String category(String typed, List<String> categories) {
+    if (typed.isEmpty() || categories.isEmpty()) {
+      return typed;
+    }
+    var found = Names.matching(typed, categories, name -> name);
+    if (found.size() != 1) {
+      throw new IllegalArgumentException(
+          found.isEmpty()
+              ? "the venue has no category %s; it has %s"
+                  .formatted(Characters.quote(typed), Names.listed(categories))
+              : "%s can mean %s; write one of these"
+                  .formatted(Characters.quote(typed), Names.listed(found)));
+    }
+    return found.getFirst();
+  }
+
   private List<TicketKind> mergeKinds(
       List<TicketKind> before, List<String> categories, String currency) {
     var merged = new LinkedHashMap<String, TicketKind.Builder>();
@@ -168,7 +203,8 @@ final class PriceOptions {
     removedKinds.forEach(id -> merged.remove(existing(merged, id).getKindId()));
     pricesByKind()
         .forEach(
-            (id, options) -> {
+            (typed, options) -> {
+              var id = KindIds.of(typed);
               var kind =
                   merged.computeIfAbsent(
                       id,
@@ -176,21 +212,20 @@ final class PriceOptions {
                           TicketKind.newBuilder()
                               .setKindId(id)
                               .setDisplayName(
-                                  id.substring(0, 1).toUpperCase(Locale.ROOT) + id.substring(1)));
+                                  typed.substring(0, 1).toUpperCase(Locale.ROOT)
+                                      + typed.substring(1)));
               var all = merge(kind.getPricesList(), parsePrices(options, currency), categories);
               kind.clearPrices().addAllPrices(all);
             });
     kindNames.forEach((id, name) -> existing(merged, id).setDisplayName(name));
     for (var named : List.of(staffKinds, proofKinds)) {
-      named.stream()
-          .filter(id -> !id.equals(EventOptions.NONE))
-          .forEach(id -> existing(merged, id));
+      named.stream().filter(id -> !EventOptions.isNone(id)).forEach(id -> existing(merged, id));
     }
     if (!staffKinds.isEmpty()) {
-      merged.forEach((id, kind) -> kind.setStaffOnly(staffKinds.contains(id)));
+      merged.forEach((id, kind) -> kind.setStaffOnly(KindIds.of(staffKinds).contains(id)));
     }
     if (!proofKinds.isEmpty()) {
-      merged.forEach((id, kind) -> kind.setNeedsProof(proofKinds.contains(id)));
+      merged.forEach((id, kind) -> kind.setNeedsProof(KindIds.of(proofKinds).contains(id)));
     }
     return merged.values().stream().map(TicketKind.Builder::build).toList();
   }
@@ -210,9 +245,11 @@ final class PriceOptions {
   }
 
   private static TicketKind.Builder existing(Map<String, TicketKind.Builder> kinds, String id) {
-    var kind = kinds.get(id);
+    var kind = kinds.get(KindIds.of(id));
     if (kind == null) {
-      throw new IllegalArgumentException("the event has no kind " + id + "; add it with --kind");
+      throw new IllegalArgumentException(
+          "the event has no kind %s%s; add it with --kind"
+              .formatted(id, kinds.isEmpty() ? "" : ", only " + Names.listed(kinds.keySet())));
     }
     return kind;
   }

@@ -2,16 +2,15 @@ package dev.usher.cli.event;
 
 import com.google.protobuf.Timestamp;
 import dev.usher.cli.term.Times;
-import java.time.DateTimeException;
+import dev.usher.text.Names;
+import dev.usher.text.TimeReader;
 import java.time.DayOfWeek;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine.Option;
@@ -40,7 +39,8 @@ final class RunDates {
       names = "--on",
       paramLabel = "DAY",
       split = ",",
-      description = "With --until: on these weekdays instead, such as fri,sat, or daily.",
+      description =
+          "With --until: on these weekdays instead, such as fri,sat or tue-sun, or daily.",
       order = 5)
   List<String> days = List.of();
 
@@ -64,7 +64,7 @@ final class RunDates {
     }
     var all = new ArrayList<ZonedDateTime>();
     for (var text : starts) {
-      var start = Times.instant(Times.parse(text, zone)).atZone(zone);
+      var start = TimeReader.read(text, zone);
       if (until.isEmpty()) {
         all.add(start);
       } else {
@@ -89,34 +89,30 @@ final class RunDates {
         .datesUntil(lastDay(start.toLocalDate()).plusDays(1))
         .filter(day -> weekdays.contains(day.getDayOfWeek()))
         .limit(MAX_EVENTS + 1)
-        .forEach(day -> all.add(Times.inZone(day.atTime(start.toLocalTime()), zone)));
+        .forEach(day -> all.add(TimeReader.inZone(day.atTime(start.toLocalTime()), zone)));
   }
 
   private LocalDate lastDay(LocalDate first) {
-    try {
-      var last = LocalDate.parse(until.orElseThrow().strip());
-      if (last.isBefore(first)) {
-        throw new IllegalArgumentException("--until is before --start");
-      }
-      return last;
-    } catch (DateTimeException e) {
-      throw new IllegalArgumentException("invalid --until; expected a date such as 2030-04-30", e);
+    var last = TimeReader.date(until.orElseThrow());
+    if (last.isBefore(first)) {
+      throw new IllegalArgumentException("--until is before --start");
     }
+    return last;
   }
 
   private Set<DayOfWeek> weekdays() {
     var weekdays = EnumSet.noneOf(DayOfWeek.class);
     for (var text : days) {
-      var name = text.strip().toUpperCase(Locale.ROOT);
-      var matches =
-          Arrays.stream(DayOfWeek.values())
-              .filter(
-                  day -> name.equals("DAILY") || (name.length() > 1 && day.name().startsWith(name)))
-              .toList();
-      if (matches.isEmpty()) {
-        throw new IllegalArgumentException("invalid weekday '" + text + "'; expected mon to sun");
+      if (Set.of("daily", "taglich").contains(Names.looseKey(text))) {
+        weekdays.addAll(EnumSet.allOf(DayOfWeek.class));
+        continue;
       }
-      weekdays.addAll(matches);
+      var ends = text.split("\\p{Pd}", 2);
+      var last = TimeReader.weekday(ends[ends.length - 1]);
+      for (var day = TimeReader.weekday(ends[0]); day != last; day = day.plus(1)) {
+        weekdays.add(day);
+      }
+      weekdays.add(last);
     }
     return weekdays;
   }

@@ -81,7 +81,7 @@ final class UpdateEventCommand extends EventChangeCommand {
   }
 
   private List<String> apply(Event.Builder event, ZoneId zone) {
-    var paths = new ArrayList<>(options.apply(event, zone));
+    var paths = new ArrayList<String>();
     if (name.isPresent()) {
       event.setDisplayName(name.get());
       paths.add("display_name");
@@ -90,6 +90,7 @@ final class UpdateEventCommand extends EventChangeCommand {
       event.setStartTime(Times.parse(start.get(), zone));
       paths.add("start_time");
     }
+    paths.addAll(options.apply(event, zone));
     if (moveReturnEnd.isPresent()) {
       event.setMoveReturnEndTime(EventOptions.time(moveReturnEnd.get(), zone));
       paths.add("move_return_end_time");

@@ -10,6 +10,7 @@ import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.ShortNames;
@@ -107,7 +108,7 @@ final class VenueCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var changed = Venue.newBuilder().setName(ShortNames.expand("venues", venue));
+      var changed = Venue.newBuilder().setName(CatalogLookup.venue(client, venue));
       var fields = new LinkedHashMap<String, Optional<?>>();
       fields.put("display_name", name.map(changed::setDisplayName));
       fields.put("city", city.map(changed::setCity));
@@ -157,7 +158,7 @@ final class VenueCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = ShortNames.expand("venues", venue);
+      var name = CatalogLookup.venue(client, venue);
       var response =
           client.call(
               CatalogServiceGrpc.getDeleteVenueMethod(),

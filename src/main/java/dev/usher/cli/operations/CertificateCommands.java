@@ -6,6 +6,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Table;
 import dev.usher.tls.CertificateAuthority;
@@ -108,6 +109,7 @@ public final class CertificateCommands {
   static final class CreateAuthority extends CertificateCommand {
     @Option(
         names = "--days",
+        converter = DurationOption.Days.class,
         paramLabel = "N",
         description = "Lifetime (default: ${DEFAULT-VALUE}).",
         order = 2)
@@ -201,6 +203,7 @@ public final class CertificateCommands {
   static final class IssueOptions {
     @Option(
         names = "--days",
+        converter = DurationOption.Days.class,
         paramLabel = "N",
         description = "Lifetime (default: ${DEFAULT-VALUE}).",
         order = 2)

@@ -4,6 +4,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.SandboxClient;
@@ -77,7 +78,11 @@ public final class SandboxCommands {
             "Turn the fault off after N calls (default: 1 for timeouts and errors, else never).")
     Optional<Integer> times = Optional.empty();
 
-    @Option(names = "--millis", paramLabel = "MS", description = "Length of the delay.")
+    @Option(
+        names = "--millis",
+        converter = DurationOption.Millis.class,
+        paramLabel = "MS",
+        description = "Length of the delay.")
     Optional<Integer> millis = Optional.empty();
 
     Fault(CliContext cli) {

@@ -1,6 +1,7 @@
 package dev.usher.cli.term;
 
 import com.google.type.Money;
+import dev.usher.text.AmountReader;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Currency;
@@ -39,40 +40,8 @@ public final class Amounts {
     }
   }
 
-  /**
-   * Parses an amount such as {@code 45} or {@code 45.50}.
-   *
-   * @throws IllegalArgumentException if the amount is invalid, negative or too precise for the
-   *     currency, or the currency is not in ISO 4217
-   */
+  /** As {@link AmountReader#read}. */
   public static Money parse(String amount, String currencyCode) {
-    Currency currency;
-    try {
-      currency = Currency.getInstance(currencyCode);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(
-          "unknown currency '" + currencyCode + "'; expected an ISO 4217 code such as EUR", e);
-    }
-    try {
-      var value =
-          new BigDecimal(amount)
-              .setScale(Math.max(0, currency.getDefaultFractionDigits()), RoundingMode.UNNECESSARY);
-      if (value.signum() < 0) {
-        throw new IllegalArgumentException(
-            "invalid amount " + amount + "; it must not be negative");
-      }
-      var parts = value.divideAndRemainder(BigDecimal.ONE);
-      return Money.newBuilder()
-          .setCurrencyCode(currencyCode)
-          .setUnits(parts[0].longValueExact())
-          .setNanos(parts[1].movePointRight(NANOS_DIGITS).intValueExact())
-          .build();
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(
-          "invalid amount '" + amount + "'; expected a number such as 45.50", e);
-    } catch (ArithmeticException e) {
-      throw new IllegalArgumentException(
-          "invalid amount '" + amount + "'; it has too many digits for " + currencyCode, e);
-    }
+    return AmountReader.read(amount, currencyCode);
   }
 }

@@ -6,6 +6,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.TlsOptions;
 import dev.usher.cli.local.LocalCluster;
@@ -65,12 +66,14 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description = "Length of the measurement (default: ${DEFAULT-VALUE}).")
   int seconds = 20;
 
   @Option(
       names = "--warm-up",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description = "Seconds of load before the measurement (default: ${DEFAULT-VALUE}).")
   int warmUpSeconds = 60;
@@ -83,6 +86,7 @@ public final class BenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--time-limit",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description =
           "Time limit in seconds; shortens the warm-up and measurement if necessary (default:"

@@ -11,6 +11,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessSpec;
@@ -73,12 +74,14 @@ public final class FailoverBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--warm-up",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description = "Seconds of load before the first kill (default: ${DEFAULT-VALUE}).")
   int warmUpSeconds = 20;
 
   @Option(
       names = "--pause",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description =
           "Seconds of load between a node's return and the next kill (default: ${DEFAULT-VALUE}).")

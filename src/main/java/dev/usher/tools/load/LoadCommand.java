@@ -6,6 +6,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
@@ -79,9 +80,10 @@ public final class LoadCommand implements Callable<Integer> {
 
   @Option(
       names = "--kill-every",
+      converter = DurationOption.Seconds.class,
       paramLabel = "SECONDS",
       description = "Interval between killed leaders; 0 kills none (default: ${DEFAULT-VALUE}).")
-  long killEverySeconds = 20;
+  int killEverySeconds = 20;
 
   private final CliContext cli;
 

@@ -3,6 +3,7 @@ package dev.usher.tools.raftbench;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.ProgressDisplay;
@@ -48,12 +49,14 @@ public final class RaftBenchCommand implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description = "Length of each measurement (default: ${DEFAULT-VALUE}).")
   int seconds = 10;
 
   @Option(
       names = "--warm-up",
+      converter = DurationOption.Seconds.class,
       paramLabel = "N",
       description = "Seconds of load before each measurement (default: ${DEFAULT-VALUE}).")
   int warmUpSeconds = 20;
