@@ -247,6 +247,7 @@ refusals:
   TICKET_UNPAID: "Die Zahlung für diese Buchung wird noch eingezogen. Bitte versuchen Sie es gleich noch einmal."
   HOLD_MAX_TTL: "Länger können die Plätze nicht freigehalten werden. Bitte buchen Sie, bevor die Zeit um ist."
   HOLD_PAYING: "Für diese Plätze läuft eine Zahlung. Bitte schließen Sie sie erst ab oder beenden Sie sie."
+  COMPANION_NEEDS_SPACE: "Einen Begleitplatz gibt es nur mit dem Rollstuhlplatz daneben. Bitte nehmen Sie beide, geben Sie beide zurück oder fragen Sie an der Kasse."
   KIND_NOT_SOLD: "Diese Kartenart gibt es für diesen Platz nicht. Bitte wählen Sie eine andere."
   RATE_LIMITED: "Das waren zu viele Anfragen auf einmal. Sagen Sie gleich noch einmal Ja: Nichts geschieht je doppelt."
   TICKET_ALREADY_REDEEMED: "Eine Karte dieser Buchung wurde schon benutzt, deshalb kann ich sie nicht stornieren. Bitte fragen Sie die Theaterkasse."

@@ -247,6 +247,7 @@ refusals:
   TICKET_UNPAID: "The payment of that booking is still being taken. Please try again in a moment."
   HOLD_MAX_TTL: "The seats can't be held any longer. Please book them before the time is over."
   HOLD_PAYING: "A payment for these seats is under way. Please finish or end it first."
+  COMPANION_NEEDS_SPACE: "A companion seat comes only with the wheelchair space beside it. Please take or return both together, or ask the box office."
   KIND_NOT_SOLD: "That kind of ticket isn't sold for this seat. Please choose another kind."
   RATE_LIMITED: "Those were too many requests at once. Say yes again in a moment: nothing is ever done twice."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."

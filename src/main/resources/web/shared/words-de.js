@@ -283,6 +283,10 @@ export const de = {
       title: 'Für diese Plätze läuft eine Zahlung',
       text: 'Schließen Sie sie ab oder brechen Sie sie ab, bevor Sie die Karten ändern.',
     },
+    COMPANION_NEEDS_SPACE: {
+      title: 'Einen Begleitplatz gibt es nur mit seinem Rollstuhlplatz',
+      text: 'Bitte wählen Sie beide zusammen, geben Sie beide zusammen zurück oder fragen Sie an der Kasse.',
+    },
     KIND_NOT_SOLD: {
       title: 'Diese Kartenart gibt es für diesen Platz nicht',
       text: 'Bitte wählen Sie eine andere.',

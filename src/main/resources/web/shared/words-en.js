@@ -272,6 +272,10 @@ export const en = {
       title: 'A payment for these seats is under way',
       text: 'Finish or cancel it before you change the tickets.',
     },
+    COMPANION_NEEDS_SPACE: {
+      title: 'A companion seat comes only with its wheelchair space',
+      text: 'Please choose or return both together, or ask the box office.',
+    },
     KIND_NOT_SOLD: {
       title: 'This kind of ticket is not sold for this seat',
       text: 'Please choose another kind.',

@@ -49,6 +49,8 @@ public interface BookingCoordinator {
    * @param interactive whether the buyer can be sent to the card issuer's page (3-D Secure)
    * @param waitFor the earliest state in which the caller wants the booking: COMMITTED or CONFIRMED
    * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
+   * @param standing places that follow {@code seatIds}, also in {@code kindIds}
+   * @param byStaff whether the box office orders, and the cluster version lets the log know
    */
   record BookingRequest(
       Principal buyer,
@@ -62,7 +64,9 @@ public interface BookingCoordinator {
       boolean interactive,
       BookingRecord.State waitFor,
       CardUse cardUse,
-      List<String> kindIds) {
+      List<String> kindIds,
+      List<BookingOrder.Places> standing,
+      boolean byStaff) {
     /** With a saved card, for full-price tickets or a hold. */
     public BookingRequest(
         Principal buyer,
@@ -87,12 +91,46 @@ public interface BookingCoordinator {
           interactive,
           waitFor,
           CardUse.SAVED,
-          List.of());
+          List.of(),
+          List.of(),
+          false);
+    }
+
+    /** For a customer, and without standing places. */
+    public BookingRequest(
+        Principal buyer,
+        String requestId,
+        String eventId,
+        List<String> seatIds,
+        String holdId,
+        String paymentMethodId,
+        OptionalLong expectedTotalMinor,
+        String expectedCurrency,
+        boolean interactive,
+        BookingRecord.State waitFor,
+        CardUse cardUse,
+        List<String> kindIds) {
+      this(
+          buyer,
+          requestId,
+          eventId,
+          seatIds,
+          holdId,
+          paymentMethodId,
+          expectedTotalMinor,
+          expectedCurrency,
+          interactive,
+          waitFor,
+          cardUse,
+          kindIds,
+          List.of(),
+          false);
     }
 
     public BookingRequest {
       seatIds = List.copyOf(seatIds);
       kindIds = List.copyOf(kindIds);
+      standing = List.copyOf(standing);
     }
 
     public String userId() {

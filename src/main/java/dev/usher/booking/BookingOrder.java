@@ -1,7 +1,6 @@
 package dev.usher.booking;
 
 import com.google.protobuf.ByteString;
-import dev.usher.auth.Role;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.statemachine.StateDigest;
@@ -13,10 +12,12 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefuseBooking;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShortenHold;
+import dev.usher.seats.proto.StandingRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * A {@link BookingCoordinator.BookingRequest} without its session. Requests with equal orders are
@@ -25,7 +26,8 @@ import java.util.OptionalLong;
  *
  * @param seatIds sorted, so that orders with the same seats are equal
  * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
- * @param byStaff whether the kinds may be those that only the box office sells
+ * @param byStaff see {@code CommitBooking.by_staff}
+ * @param standing places that follow {@code seatIds}, also in {@code kindIds}
  */
 public record BookingOrder(
     String userId,
@@ -37,10 +39,19 @@ public record BookingOrder(
     OptionalLong expectedTotalMinor,
     String expectedCurrency,
     List<String> kindIds,
-    boolean byStaff) {
-  /** A saga that an earlier release saved has no {@code kindIds}. */
+    boolean byStaff,
+    List<Places> standing) {
+  /** A saga that an earlier release saved has no {@code kindIds} and no {@code standing}. */
   public BookingOrder {
     kindIds = Objects.requireNonNullElse(kindIds, List.of());
+    standing = Objects.requireNonNullElse(standing, List.of());
+  }
+
+  /** A {@link StandingRequest} that can be saved with a saga. */
+  public record Places(String areaId, int count, String block) {
+    public StandingRequest toProto() {
+      return StandingRequest.newBuilder().setAreaId(areaId).setCount(count).setBlock(block).build();
+    }
   }
 
   /** For full-price tickets or a hold. */
@@ -63,7 +74,8 @@ public record BookingOrder(
         expectedTotalMinor,
         expectedCurrency,
         List.of(),
-        false);
+        false,
+        List.of());
   }
 
   /** The total of the seats, in minor units of the event's currency. */
@@ -160,7 +172,7 @@ public record BookingOrder(
 
   public static BookingOrder of(BookingCoordinator.BookingRequest request) {
     var seatIds = request.seatIds().stream().sorted().toList();
-    boolean hasKinds = !request.kindIds().isEmpty();
+    var kinds = request.kindIds();
     return new BookingOrder(
         request.userId(),
         ResourceIds.bookingId(request.userId(), request.requestId()),
@@ -170,10 +182,14 @@ public record BookingOrder(
         request.paymentMethodId(),
         request.expectedTotalMinor(),
         request.expectedCurrency(),
-        hasKinds
-            ? seatIds.stream().map(request.seatIds()::indexOf).map(request.kindIds()::get).toList()
-            : List.of(),
-        hasKinds && request.buyer().has(Role.BOX_OFFICE));
+        kinds.isEmpty()
+            ? List.of()
+            : Stream.concat(
+                    seatIds.stream().map(request.seatIds()::indexOf).map(kinds::get),
+                    kinds.stream().skip(seatIds.size()))
+                .toList(),
+        request.byStaff(),
+        request.standing());
   }
 
   public String name() {
@@ -189,6 +205,7 @@ public record BookingOrder(
         .addAllSeatIds(seatIds)
         .addAllKindIds(kindIds)
         .setByStaff(byStaff)
+        .addAllStanding(standing.stream().map(Places::toProto).toList())
         .setHoldId(holdId)
         .build();
   }
@@ -249,6 +266,7 @@ public record BookingOrder(
             .add(price.totalMinor())
             .add(price.currency());
     kindIds.forEach(sha256::add);
+    standing.forEach(places -> sha256.add(places.toProto()));
     return ByteString.copyFrom(sha256.finish().unsafeArray(), 0, 16);
   }
 

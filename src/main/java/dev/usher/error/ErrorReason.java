@@ -36,6 +36,10 @@ public enum ErrorReason {
   HOLD_PAYING(Code.FAILED_PRECONDITION),
   /** The kind of ticket is unknown, for staff only, or has no price there; kind, seat, category. */
   KIND_NOT_SOLD(Code.FAILED_PRECONDITION),
+  /** The buyer would have a companion seat without its wheelchair space; seat, space. */
+  COMPANION_NEEDS_SPACE(Code.FAILED_PRECONDITION),
+  /** The event has as many blocks of seats as it can have; name, limit. */
+  BLOCK_LIMIT(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */
   PRICE_CHANGED(Code.FAILED_PRECONDITION),
   PAYMENT_DECLINED(Code.FAILED_PRECONDITION),
@@ -184,6 +188,7 @@ public enum ErrorReason {
           HOLD_MAX_TTL,
           HOLD_PAYING,
           KIND_NOT_SOLD,
+          COMPANION_NEEDS_SPACE,
           PRICE_CHANGED,
           PAYMENT_DECLINED,
           PAYMENT_REJECTED,

@@ -71,7 +71,8 @@ public final class PreferredSeatChooser {
    */
   static Optional<Chosen> choose(
       EventSeatList seats, SeatPlanGeometry rows, BitSet among, BestSeats request) {
-    return switch (SeatChooser.chooseAmong(rows, seats.free(), among, request)) {
+    return switch (SeatChooser.chooseAmong(
+        rows, seats.free(), among, request, seats.plan()::hasAllSpaces)) {
       case SeatChooser.Chosen(var ranks) ->
           Optional.of(
               new Chosen(

@@ -64,6 +64,12 @@ public interface SeatGroupView {
   /** The states of all seats of an event, at a fraction of the cost of {@link #seats}. */
   Optional<SeatMap> seatMap(String eventId);
 
+  /** Number of seats in the live holds of an event. */
+  int heldSeatCount(String eventId);
+
+  /** The blocks of an event, by label. */
+  List<SeatBlock> blocks(String eventId);
+
   /** The plan with this {@link SeatMap#planId}. */
   Optional<Plan> seatingPlan(String planId);
 
@@ -297,6 +303,13 @@ public interface SeatGroupView {
       return !standingAreaId.isEmpty();
     }
   }
+
+  /**
+   * @param blocked seats that are blocked now
+   * @param taken seats of the block that staff have held or sold
+   * @param releaseMs log time at which its seats go on sale; 0 for never
+   */
+  record SeatBlock(String label, int blocked, int taken, long releaseMs) {}
 
   record Venue(
       String venueId,

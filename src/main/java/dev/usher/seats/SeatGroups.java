@@ -177,6 +177,8 @@ public final class SeatGroups {
           UPDATE_VENUE,
           DELETE_VENUE,
           CANCEL_EVENT,
+          BLOCK_SEATS,
+          UNBLOCK_SEATS,
           CREATE_HOLD,
           UPDATE_HOLD,
           EXTEND_HOLD,
@@ -201,6 +203,8 @@ public final class SeatGroups {
       case USE_VENUE -> command.getUseVenue().getVenueId();
       case DELETE_VENUE -> command.getDeleteVenue().getVenueId();
       case CANCEL_EVENT -> command.getCancelEvent().getEventId();
+      case BLOCK_SEATS -> command.getBlockSeats().getEventId();
+      case UNBLOCK_SEATS -> command.getUnblockSeats().getEventId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
       case UPDATE_HOLD -> command.getUpdateHold().getEventId();

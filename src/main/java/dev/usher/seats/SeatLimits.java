@@ -72,6 +72,14 @@ public final class SeatLimits {
   /** Bytes of all kinds of a price list, encoded. */
   public static final int MAX_KINDS_BYTES = 32 << 10;
 
+  public static final int MAX_BLOCKS_PER_EVENT = 20;
+  public static final int MAX_BLOCK_LABEL_LENGTH = 40;
+  public static final int MAX_BLOCKS_PER_GROUP = 50_000;
+  public static final long MAX_BLOCKS_BYTES = 16L << 20;
+
+  /** Seats that one entry puts on sale when the release time of their block has come. */
+  public static final int MAX_RELEASED_PER_ENTRY = 100;
+
   /** Bytes of the digest of an order. */
   public static final int MAX_ORDER_DIGEST_BYTES = 16;
 

@@ -47,7 +47,7 @@ class BookingSerializationTest {
         JacksonObjectMapperProvider.get(kit.system()).getOrCreate("jackson-cbor", Optional.empty());
     ObjectNode earlier = mapper.valueToTree(saga(9));
     ((ObjectNode) earlier.get("intent")).remove(List.of("holdExpireMs", "holdExtended"));
-    ((ObjectNode) earlier.at("/intent/order")).remove(List.of("kindIds", "byStaff"));
+    ((ObjectNode) earlier.at("/intent/order")).remove(List.of("kindIds", "byStaff", "standing"));
 
     assertThat(mapper.treeToValue(earlier, SavedSaga.class)).isEqualTo(saga(0));
   }

@@ -199,17 +199,34 @@ final class LedgerInvariantChecker {
     return check.differences;
   }
 
-  /** Checks that the counts of an event are those of its seats (G14). */
-  static List<Difference> checkCounts(SeatGroupView.Event event, List<SeatGroupView.Seat> seats) {
+  /**
+   * Checks that free, held, booked and blocked seats add up to an event's capacity (G14).
+   *
+   * @param held seats in its live holds
+   */
+  static List<Difference> checkCounts(
+      SeatGroupView.Event event,
+      List<SeatGroupView.Seat> seats,
+      int held,
+      List<SeatGroupView.SeatBlock> blocks) {
     long free = seats.stream().filter(seat -> seat.state() == SeatGroupView.SeatState.FREE).count();
-    return free == event.freeSeatCount() && seats.size() == event.seatCount()
-        ? List.of()
-        : List.of(
-            new Difference(
-                Promise.SEATS_AND_PRICES_STAY,
-                "events/" + event.eventId(),
-                "counted as free: %s of %s, but free are %s of %s"
-                    .formatted(event.freeSeatCount(), event.seatCount(), free, seats.size())));
+    long booked =
+        seats.stream().filter(seat -> seat.state() == SeatGroupView.SeatState.BOOKED).count();
+    int blocked = blocks.stream().mapToInt(SeatGroupView.SeatBlock::blocked).sum();
+    String problem;
+    if (free != event.freeSeatCount() || seats.size() != event.seatCount()) {
+      problem =
+          "counted as free: %s of %s, but free are %s of %s"
+              .formatted(event.freeSeatCount(), event.seatCount(), free, seats.size());
+    } else if (free + held + booked + blocked != event.seatCount()) {
+      problem =
+          "%s free, %s held, %s booked and %s blocked seats, but the capacity is %s"
+              .formatted(free, held, booked, blocked, event.seatCount());
+    } else {
+      return List.of();
+    }
+    return List.of(
+        new Difference(Promise.SEATS_AND_PRICES_STAY, "events/" + event.eventId(), problem));
   }
 
   private void compare(Promise promise, String what, long stated, long sum) {

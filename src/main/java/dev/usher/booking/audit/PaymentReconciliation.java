@@ -382,10 +382,19 @@ public final class PaymentReconciliation {
       var read =
           await(
               group.read(
-                  view -> new EventSeats(view.event(eventId), view.seats(eventId)), timeout));
+                  view ->
+                      new EventSeats(
+                          view.event(eventId),
+                          view.seats(eventId),
+                          view.heldSeatCount(eventId),
+                          view.blocks(eventId)),
+                  timeout));
       read.event()
           .ifPresent(
-              event -> addDifferences(LedgerInvariantChecker.checkCounts(event, read.seats())));
+              event ->
+                  addDifferences(
+                      LedgerInvariantChecker.checkCounts(
+                          event, read.seats(), read.held(), read.blocks())));
       var booked =
           read.seats().stream()
               .filter(seat -> seat.state() == SeatState.BOOKED)
@@ -426,7 +435,11 @@ public final class PaymentReconciliation {
     }
   }
 
-  private record EventSeats(Optional<SeatGroupView.Event> event, List<SeatGroupView.Seat> seats) {}
+  private record EventSeats(
+      Optional<SeatGroupView.Event> event,
+      List<SeatGroupView.Seat> seats,
+      int held,
+      List<SeatGroupView.SeatBlock> blocks) {}
 
   /** The counters of a ledger at a revision. */
   private record LedgerCounters(long revision, long number, ReceiptNumber receipt) {

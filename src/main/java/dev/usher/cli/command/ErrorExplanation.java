@@ -41,6 +41,9 @@ public record ErrorExplanation(
               "ETAG_MISMATCH", "Somebody changed it meanwhile. Check it and repeat the command"),
           Map.entry("HOLD_MAX_TTL", "Try a shorter time: --minutes N"),
           Map.entry("HOLD_PAYING", "Finish or cancel its payment first: usher bookings"),
+          Map.entry(
+              "COMPANION_NEEDS_SPACE", "Name both seats in one command, or ask the box office"),
+          Map.entry("BLOCK_LIMIT", "See the labels that it has: usher event show EVENT"),
           Map.entry("KIND_NOT_SOLD", "See the kinds and their prices: usher event show EVENT"),
           Map.entry("PRICE_CHANGED", "Check the new price: usher seats EVENT --list"),
           Map.entry(

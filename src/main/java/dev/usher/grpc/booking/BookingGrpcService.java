@@ -2,6 +2,8 @@ package dev.usher.grpc.booking;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
+import dev.usher.api.booking.v1.BlockChange;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServicePowerApi;
 import dev.usher.api.booking.v1.CancelBookingRequest;
@@ -14,6 +16,8 @@ import dev.usher.api.booking.v1.ExtendHoldRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ListBlocksRequest;
+import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.ListHoldsRequest;
@@ -29,6 +33,7 @@ import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.api.booking.v1.UpdateHoldRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
@@ -77,6 +82,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final SeatGroups seats;
   private final HoldRpcHandler holds;
   private final SeatOfferRpcHandler offers;
+  private final BlockRpcHandler blocks;
   private final BookingRpcHandler bookings;
   private final CreditRpcHandler credits;
   private final TicketCodeService ticketCodes;
@@ -98,6 +104,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.seats = seats;
     this.holds = new HoldRpcHandler(seats);
     this.offers = new SeatOfferRpcHandler(seats);
+    this.blocks = new BlockRpcHandler(seats, requestIds);
     this.bookings = bookings;
     this.credits = credits;
     this.ticketCodes = ticketCodes;
@@ -123,7 +130,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     }
     return authorizer
         .inTurn(call, () -> readSeats(in, eventId, call, SeatSnapshot::new))
-        .thenApply(snapshot -> response(snapshot, pages, window));
+        .thenApply(snapshot -> response(snapshot, pages, window, BlockRpcHandler.seesLabels(call)));
   }
 
   @Override
@@ -164,15 +171,16 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   }
 
   private static ListSeatsResponse response(
-      SeatSnapshot snapshot, Paginator pages, Paginator.Window window) {
+      SeatSnapshot snapshot, Paginator pages, Paginator.Window window, boolean withLabels) {
     var page = pages.pageOfFixedList(snapshot.seats(), window, SeatGroupView.Seat::seatId);
     var response =
         ListSeatsResponse.newBuilder()
             .setNextPageToken(page.nextToken())
             .setRevision(snapshot.revision());
     for (var seat : page.items()) {
-      response.addSeats(
-          BookingProtoMapper.seat(snapshot.event().eventId(), snapshot.event().currency(), seat));
+      var message =
+          BookingProtoMapper.seat(snapshot.event().eventId(), snapshot.event().currency(), seat);
+      response.addSeats(withLabels ? message.toBuilder().setBlock(seat.block()).build() : message);
     }
     return response.build();
   }
@@ -206,6 +214,21 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   }
 
   @Override
+  public CompletionStage<BlockChange> blockSeats(BlockSeatsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> blocks.block(in, call));
+  }
+
+  @Override
+  public CompletionStage<BlockChange> unblockSeats(UnblockSeatsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> blocks.unblock(in, call));
+  }
+
+  @Override
+  public CompletionStage<ListBlocksResponse> listBlocks(ListBlocksRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> blocks.list(in, call));
+  }
+
+  @Override
   public CompletionStage<Hold> createHold(CreateHoldRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> createHold(in, call));
   }
@@ -214,14 +237,18 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     var violations = new Violations();
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
     var hold = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
+    var standing = StandingRequests.parse(in.getStandingList(), violations);
+    standing.forEach(places -> hold.addStanding(places.toProto()));
     if (in.hasBestAvailable()) {
       hold.setBest(parseBestSeats(in, violations));
-    } else {
+    } else if (in.getStandingCount() == 0 || in.getHold().getSeatsCount() > 0) {
       hold.addAllSeatIds(
           ResourceNames.parseSeats(in.getHold().getSeatsList(), eventId, "hold.seats", violations));
     }
     int seatCount =
-        in.hasBestAvailable() ? hold.getBest().getCount() : in.getHold().getSeatsCount();
+        in.hasBestAvailable()
+            ? hold.getBest().getCount()
+            : in.getHold().getSeatsCount() + StandingRequests.count(standing);
     hold.addAllKindIds(TicketKinds.parse(in.getKindIdsList(), seatCount, violations));
     hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
@@ -235,8 +262,10 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     }
     if (hold.getKindIdsCount() > 0) {
       requireKinds(eventId);
-      hold.setByStaff(call.has(Role.BOX_OFFICE));
     }
+    boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
+    StandingRequests.requireAllowed(standing, isV5, call);
+    hold.setByStaff(isV5 && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
     var command = SeatCommand.newBuilder().setCreateHold(hold).build();
     return propose(call, "CreateHold", requestId, eventId, command)
@@ -247,6 +276,9 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     var best = in.getBestAvailable();
     if (in.getHold().getSeatsCount() > 0) {
       violations.add("hold.seats", "must be empty when best_available is given");
+    }
+    if (in.getStandingCount() > 0) {
+      violations.add("standing", "must be empty when best_available is given");
     }
     if (best.getCount() < 1 || best.getCount() > ResourceNames.MAX_SEATS) {
       violations.add("best_available.count", "must be 1 to " + ResourceNames.MAX_SEATS + " seats");

@@ -19,6 +19,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
@@ -90,19 +91,21 @@ public final class BookingRpcHandler {
         .build();
   }
 
-  private static BookingCoordinator.BookingRequest parseOrder(
-      CreateBookingRequest in, CallContext call) {
+  private BookingCoordinator.BookingRequest parseOrder(CreateBookingRequest in, CallContext call) {
     var violations = new Violations();
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
     var names = in.getBooking().getSeatsList();
-    if (in.getHold().isEmpty() == names.isEmpty()) {
+    if (in.getHold().isEmpty() == (names.isEmpty() && in.getStandingCount() == 0)) {
       violations.add("hold", "give either hold or booking.seats");
     }
+    var standing = StandingRequests.parse(in.getStandingList(), violations);
     var seatIds =
         names.isEmpty()
             ? List.<String>of()
             : ResourceNames.parseSeats(names, eventId, "booking.seats", violations);
-    var kindIds = TicketKinds.parse(in.getKindIdsList(), names.size(), violations);
+    var kindIds =
+        TicketKinds.parse(
+            in.getKindIdsList(), names.size() + StandingRequests.count(standing), violations);
     var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, violations);
     var paymentMethod = parsePaymentMethod(in, violations);
     var expected =
@@ -112,6 +115,8 @@ public final class BookingRpcHandler {
     var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     var waitFor = parseWaitFor(in.getWaitFor(), violations);
     violations.check();
+    boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
+    StandingRequests.requireAllowed(standing, isV5, call);
     return new BookingCoordinator.BookingRequest(
         call.principal(),
         requestId,
@@ -124,7 +129,9 @@ public final class BookingRpcHandler {
         in.getInteractive(),
         waitFor,
         cardUse(in),
-        kindIds);
+        kindIds,
+        standing,
+        isV5 && call.has(Role.BOX_OFFICE));
   }
 
   /** Required unless the total is 0, which the saga finds out. */

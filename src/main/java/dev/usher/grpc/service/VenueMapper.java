@@ -87,7 +87,7 @@ final class VenueMapper {
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("stored and public shapes have the same fields", e);
     }
-    CompanionSeats.spaces(plan.getSeatsList())
+    CompanionSeats.spaces(plan)
         .forEach(
             (seat, space) ->
                 message.getSeatsBuilder(seat).setCompanionOf(plan.getSeats(space).getSeatId()));

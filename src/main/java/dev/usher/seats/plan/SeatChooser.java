@@ -5,6 +5,7 @@ import dev.usher.seats.proto.BestSeats;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -39,6 +40,11 @@ public final class SeatChooser {
    */
   public record Insufficient(int free, int adjacent) implements Choice {}
 
+  /** Whether the seats from rank {@code from} to before {@code to} may be sold together. */
+  public interface RangeFilter {
+    boolean allows(int from, int to);
+  }
+
   /** Receives each maximal block of matching free seats side by side, as a range of ranks. */
   private interface BlockVisitor {
     void add(int from, int to);
@@ -48,6 +54,7 @@ public final class SeatChooser {
   private final BitSet free;
   private final BestSeats request;
   private final BitSet matching;
+  private RangeFilter filter = (from, to) -> true;
 
   private SeatChooser(SeatPlanGeometry rows, BitSet free, BestSeats request) {
     this(rows, free, matching(rows, free, request), request);
@@ -96,17 +103,31 @@ public final class SeatChooser {
 
   /**
    * @param among ranks of the seats that may be chosen, in place of the request's category
+   * @param filter for an accessible request, whose seats are never split
    */
   public static Choice chooseAmong(
-      SeatPlanGeometry rows, BitSet free, BitSet among, BestSeats request) {
+      SeatPlanGeometry rows, BitSet free, BitSet among, BestSeats request, RangeFilter filter) {
     var matching = (BitSet) among.clone();
     matching.and(free);
-    return new SeatChooser(rows, free, matching, request).choose();
+    var chooser = new SeatChooser(rows, free, matching, request);
+    if (request.getAccessible()) {
+      chooser.filter = filter;
+    }
+    return chooser.choose();
   }
 
   private Choice choose() {
     var block = best(request.getCount());
     return block.found() ? new Chosen(block.addTo(new BitSet())) : split();
+  }
+
+  /** Like {@link #choose}, but only seats side by side that the filter allows. */
+  public static Optional<Chosen> chooseAdjacent(
+      SeatPlanGeometry rows, BitSet free, BestSeats request, RangeFilter filter) {
+    var chooser = new SeatChooser(rows, free, request);
+    chooser.filter = filter;
+    var block = chooser.best(request.getCount());
+    return block.found() ? Optional.of(new Chosen(block.addTo(new BitSet()))) : Optional.empty();
   }
 
   /** Whether the plan has a matching seat, free or not. */
@@ -180,7 +201,7 @@ public final class SeatChooser {
       int left = free.previousClearBit(begin) + 1;
       int right = free.nextClearBit(begin);
       for (int at = begin; at + count <= end; at++) {
-        if (isAllowed(at, at + count)) {
+        if (isAllowed(at, at + count) && filter.allows(at, at + count)) {
           offer(flaw(at - left, count, right - at - count), rows.distance(at, at + count), at);
         }
       }

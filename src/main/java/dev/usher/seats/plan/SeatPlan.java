@@ -4,11 +4,13 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.upgrade.Version4SeatOrder;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ public final class SeatPlan {
   private final SeatLayout layout;
   private final SeatPlanGeometry rows;
   private volatile @Nullable SeatPlanGeometry version4Rows;
+  private final SortedMap<Integer, Integer> spaces;
 
   private SeatPlan(Plan definition) {
     this.definition = definition;
@@ -38,6 +41,7 @@ public final class SeatPlan {
     }
     this.layout = new SeatLayout(definition);
     this.rows = new SeatPlanGeometry(definition, layout.blocks(), layout::cost);
+    this.spaces = CompanionSeats.spaces(definition, layout);
   }
 
   public Plan definition() {
@@ -76,6 +80,28 @@ public final class SeatPlan {
 
   public int count() {
     return definition.getSeatsCount();
+  }
+
+  public Optional<PlanStandingArea> standingArea(String areaId) {
+    return definition.getStandingAreasList().stream()
+        .filter(area -> area.getAreaId().equals(areaId))
+        .findFirst();
+  }
+
+  /** The position of each companion seat's wheelchair space, by the position of the seat. */
+  public SortedMap<Integer, Integer> companionSpaces() {
+    return spaces;
+  }
+
+  /** Whether each companion seat in a range of ranks has its wheelchair space in the range. */
+  public boolean hasAllSpaces(int fromRank, int toRank) {
+    for (int rank = fromRank; rank < toRank; rank++) {
+      Integer space = spaces.get(rows.position(rank));
+      if (space != null && (rows.rank(space) < fromRank || rows.rank(space) >= toRank)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   public PlanSeat seat(int position) {

@@ -240,6 +240,14 @@ final class BookingTable {
         .sum();
   }
 
+  /** The seats that are sold to a user at an event. */
+  List<String> seatIdsOf(String userId, String eventId) {
+    return soldTo(userId, eventId)
+        .filter(BookingTable::hasSeats)
+        .flatMap(booking -> booking.getSeatIdsList().stream())
+        .toList();
+  }
+
   /** The booking that a user's hold became. */
   Optional<BookingRecord> findByHold(ResourceKey hold, String userId) {
     return soldTo(userId, hold.eventId())

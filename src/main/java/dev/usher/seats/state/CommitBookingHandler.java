@@ -153,7 +153,8 @@ final class CommitBookingHandler {
     if (!command.getHoldId().isEmpty() && command.getKindIdsCount() > 0) {
       return SeatCommandChecks.malformed("kind_ids", "a hold has its own");
     }
-    return command.getHoldId().isEmpty() == command.getSeatIdsList().isEmpty()
+    boolean hasSeats = command.getSeatIdsCount() + command.getStandingCount() > 0;
+    return command.getHoldId().isEmpty() != hasSeats
         ? SeatCommandChecks.malformed("seat_ids", "exactly one of seat_ids and hold_id is needed")
         : Optional.empty();
   }
@@ -178,18 +179,32 @@ final class CommitBookingHandler {
 
   private Decision decideSeats(
       long index, long timeMs, EventTable.LiveEvent event, CommitBooking command) {
-    List<String> seatIds = command.getSeatIdsList();
+    var named = command.getSeatIdsList();
+    var standing = command.getStandingList();
+    int count = SeatAssignment.count(named, standing);
     var invalid =
-        event
-            .checkSeats(seatIds)
-            .or(() -> holds.checkAllSeats(event, command.getUserId(), seatIds.size()));
+        SeatAssignment.check(event, named, standing)
+            .or(() -> holds.checkAllSeats(event, command.getUserId(), count));
     if (invalid.isPresent()) {
       return new Rejected(invalid.get());
     }
-    var taken = event.seats().taken(seatIds);
-    if (!taken.isEmpty()) {
-      return new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
-    }
+    return switch (SeatAssignment.named(event, named, standing, command.getByStaff())) {
+      case SeatAssignment.Unavailable(var refusal) -> new Rejected(refusal);
+      case SeatAssignment.Taken(var taken) ->
+          new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
+      case SeatAssignment.Found(var seatIds) ->
+          checkCompanions(event, command, seatIds).orElseGet(() -> price(event, command, seatIds));
+    };
+  }
+
+  private Optional<Decision> checkCompanions(
+      EventTable.LiveEvent event, CommitBooking command, List<String> seatIds) {
+    return command.getByStaff()
+        ? Optional.empty()
+        : holds.companions().checkBooking(event, command.getUserId(), seatIds).map(Rejected::new);
+  }
+
+  private Decision price(EventTable.LiveEvent event, CommitBooking command, List<String> seatIds) {
     var list =
         attempts
             .find(AttemptTable.keyOf(command))
@@ -236,10 +251,12 @@ final class CommitBookingHandler {
     }
     List<String> seatIds = hold.get().getSeatIdsList();
     if (live.isPresent()) {
-      return accept(event, hold.get(), true);
+      return checkCompanions(
+              event, command, CompanionRule.appliesTo(hold.get()) ? seatIds : List.of())
+          .orElseGet(() -> accept(event, hold.get(), true));
     }
     // Before cluster version 5, an expired hold is booked if its seats are still free.
-    var taken = event.seats().taken(seatIds);
+    var taken = event.seats().taken(seatIds, false);
     return taken.isEmpty() && !holds.endsForGood()
         ? accept(event, hold.get(), false)
         : new Rejected(SeatResults.holdExpired(key.id(), taken, index));

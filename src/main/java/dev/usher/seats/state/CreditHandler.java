@@ -52,8 +52,10 @@ final class CreditHandler {
 
   private final EventTable events;
   private final Bookkeeper books;
+  private final CompanionRule companions;
 
-  CreditHandler(EventTable events, Bookkeeper books) {
+  CreditHandler(EventTable events, Bookkeeper books, CompanionRule companions) {
+    this.companions = companions;
     this.events = events;
     this.books = books;
   }
@@ -160,7 +162,13 @@ final class CreditHandler {
                   .or(() -> checkNotReturned(booking, seatIds))
                   .or(() -> takesRedeemed ? Optional.empty() : checkNotRedeemed(booking, seatIds))
                   .or(() -> checkInTime(timeMs, booking, command.hasStaff()))
-                  .or(() -> checkPartial(booking, seatIds));
+                  .or(() -> checkPartial(booking, seatIds))
+                  .or(
+                      () ->
+                          command.hasStaff()
+                              ? Optional.empty()
+                              : companions.checkReturn(
+                                  events.get(booking.getEventId()), booking, seatIds));
           if (refusal.isPresent()) {
             return SeatResults.refused(refusal.get());
           }

@@ -28,16 +28,24 @@ final class HoldHandler {
   private final BookingTable bookings;
   private final HoldTable holds;
   private final HoldQuotaTable unused;
+  private final CompanionRule companions;
+  private final BlockHandler blocks;
   private boolean limitsUsers;
   private boolean limitsAllSeats;
   private boolean givesRaceReports;
   private boolean endsForGood;
 
-  HoldHandler(EventTable events, BookingTable bookings, Tables tables) {
+  HoldHandler(EventTable events, BookingTable bookings, BlockHandler blocks, Tables tables) {
     this.events = events;
     this.bookings = bookings;
     this.holds = new HoldTable(tables, events);
     this.unused = new HoldQuotaTable(tables);
+    this.companions = new CompanionRule(holds, bookings);
+    this.blocks = blocks;
+  }
+
+  CompanionRule companions() {
+    return companions;
   }
 
   HoldTable table() {
@@ -87,7 +95,7 @@ final class HoldHandler {
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
     }
-    return switch (SeatAssignment.select(event.get(), command)) {
+    return switch (SeatAssignment.select(event.get(), command, companions.isEnabled())) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
@@ -100,9 +108,19 @@ final class HoldHandler {
               command.getByStaff())) {
             case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
             case OrderPrice.Priced price ->
-                hold(event.get(), key, index, timeMs, command, seatIds, price);
+                checkCompanions(event.get(), command, seatIds)
+                    .map(SeatResults::refused)
+                    .orElseGet(
+                        () -> hold(event.get(), key, index, timeMs, command, seatIds, price));
           };
     };
+  }
+
+  private Optional<Refusal> checkCompanions(
+      EventTable.LiveEvent event, CreateHold command, List<String> seatIds) {
+    return command.getByStaff()
+        ? Optional.empty()
+        : companions.checkHold(event, command.getUserId(), seatIds);
   }
 
   /** Prices a live hold again, with other kinds but by its own list. */
@@ -116,6 +134,12 @@ final class HoldHandler {
       return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
     }
     var event = events.get(key.eventId());
+    if (CompanionRule.appliesTo(hold) && !command.getByStaff()) {
+      var alone = companions.checkHold(event, hold.getUserId(), hold.getSeatIdsList());
+      if (alone.isPresent()) {
+        return SeatResults.refused(alone.get());
+      }
+    }
     return switch (OrderPrice.of(
         event.plan(),
         event.priceList(hold.getPriceList()),
@@ -146,7 +170,8 @@ final class HoldHandler {
     boolean same =
         existing.getUserId().equals(command.getUserId())
             && existing.getBest().equals(command.getBest())
-            && (command.hasBest() || existing.getSeatIdsList().equals(command.getSeatIdsList()));
+            && existing.getStandingList().equals(command.getStandingList())
+            && (command.hasBest() || namedSeats(existing).equals(command.getSeatIdsList()));
     var name = SeatResourceName.hold(key);
     return same
         ? SeatResults.done(existing)
@@ -154,6 +179,11 @@ final class HoldHandler {
             ErrorReason.REQUEST_ID_REUSED,
             name,
             name + " already exists for other seats; use another request id.");
+  }
+
+  private static List<String> namedSeats(HoldRecord hold) {
+    int places = SeatAssignment.count(List.of(), hold.getStandingList());
+    return hold.getSeatIdsList().subList(0, hold.getSeatIdsCount() - places);
   }
 
   private Optional<Refusal> check(EventTable.LiveEvent event, long timeMs, CreateHold command) {
@@ -166,7 +196,9 @@ final class HoldHandler {
   }
 
   private static int wantedSeats(CreateHold command) {
-    return command.hasBest() ? command.getBest().getCount() : command.getSeatIdsCount();
+    return command.hasBest()
+        ? command.getBest().getCount()
+        : SeatAssignment.count(command.getSeatIdsList(), command.getStandingList());
   }
 
   private Optional<Refusal> checkUnusedHolds(
@@ -272,6 +304,8 @@ final class HoldHandler {
             .setHoldId(key.id())
             .setUserId(command.getUserId())
             .addAllSeatIds(seatIds)
+            .addAllStanding(command.getStandingList())
+            .setByStaff(command.getByStaff())
             .setCurrency(event.currency())
             .setExpireTimeMillis(timeMs + ttlMs)
             .setCreateTimeMillis(timeMs)
@@ -411,6 +445,11 @@ final class HoldHandler {
     if (seats.isHolderArchived(seatId)) {
       var sold = bookings.archive().holderOf(event, seatId);
       return new RaceReport(sold.soldRevision(), sold.booking().getCreateTimeMillis());
+    }
+    int position = event.plan().requirePosition(seatId);
+    if (seats.isBlocked(position)) {
+      return new RaceReport(
+          seats.changedRevision(seatId), blocks.blockTimeMs(event, seats.blockOf(position)));
     }
     var holder = new ResourceKey(event.id(), seats.holder(seatId));
     long takenMs =

@@ -17,6 +17,7 @@ import java.util.OptionalLong;
 final class HoldTable {
   private final RowTable<ResourceKey, HoldRecord> live;
   private final RowTable<ResourceKey, HoldRecord>.Index<String> byUser;
+  private final RowTable<ResourceKey, HoldRecord>.Index<String> byEvent;
   private final RowTable<ResourceKey, HoldRecord>.Index<ResourceKey> byEventAndUser;
   private final RowTable<ResourceKey, HoldRecord>.Deadlines expiries;
   private final RowTable<ResourceKey, HoldRecord> ended;
@@ -30,6 +31,7 @@ final class HoldTable {
             HoldTable::keyOf,
             new Tables.Limit(SeatLimits.MAX_HOLDS, SeatLimits.MAX_HOLDS_BYTES));
     byUser = live.index(HoldRecord::getUserId);
+    byEvent = live.index(HoldRecord::getEventId);
     byEventAndUser = live.index(hold -> new ResourceKey(hold.getEventId(), hold.getUserId()));
     expiries = live.deadlines(HoldRecord::getExpireTimeMillis);
     live.onRestore(
@@ -66,9 +68,9 @@ final class HoldTable {
     return byUser.find(userId).toList();
   }
 
-  /** The live holds of an event, by id. Reads all live holds. */
+  /** The live holds of an event, by id. */
   List<HoldRecord> ofEvent(String eventId) {
-    return live.all().stream().filter(hold -> hold.getEventId().equals(eventId)).toList();
+    return byEvent.find(eventId).toList();
   }
 
   /** Seats in the user's live holds. */
@@ -77,6 +79,13 @@ final class HoldTable {
         .find(new ResourceKey(eventId, userId))
         .mapToInt(HoldRecord::getSeatIdsCount)
         .sum();
+  }
+
+  /** Whether one of the user's live holds has this seat. */
+  boolean hasSeat(String eventId, String userId, String seatId) {
+    return byEventAndUser
+        .find(new ResourceKey(eventId, userId))
+        .anyMatch(hold -> hold.getSeatIdsList().contains(seatId));
   }
 
   boolean hasRoomFor(HoldRecord hold) {

@@ -5,15 +5,23 @@ import dev.usher.seats.plan.SeatChooser.Chosen;
 import dev.usher.seats.plan.SeatChooser.Insufficient;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.StandingRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
- * Selects the seats of a new hold: the named ones if they are free, or the best free ones. Chosen
- * while the entry is applied, so no other request can take them in between (docs/booking.md §2).
+ * Selects the seats of a new hold or booking: the named ones if they are free, standing places by
+ * count, or the best free seats. Chosen while the entry is applied, so no other request can take
+ * them in between (docs/booking.md §2).
  */
 final class SeatAssignment {
+  private static final int MAX_AREAS_LISTED = 10;
+
   private SeatAssignment() {}
 
   sealed interface Result {}
@@ -25,33 +33,166 @@ final class SeatAssignment {
 
   record Unavailable(Refusal refusal) implements Result {}
 
-  static Result select(EventTable.LiveEvent event, CreateHold command) {
-    if (command.hasBest() && command.getSeatIdsCount() > 0) {
+  /**
+   * @param keepsCompanions whether the best seats follow {@link CompanionRule}
+   */
+  static Result select(EventTable.LiveEvent event, CreateHold command, boolean keepsCompanions) {
+    if (command.hasBest() && command.getSeatIdsCount() + command.getStandingCount() > 0) {
       return new Unavailable(
           SeatResults.malformed("best", "exactly one of seat_ids and best is needed"));
     }
-    return command.hasBest()
-        ? best(event, command.getBest())
-        : named(event, command.getSeatIdsList());
-  }
-
-  private static Result named(EventTable.LiveEvent event, List<String> seatIds) {
-    var invalid = event.checkSeats(seatIds);
-    if (invalid.isPresent()) {
-      return new Unavailable(invalid.get());
+    if (command.hasBest()) {
+      return best(event, command.getBest(), keepsCompanions);
     }
-    var taken = event.seats().taken(seatIds);
-    return taken.isEmpty() ? new Found(seatIds) : new Taken(taken);
+    return check(event, command.getSeatIdsList(), command.getStandingList())
+        .<Result>map(Unavailable::new)
+        .orElseGet(
+            () ->
+                named(
+                    event,
+                    command.getSeatIdsList(),
+                    command.getStandingList(),
+                    command.getByStaff()));
   }
 
-  private static Result best(EventTable.LiveEvent event, BestSeats request) {
+  /** Named seats and standing places together; at most {@code Integer.MAX_VALUE / 2}. */
+  static int count(List<String> seatIds, List<StandingRequest> standing) {
+    long count = seatIds.size() + standing.stream().mapToLong(StandingRequest::getCount).sum();
+    return Math.clamp(count, 0, Integer.MAX_VALUE / 2);
+  }
+
+  /** Refuses duplicates, unknown seats and areas, and too many; the seats may be taken. */
+  static Optional<Refusal> check(
+      EventTable.LiveEvent event, List<String> seatIds, List<StandingRequest> standing) {
+    if (standing.isEmpty()) {
+      return event.checkSeats(seatIds);
+    }
+    if (count(seatIds, standing) > event.seatLimit()) {
+      return Optional.of(SeatResults.seatLimit(event.seatLimit()));
+    }
+    if (standing.stream().map(StandingRequest::getAreaId).distinct().count() < standing.size()) {
+      return SeatCommandChecks.malformed("standing", "an area is named twice");
+    }
+    return standing.stream()
+        .flatMap(request -> check(event, request).stream())
+        .findFirst()
+        .or(() -> seatIds.isEmpty() ? Optional.empty() : event.checkSeats(seatIds));
+  }
+
+  static Optional<Refusal> check(EventTable.LiveEvent event, StandingRequest request) {
+    if (request.getCount() < 1) {
+      return SeatCommandChecks.malformed("standing.count", "at least one place is needed");
+    }
+    if (event.plan().standingArea(request.getAreaId()).isPresent()) {
+      return Optional.empty();
+    }
+    var name = SeatResourceName.event(event.id());
+    var areas =
+        event.plan().definition().getStandingAreasList().stream()
+            .limit(MAX_AREAS_LISTED)
+            .map(PlanStandingArea::getAreaId)
+            .collect(Collectors.joining(", "));
+    return SeatCommandChecks.ids("standing.area_id", request.getAreaId())
+        .or(
+            () ->
+                Optional.of(
+                    SeatResults.refusal(
+                        ErrorReason.RESOURCE_NOT_FOUND,
+                        "%s has no standing area%s."
+                            .formatted(
+                                name,
+                                areas.isEmpty()
+                                    ? ""
+                                    : " '" + request.getAreaId() + "'; it has " + areas),
+                        "name",
+                        name)));
+  }
+
+  /** The named seats, then the first free places of each area. Call {@link #check} first. */
+  static Result named(
+      EventTable.LiveEvent event,
+      List<String> seatIds,
+      List<StandingRequest> standing,
+      boolean byStaff) {
+    var taken = event.seats().taken(seatIds, byStaff);
+    if (!taken.isEmpty()) {
+      return new Taken(taken);
+    }
+    if (standing.isEmpty()) {
+      return new Found(seatIds);
+    }
+    var all = new ArrayList<>(seatIds);
+    for (var request : standing) {
+      var area = event.plan().standingArea(request.getAreaId()).orElseThrow();
+      var block = byStaff ? request.getBlock() : "";
+      var seats = event.seats();
+      var places =
+          places(area)
+              .filter(
+                  i ->
+                      block.isEmpty()
+                          ? seats.isFree(i)
+                          : seats.isBlocked(i) && seats.blockOf(i).equals(block))
+              .mapToObj(i -> event.plan().seat(i).getSeatId())
+              .filter(id -> !seatIds.contains(id))
+              .limit(request.getCount())
+              .toList();
+      if (places.size() < request.getCount()) {
+        return new Unavailable(tooFewPlaces(event, area, block, request.getCount(), places.size()));
+      }
+      all.addAll(places);
+    }
+    return new Found(all);
+  }
+
+  /** The positions of an area's places. */
+  static IntStream places(PlanStandingArea area) {
+    return IntStream.range(area.getFirstPosition(), area.getFirstPosition() + area.getCapacity());
+  }
+
+  /**
+   * @param block empty if free places were asked for
+   */
+  static Refusal tooFewPlaces(
+      EventTable.LiveEvent event, PlanStandingArea area, String block, int count, int left) {
+    var where =
+        "the standing area '%s'%s"
+            .formatted(area.getDisplayName(), block.isEmpty() ? "" : ", block '" + block + "'");
+    return SeatResults.refusal(
+        left == 0 ? ErrorReason.SOLD_OUT : ErrorReason.NOT_ENOUGH_ADJACENT_SEATS,
+        left == 0
+            ? "No place is left in " + where + "."
+            : "Places left in " + where + ": " + left + "; ask for fewer.",
+        "name",
+        SeatResourceName.event(event.id()),
+        "area",
+        area.getAreaId(),
+        "count",
+        Integer.toString(count),
+        "free",
+        Integer.toString(left),
+        "adjacent",
+        Integer.toString(left),
+        "event_free",
+        Integer.toString(event.seats().freeCount()));
+  }
+
+  private static Result best(
+      EventTable.LiveEvent event, BestSeats request, boolean keepsCompanions) {
     if (request.getCount() < 1) {
       return new Unavailable(SeatResults.malformed("best.count", "at least one seat is needed"));
     }
     if (request.getCount() > event.seatLimit()) {
       return new Unavailable(SeatResults.seatLimit(event.seatLimit()));
     }
-    return switch (event.seats().best(request)) {
+    boolean mayMeetCompanions =
+        keepsCompanions
+            && !event.plan().companionSpaces().isEmpty()
+            && (request.getAccessible() || !request.getCategory().isEmpty());
+    // If only a companion seat without its space is left, the rule says so, or the buyer has it.
+    var withSpaces =
+        mayMeetCompanions ? event.seats().bestWithSpaces(request) : Optional.<Chosen>empty();
+    return switch (withSpaces.isPresent() ? withSpaces.get() : event.seats().best(request)) {
       case Chosen chosen -> new Found(event.seats().ids(chosen.ranks()));
       case Insufficient found -> new Unavailable(insufficient(event, request, found));
     };
@@ -92,7 +233,7 @@ final class SeatAssignment {
   }
 
   /** For example {@code in section 'Stalls', row 'A'}, or nothing. */
-  private static String describeScope(BestSeats request) {
+  static String describeScope(BestSeats request) {
     var parts = new ArrayList<String>();
     add(parts, "section", request.getSection());
     add(parts, "row", request.getRow());

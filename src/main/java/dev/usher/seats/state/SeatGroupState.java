@@ -44,7 +44,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -52,8 +51,8 @@ import java.util.stream.Stream;
  * log is applied in three steps:
  *
  * <ol>
- *   <li>{@link #advance} advances log time, expires attempts and holds, credits bookings of
- *       cancelled events, and archives bookings;
+ *   <li>{@link #advance} advances log time, expires attempts and holds, releases blocks, credits
+ *       bookings of cancelled events, and archives bookings;
  *   <li>{@link #apply} executes the command, if the entry has one;
  *   <li>{@link #publishChanges} notifies watches of all changes together.
  * </ol>
@@ -69,6 +68,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final PictureTable pictures;
   private final CatalogDeleteHandler deletions;
   private final BookingTable bookings;
+  private final BlockHandler blocks;
   private final HoldHandler holds;
   private final AttemptTable attempts = new AttemptTable(tables);
   private final BookingRejections rejections;
@@ -115,8 +115,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.updates = new EventUpdateHandler(events, ledger);
     this.bookings = new BookingTable(events, files);
     this.books = new Bookkeeper(events, bookings, ledger);
-    this.credits = new CreditHandler(events, books);
-    this.holds = new HoldHandler(events, bookings, tables);
+    this.blocks = new BlockHandler(events, tables);
+    this.holds = new HoldHandler(events, bookings, blocks, tables);
+    this.credits = new CreditHandler(events, books, holds.companions());
     this.pictures = new PictureTable(tables, events, updates);
     this.deletions = new CatalogDeleteHandler(venues, events, plans, pictures, bookings, attempts);
     this.rejections = new BookingRejections(holds, bookings, attempts);
@@ -143,6 +144,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
     if (version >= ClusterVersion.V5) {
       holds.endForGood();
+      holds.companions().enable();
       ledger.enable();
       events.allowChanges();
     }
@@ -160,6 +162,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.timeMs = timeMs;
     unfinished.expire(index, timeMs);
     holds.expire(index, timeMs);
+    blocks.release(index, timeMs);
     cancellations.advance(index, timeMs);
     bookings.purgeDue(timeMs);
     if (clusterVersion >= ClusterVersion.V5) {
@@ -171,6 +174,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           .filter(event -> !cancellations.hasWalk(event.id()))
           .ifPresent(
               event -> {
+                blocks.removeAll(index, event);
                 bookings.archivePast(event, timeMs);
                 pictures.removeIfArchived(index, event);
               });
@@ -219,6 +223,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case USE_VENUE -> venues.use(index, command.getUseVenue());
       case DELETE_VENUE -> deletions.deleteVenue(command.getDeleteVenue());
       case CANCEL_EVENT -> cancellations.cancel(index, timeMs, command.getCancelEvent());
+      case BLOCK_SEATS -> blocks.block(index, timeMs, command.getBlockSeats());
+      case UNBLOCK_SEATS -> blocks.unblock(index, command.getUnblockSeats());
       case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
       case UPDATE_HOLD -> unfinished.updateHold(index, command.getUpdateHold());
@@ -263,8 +269,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (cancellations.hasWalks()) {
       return OptionalLong.of(timeMs);
     }
-    return LongStream.concat(
-            holds.table().nextExpiryMs().stream(), attempts.nextDeadlineMs().stream())
+    return Stream.of(
+            holds.table().nextExpiryMs(), attempts.nextDeadlineMs(), blocks.nextReleaseMs())
+        .flatMapToLong(OptionalLong::stream)
         .min();
   }
 
@@ -485,6 +492,16 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public Optional<SeatMap> seatMap(String eventId) {
       return events.find(eventId).map(event -> event.seats().map());
+    }
+
+    @Override
+    public int heldSeatCount(String eventId) {
+      return holds.table().ofEvent(eventId).stream().mapToInt(HoldRecord::getSeatIdsCount).sum();
+    }
+
+    @Override
+    public List<SeatBlock> blocks(String eventId) {
+      return events.find(eventId).map(blocks::views).orElse(List.of());
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,9 @@ import java.util.stream.Stream;
  *   FREE → BOOKED → FREE
  * </pre>
  *
- * Any other transition throws: the command should have been refused.
+ * Any other transition throws: the command should have been refused. A seat of a block is
+ * <em>blocked</em> instead of FREE, and shown as HELD. Seats lose their holder or block only in
+ * {@link #vacate}.
  *
  * <p>The holder of a seat is not kept once its booking is archived. Without any other holder the
  * inventory can be made <em>compact</em>: two bits for a seat, and one revision for all of them.
@@ -57,6 +60,10 @@ final class SeatInventory {
   private String[] holders = {};
   private long[] changedRevisions = {};
   private final BitSet booked = new BitSet();
+  private final BitSet blocked = new BitSet();
+
+  /** The seats of each block, with or without a holder. Replaced, never changed. */
+  private Map<String, BitSet> blocks = Map.of();
 
   // By rank, see SeatPlanGeometry.
   private final BitSet free;
@@ -95,29 +102,39 @@ final class SeatInventory {
     return plan.count();
   }
 
-  /** A reference and a revision for each seat unless compact, and two bits. */
+  /** A reference and a revision for each seat unless compact, and two bits. Blocks take more. */
   long bytes() {
-    return 16L * holders.length + plan.count() / 4;
+    return 16L * holders.length + (blocks.isEmpty() ? 2L : 3L + blocks.size()) * plan.count() / 8;
   }
 
   int freeCount() {
     return free.cardinality();
   }
 
-  /** The seats as they are now, in two bits each. Any thread may read the list. */
+  /** The seats as they are now, in three bits each. Any thread may read the list. */
   EventSeatList all() {
     var freeNow = (BitSet) free.clone();
     var bookedNow = (BitSet) booked.clone();
+    var blockedNow = (BitSet) blocked.clone();
+    var blocksNow = blocks;
     var pricesNow = priceByCategory;
     return new EventSeatList(
-        plan, freeNow, position -> at(position, state(position, freeNow, bookedNow), pricesNow));
+        plan,
+        freeNow,
+        position ->
+            at(
+                position,
+                state(position, freeNow, bookedNow),
+                pricesNow,
+                blockedNow.get(position) ? blockOf(position, blocksNow) : ""));
   }
 
   Seat at(int position) {
-    return at(position, state(position), priceByCategory);
+    return at(
+        position, state(position), priceByCategory, isBlocked(position) ? blockOf(position) : "");
   }
 
-  private Seat at(int position, SeatState state, Map<String, Long> prices) {
+  private Seat at(int position, SeatState state, Map<String, Long> prices, String block) {
     var seat = plan.seat(position);
     return new Seat(
         position,
@@ -132,7 +149,7 @@ final class SeatInventory {
         seat.getY(),
         seat.getAccess(),
         StandingAreas.at(plan.definition(), position).map(PlanStandingArea::getAreaId).orElse(""),
-        "");
+        block);
   }
 
   SeatMap map() {
@@ -145,6 +162,10 @@ final class SeatInventory {
 
   private SeatState state(int position) {
     return state(position, free, booked);
+  }
+
+  boolean isFree(int position) {
+    return free.get(plan.rows().rank(position));
   }
 
   private SeatState state(int position, BitSet free, BitSet booked) {
@@ -175,11 +196,77 @@ final class SeatInventory {
     return seatIds.stream().filter(id -> plan.position(id) == null).toList();
   }
 
-  /** Seats that are held or booked. All ids must exist. */
-  List<String> taken(List<String> seatIds) {
+  /** Seats that are held or booked, or blocked unless staff ask. All ids must exist. */
+  List<String> taken(List<String> seatIds, boolean byStaff) {
     return seatIds.stream()
-        .filter(id -> state(plan.requirePosition(id)) != SeatState.FREE)
+        .filter(
+            id -> {
+              int position = plan.requirePosition(id);
+              return !isFree(position) && !(byStaff && blocked.get(position));
+            })
         .toList();
+  }
+
+  /** A copy, by position. */
+  BitSet freeSeats() {
+    var positions = new BitSet();
+    free.stream().forEach(rank -> positions.set(plan.rows().position(rank)));
+    return positions;
+  }
+
+  /** The seats of all blocks that have no holder. A copy, by position. */
+  BitSet blockedSeats() {
+    return (BitSet) blocked.clone();
+  }
+
+  /** The seats of a block, with or without a holder. A copy, by position. */
+  BitSet seatsOfBlock(String label) {
+    return (BitSet) blocks.getOrDefault(label, new BitSet()).clone();
+  }
+
+  boolean isBlocked(int position) {
+    return blocked.get(position);
+  }
+
+  /** The label of the seat's block; empty if it is in none. */
+  String blockOf(int position) {
+    return blockOf(position, blocks);
+  }
+
+  private static String blockOf(int position, Map<String, BitSet> blocks) {
+    for (var block : blocks.entrySet()) {
+      if (block.getValue().get(position)) {
+        return block.getKey();
+      }
+    }
+    return "";
+  }
+
+  /** Replaces the seats of a block. Added seats must be in no other block. */
+  void setBlock(String label, BitSet seats, long revision) {
+    var moved = replaceBlock(label, seats);
+    if (isCompact() && !moved.isEmpty()) {
+      expand(compactRevision);
+    }
+    moved.stream().forEach(position -> recordChange(position, revision));
+  }
+
+  void restoreBlock(String label, BitSet seats) {
+    replaceBlock(label, seats);
+  }
+
+  /** Returns the seats whose state has changed: those without a holder. */
+  private BitSet replaceBlock(String label, BitSet seats) {
+    var different = seatsOfBlock(label);
+    different.xor(seats);
+    var moved = new BitSet();
+    different.stream().filter(i -> isFree(i) || blocked.get(i)).forEach(moved::set);
+    var next = new HashMap<>(blocks);
+    next.put(label, (BitSet) seats.clone());
+    next.values().removeIf(BitSet::isEmpty);
+    blocks = Map.copyOf(next);
+    moved.stream().forEach(this::vacate);
+    return moved;
   }
 
   /** Whether the seat belongs to an archived booking. */
@@ -197,7 +284,7 @@ final class SeatInventory {
   }
 
   long changedRevision(String seatId) {
-    return changedRevisions[plan.requirePosition(seatId)];
+    return isCompact() ? compactRevision : changedRevisions[plan.requirePosition(seatId)];
   }
 
   /** Whether the plan has a matching seat, free or not. */
@@ -215,6 +302,19 @@ final class SeatInventory {
     return SeatChooser.choose(rows, freeInRows, request);
   }
 
+  /** Like {@link #best}, but never a companion seat without its wheelchair space. */
+  Optional<SeatChooser.Chosen> bestWithSpaces(BestSeats request) {
+    var rows = plan.rows();
+    if (request.getAccessible()) {
+      return SeatChooser.chooseAdjacent(rows, free, request, plan::hasAllSpaces);
+    }
+    var ordinary = (BitSet) free.clone();
+    plan.companionSpaces().keySet().forEach(seat -> ordinary.clear(rows.rank(seat)));
+    return SeatChooser.choose(rows, ordinary, request) instanceof SeatChooser.Chosen chosen
+        ? Optional.of(chosen)
+        : Optional.empty();
+  }
+
   private SeatPlanGeometry decidingRows() {
     return followsPositions.getAsBoolean() ? plan.rows() : plan.version4Rows();
   }
@@ -226,8 +326,16 @@ final class SeatInventory {
         .toList();
   }
 
-  /** Whether the seats are side by side in one row. */
+  /** Whether the seats are side by side in one row, or all in one standing area. */
   boolean adjacent(List<String> seatIds) {
+    var areas =
+        seatIds.stream()
+            .map(id -> StandingAreas.at(plan.definition(), plan.requirePosition(id)))
+            .distinct()
+            .toList();
+    if (areas.size() == 1 && areas.getFirst().isPresent()) {
+      return true;
+    }
     var ranks = new BitSet();
     seatIds.forEach(id -> ranks.set(decidingRows().rank(plan.requirePosition(id))));
     return ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length();
@@ -310,8 +418,12 @@ final class SeatInventory {
       throw new IllegalStateException("seat " + seatId + " belongs to an archived booking");
     }
     set(i, to, holder);
-    changedRevisions[i] = revision;
-    changed.accept(i);
+    recordChange(i, revision);
+  }
+
+  private void recordChange(int position, long revision) {
+    changedRevisions[position] = revision;
+    changed.accept(position);
   }
 
   private void requireHolder(int position, String holder) {
@@ -327,7 +439,23 @@ final class SeatInventory {
       holders[i] = holder;
     }
     booked.set(i, state == SeatState.BOOKED);
-    free.set(plan.rows().rank(i), state == SeatState.FREE);
+    if (state == SeatState.FREE) {
+      vacate(i);
+    } else {
+      blocked.clear(i);
+      setFree(i, false);
+    }
+  }
+
+  /** A seat without a holder goes to its block, or else on sale. */
+  private void vacate(int position) {
+    boolean isInBlock = !blockOf(position).isEmpty();
+    blocked.set(position, isInBlock);
+    setFree(position, !isInBlock);
+  }
+
+  private void setFree(int position, boolean isFree) {
+    free.set(plan.rows().rank(position), isFree);
   }
 
   /** Copies mutable state now; the pieces are serialized lazily. None if compact. */
@@ -361,7 +489,7 @@ final class SeatInventory {
   void restoreHolder(List<String> seatIds, SeatState state, String holder) {
     for (var id : seatIds) {
       var i = plan.position(id);
-      if (i == null || state(i) != SeatState.FREE) {
+      if (i == null || !(isFree(i) || blocked.get(i))) {
         throw new IllegalArgumentException("seat " + id + " is missing or has two holders");
       }
       set(i, state, holder);

@@ -73,6 +73,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
 
   private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {
     @Override
+    public List<SeatBlock> blocks(String eventId) {
+      return now.blocks(eventId);
+    }
+
+    @Override
+    public int heldSeatCount(String eventId) {
+      return now.heldSeatCount(eventId);
+    }
+
+    @Override
     public long revision() {
       return empty ? 0 : now.revision();
     }

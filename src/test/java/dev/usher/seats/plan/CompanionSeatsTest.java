@@ -2,6 +2,7 @@ package dev.usher.seats.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ class CompanionSeatsTest {
       }
     }
 
-    assertThat(CompanionSeats.spaces(plan)).hasToString(expected);
+    assertThat(CompanionSeats.spaces(Plan.newBuilder().addAllSeats(plan).build()))
+        .hasToString(expected);
   }
 }

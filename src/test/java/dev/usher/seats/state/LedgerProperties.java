@@ -94,7 +94,11 @@ class LedgerProperties {
         replicas.both.forEach(group -> group.model.clusterVersion(ClusterVersion.V5));
       }
       var entry = log.get(i);
-      if (i < log.size() / 4 && CATALOG_CHANGES.contains(entry.command().getCommandCase())) {
+      boolean needsV5 =
+          CATALOG_CHANGES.contains(entry.command().getCommandCase())
+              || entry.command().hasBlockSeats()
+              || entry.command().hasUnblockSeats();
+      if (i < log.size() / 4 && needsV5) {
         continue;
       }
       replicas.both.forEach(group -> group.after(entry.delay()));

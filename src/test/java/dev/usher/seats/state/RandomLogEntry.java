@@ -46,6 +46,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     RETURN,
     CREDIT,
     CATALOG,
+    BLOCK,
+    UNBLOCK,
     FENCE,
     RELEASE,
     REDEEM
@@ -159,6 +161,11 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   : TestCredits.takeBack(bookingId, amount == 9, seats);
           case CREDIT -> TestCredits.credit(bookingId, amount * 250L, seats[0]);
           case CATALOG -> TestCatalog.any(amount, hold);
+          case BLOCK ->
+              TestSeats.until(
+                  TestSeats.block("block-" + user, TestSeats.named(seats[0])),
+                  amount < 4 ? 0 : SeatGroupStateFixture.START_MS + amount * 600_000L);
+          case UNBLOCK -> TestSeats.unblock("", TestSeats.named(seats));
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);

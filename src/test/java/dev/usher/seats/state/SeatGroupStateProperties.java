@@ -7,6 +7,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatBlock;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -93,11 +94,15 @@ class SeatGroupStateProperties {
     var group = SeatGroupStateFixture.withEvent();
     for (var step : log) {
       play(group, step);
-      finishCancellation(group, step);
+      finishWork(group, step);
       var ends =
-          LongStream.concat(
+          Stream.of(
                   holds(group).stream().mapToLong(HoldRecord::getExpireTimeMillis),
-                  attempts(group).stream().mapToLong(PaymentAttempt::getExpireTimeMillis))
+                  attempts(group).stream().mapToLong(PaymentAttempt::getExpireTimeMillis),
+                  group.view().blocks(EVENT).stream()
+                      .mapToLong(SeatBlock::releaseMs)
+                      .filter(ms -> ms > 0))
+              .flatMapToLong(times -> times)
               .min();
       assertThat(group.model.nextDeadlineMs()).isEqualTo(ends);
       ends.ifPresent(end -> assertThat(end).isGreaterThan(group.timeMs()));
@@ -124,10 +129,21 @@ class SeatGroupStateProperties {
         // The request table keeps these from being applied twice.
         continue;
       }
-      finishCancellation(group, step);
+      boolean hasReleased =
+          group.model.nextDeadlineMs().orElse(Long.MAX_VALUE) <= group.timeMs()
+              && !step.command().hasCancelEvent();
+      finishWork(group, step);
+      if (hasReleased) {
+        // Further blocks have gone on sale, so the command finds other seats.
+        continue;
+      }
       var before = state(group);
       var second = group.propose(step.command().toBuilder());
       assertThat(state(group)).isEqualTo(before);
+      if (step.command().hasBlockSeats() || step.command().hasUnblockSeats()) {
+        // Their results count what has changed.
+        continue;
+      }
       // The refusal of a hold contains the revision, so it differs.
       boolean isHold =
           switch (step.command().getCommandCase()) {
@@ -204,8 +220,8 @@ class SeatGroupStateProperties {
     return group.after(step.delay()).propose(step.command().toBuilder());
   }
 
-  private static void finishCancellation(SeatGroupStateFixture group, RandomLogEntry step) {
-    if (step.command().hasCancelEvent()) {
+  private static void finishWork(SeatGroupStateFixture group, RandomLogEntry step) {
+    if (step.command().hasCancelEvent() || !group.view().blocks(EVENT).isEmpty()) {
       group.idle();
     }
   }
@@ -252,6 +268,9 @@ class SeatGroupStateProperties {
       }
     }
     for (var seat : group.view().seats(EVENT)) {
+      if (!seat.block().isEmpty()) {
+        claim(expected, seat.seatId(), SeatState.HELD);
+      }
       assertThat(seat.state()).isEqualTo(expected.getOrDefault(seat.seatId(), SeatState.FREE));
     }
     assertThat(group.free()).isEqualTo(10 - expected.size());

@@ -1,0 +1,176 @@
+package dev.usher.grpc.booking;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Block;
+import dev.usher.api.booking.v1.BlockChange;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
+import dev.usher.api.booking.v1.ListBlocksRequest;
+import dev.usher.api.booking.v1.ListBlocksResponse;
+import dev.usher.api.booking.v1.SeatSelector;
+import dev.usher.api.booking.v1.UnblockSeatsRequest;
+import dev.usher.auth.Role;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroupView.SeatBlock;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.BlockSeats;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatSelection;
+import dev.usher.seats.proto.UnblockSeats;
+import java.util.concurrent.CompletionStage;
+
+/** Blocks and unblocks seats, and lists the blocks. */
+final class BlockRpcHandler {
+  private final SeatGroups seats;
+  private final RequestIds requestIds;
+
+  BlockRpcHandler(SeatGroups seats, RequestIds requestIds) {
+    this.seats = seats;
+    this.requestIds = requestIds;
+  }
+
+  static boolean seesLabels(CallContext call) {
+    return call.has(Role.ORGANIZER) || call.has(Role.BOX_OFFICE);
+  }
+
+  CompletionStage<BlockChange> block(BlockSeatsRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var command =
+        BlockSeats.newBuilder()
+            .setEventId(eventId)
+            .setLabel(
+                violations.required(
+                    "label", in.getLabel().strip(), SeatLimits.MAX_BLOCK_LABEL_LENGTH))
+            .setSelection(parse(in.getSelector(), eventId, violations));
+    if (in.getLabel().strip().chars().anyMatch(Character::isISOControl)) {
+      violations.add("label", "must be one line of text");
+    }
+    if (in.hasReleaseTime()) {
+      if (Timestamps.isValid(in.getReleaseTime()) && in.getReleaseTime().getSeconds() > 0) {
+        command.setReleaseTimeMillis(Timestamps.toMillis(in.getReleaseTime()));
+      } else {
+        violations.add("release_time", "must be a time in the future");
+      }
+    }
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return propose(
+        eventId,
+        SeatCommand.newBuilder().setBlockSeats(command).build(),
+        RequestIds.idempotencyKey(call.userId(), "BlockSeats", requestId),
+        call);
+  }
+
+  CompletionStage<BlockChange> unblock(UnblockSeatsRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var command =
+        UnblockSeats.newBuilder()
+            .setEventId(eventId)
+            .setLabel(
+                violations.limited(
+                    "label", in.getLabel().strip(), SeatLimits.MAX_BLOCK_LABEL_LENGTH))
+            .setSelection(parse(in.getSelector(), eventId, violations));
+    if (in.getLabel().isBlank() && in.getSelector().equals(SeatSelector.getDefaultInstance())) {
+      violations.add("label", "give label, selector or both");
+    }
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return propose(
+        eventId,
+        SeatCommand.newBuilder().setUnblockSeats(command).build(),
+        RequestIds.idempotencyKey(call.userId(), "UnblockSeats", requestId),
+        call);
+  }
+
+  private static SeatSelection parse(SeatSelector in, String eventId, Violations violations) {
+    int limit = SeatLimits.MAX_TEXT_LENGTH;
+    var selection =
+        SeatSelection.newBuilder()
+            .setSection(violations.limited("selector.section", in.getSection(), limit))
+            .setRow(violations.limited("selector.row", in.getRow(), limit))
+            .setCategory(violations.limited("selector.category", in.getCategory(), limit));
+    int ways = (in.getSection() + in.getRow() + in.getCategory()).isEmpty() ? 0 : 1;
+    if (in.getSeatsCount() > 0) {
+      ways++;
+      selection.addAllSeatIds(
+          ResourceNames.parseSeats(in.getSeatsList(), eventId, "selector.seats", violations));
+    }
+    if (in.hasStanding()) {
+      ways++;
+      selection.setStanding(
+          StandingRequests.parse(in.getStanding(), "selector.standing", violations).toProto());
+    }
+    if (ways > 1) {
+      violations.add("selector", "give seats, or standing, or section, row and category");
+    }
+    return selection.build();
+  }
+
+  private CompletionStage<BlockChange> propose(
+      String eventId, SeatCommand command, String key, CallContext call) {
+    var group = seats.groupOf(eventId);
+    if (group.clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY,
+          "Some nodes run an older version, which cannot block seats. Upgrade them first.");
+    }
+    return seats
+        .propose(key, command, call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()))
+        .thenApply(
+            applied -> {
+              var change = applied.done().getBlockChange();
+              var message =
+                  BlockChange.newBuilder()
+                      .setSeatCount(change.getSeatCount())
+                      .setCompanionCount(change.getCompanionCount())
+                      .setSkippedCount(change.getSkippedCount());
+              change
+                  .getSeatIdsList()
+                  .forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
+              return message.build();
+            });
+  }
+
+  CompletionStage<ListBlocksResponse> list(ListBlocksRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    violations.check();
+    return seats
+        .groupOf(eventId)
+        .read(
+            view ->
+                view.event(eventId)
+                    .filter(event -> event.published() || call.canSeeDrafts())
+                    .map(event -> view.blocks(eventId)),
+            call.timeout())
+        .thenApply(
+            found -> {
+              var response = ListBlocksResponse.newBuilder();
+              found
+                  .orElseThrow(() -> ApiErrors.notFound(in.getParent()))
+                  .forEach(block -> response.addBlocks(toProto(block)));
+              return response.build();
+            });
+  }
+
+  private static Block toProto(SeatBlock block) {
+    var message =
+        Block.newBuilder()
+            .setLabel(block.label())
+            .setBlockedCount(block.blocked())
+            .setTakenCount(block.taken());
+    if (block.releaseMs() > 0) {
+      message.setReleaseTime(Timestamps.fromMillis(block.releaseMs()));
+    }
+    return message.build();
+  }
+}

@@ -1,0 +1,69 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.booking.v1.StandingPlaces;
+import dev.usher.auth.Role;
+import dev.usher.booking.BookingOrder.Places;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatLimits;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Checks the standing places that a hold or booking asks for. */
+final class StandingRequests {
+  private StandingRequests() {}
+
+  /** Empty if they are too many. */
+  static List<Places> parse(List<StandingPlaces> standing, Violations violations) {
+    if (standing.size() > ResourceNames.MAX_SEATS
+        || standing.stream().mapToLong(StandingPlaces::getCount).sum() > ResourceNames.MAX_SEATS) {
+      violations.add("standing", "must be at most " + ResourceNames.MAX_SEATS + " places");
+      return List.of();
+    }
+    var parsed = new ArrayList<Places>();
+    for (int i = 0; i < standing.size(); i++) {
+      var places = parse(standing.get(i), "standing[" + i + "]", violations);
+      if (parsed.stream().anyMatch(earlier -> earlier.areaId().equals(places.areaId()))) {
+        violations.add("standing[" + i + "].area_id", "is named twice");
+      }
+      parsed.add(places);
+    }
+    return parsed;
+  }
+
+  static Places parse(StandingPlaces in, String field, Violations violations) {
+    if (in.getCount() < 1) {
+      violations.add(field + ".count", "must be at least 1");
+    }
+    return new Places(
+        violations.required(field + ".area_id", in.getAreaId(), SeatLimits.MAX_ID_LENGTH),
+        in.getCount(),
+        violations.limited(field + ".block", in.getBlock(), SeatLimits.MAX_BLOCK_LABEL_LENGTH));
+  }
+
+  static int count(List<Places> standing) {
+    return standing.stream().mapToInt(Places::count).sum();
+  }
+
+  /**
+   * @param isSupported whether all nodes know standing areas
+   */
+  static void requireAllowed(List<Places> standing, boolean isSupported, CallContext call) {
+    if (!standing.isEmpty() && !isSupported) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY,
+          "Some nodes run an older version, which has no standing areas. Upgrade them first.");
+    }
+    if (!call.has(Role.BOX_OFFICE)
+        && standing.stream().anyMatch(places -> !places.block().isEmpty())) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Only the box office sells blocked places.",
+          Map.of("roles", "BOX_OFFICE"));
+    }
+  }
+}

@@ -1,0 +1,105 @@
+package dev.usher.seats.state;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A buyer has a companion seat only with its wheelchair space, from cluster version 5 on. Callers
+ * skip it for staff. A held space is enough to hold the seat but not to book it, because that hold
+ * may lapse.
+ */
+final class CompanionRule {
+  private final HoldTable holds;
+  private final BookingTable bookings;
+  private boolean isEnabled;
+
+  CompanionRule(HoldTable holds, BookingTable bookings) {
+    this.holds = holds;
+    this.bookings = bookings;
+  }
+
+  void enable() {
+    isEnabled = true;
+  }
+
+  boolean isEnabled() {
+    return isEnabled;
+  }
+
+  /** Holds of staff are exempt, and so are those from before the rule: they have no lines. */
+  static boolean appliesTo(HoldRecord hold) {
+    return !hold.getByStaff() && hold.getLinesCount() > 0;
+  }
+
+  Optional<Refusal> checkHold(EventTable.LiveEvent event, String userId, List<String> seatIds) {
+    return check(
+        event.plan(),
+        seatIds,
+        space ->
+            holds.hasSeat(event.id(), userId, space)
+                || bookings.seatIdsOf(userId, event.id()).contains(space),
+        "Choose both.");
+  }
+
+  Optional<Refusal> checkBooking(EventTable.LiveEvent event, String userId, List<String> seatIds) {
+    return check(
+        event.plan(),
+        seatIds,
+        space -> bookings.seatIdsOf(userId, event.id()).contains(space),
+        "Book both, or the space first.");
+  }
+
+  /** The buyer's other bookings of the event count too. */
+  Optional<Refusal> checkReturn(
+      EventTable.LiveEvent event, BookingRecord booking, List<String> returned) {
+    var plan = event.plan();
+    boolean returnsSpace =
+        returned.stream()
+            .anyMatch(id -> plan.companionSpaces().containsValue(plan.requirePosition(id)));
+    if (!returnsSpace) {
+      return Optional.empty();
+    }
+    var kept =
+        bookings.seatIdsOf(booking.getUserId(), event.id()).stream()
+            .filter(id -> !returned.contains(id))
+            .sorted()
+            .toList();
+    return check(
+        plan,
+        kept,
+        space -> !returned.contains(space),
+        "Return both, or the companion seat first.");
+  }
+
+  private Optional<Refusal> check(
+      SeatPlan plan, List<String> seatIds, Predicate<String> hasSpace, String advice) {
+    if (!isEnabled || plan.companionSpaces().isEmpty()) {
+      return Optional.empty();
+    }
+    for (var seatId : seatIds) {
+      var position = plan.companionSpaces().get(plan.requirePosition(seatId));
+      if (position == null) {
+        continue;
+      }
+      var space = plan.seat(position).getSeatId();
+      if (!seatIds.contains(space) && !hasSpace.test(space)) {
+        return Optional.of(
+            SeatResults.refusal(
+                ErrorReason.COMPANION_NEEDS_SPACE,
+                "The companion seat %s comes only with the wheelchair space %s. %s"
+                    .formatted(seatId, space, advice),
+                "seat",
+                seatId,
+                "space",
+                space));
+      }
+    }
+    return Optional.empty();
+  }
+}
