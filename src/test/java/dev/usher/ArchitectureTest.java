@@ -126,7 +126,15 @@ class ArchitectureTest {
         "journal",
         "auth",
         "payment");
-    allow("booking.recovery", "raft..", "replica..", "sharding", "seats", "payment", "booking");
+    allow(
+        "booking.recovery",
+        "directory",
+        "raft..",
+        "replica..",
+        "sharding",
+        "seats",
+        "payment",
+        "booking");
     allow(
         "booking.audit",
         "raft",
@@ -174,6 +182,7 @@ class ArchitectureTest {
         "grpc.policy");
     allow(
         "grpc.booking",
+        "auth.link",
         "seats.ledger",
         "seats.price",
         "payment",
@@ -186,6 +195,19 @@ class ArchitectureTest {
         "booking",
         "ticket",
         "grpc");
+    allow(
+        "grpc.account",
+        "raft",
+        "replica..",
+        "seats",
+        "directory",
+        "auth",
+        "auth.link",
+        "mail",
+        "mail.transport",
+        "ticket",
+        "grpc",
+        "grpc.limit");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -201,6 +223,7 @@ class ArchitectureTest {
     allow("grpc.web", "picture", "grpc", "grpc.limit", "grpc.policy");
     allow(
         "grpc.service",
+        "auth.link",
         "mail..",
         "document",
         "picture",

@@ -39,6 +39,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,13 +59,16 @@ final class AccountService {
   private final CredentialCheck check;
   private final SecureRandom random;
   private final InstantSource clock;
+  private final ContactService contacts;
 
   AccountService(
       AccountDirectoryClient directory,
       PasswordHasher hasher,
       CredentialCheck check,
       SecureRandom random,
-      InstantSource clock) {
+      InstantSource clock,
+      ContactService contacts) {
+    this.contacts = contacts;
     this.directory = directory;
     this.hasher = hasher;
     this.check = check;
@@ -126,7 +130,7 @@ final class AccountService {
   }
 
   /** Fails with {@link RefusedException} if there is none. */
-  private static CompletionStage<User> user(String userId, DeadlineDirectoryClient call) {
+  static CompletionStage<User> user(String userId, DeadlineDirectoryClient call) {
     return call.read(view -> view.user(userId))
         .thenApply(user -> user.orElseThrow(() -> new RefusedException(AuthErrors.noUser(userId))));
   }
@@ -153,10 +157,28 @@ final class AccountService {
       case CreateTotpSecret create -> createTotpSecret(create, call);
       case EnableTotp enable -> enableTotp(enable, call);
       case DisableTotp disable -> disableTotp(disable, call);
+      case AuthActorMessages.CreateGuest create -> contacts.createGuest(create, call);
+      case AuthActorMessages.SignUp signUp -> contacts.signUp(signUp, call);
+      case AuthActorMessages.SetContact set -> contacts.setContact(set, call);
+      case AuthActorMessages.ConfirmEmail confirm -> contacts.confirmEmail(confirm, call);
+      case AuthActorMessages.RecoverAccount recover -> contacts.recover(recover, call);
+      case AuthActorMessages.AuthenticateLink link -> contacts.authenticate(link, call);
     };
   }
 
   private static UserPage page(AccountDirectoryView view, ListUsers request) {
+    if (request.guests()) {
+      var guests =
+          view.guestsByEmail(CredentialFormat.normalize(request.email()))
+              .filter(guest -> guest.userId().compareTo(request.after()) > 0)
+              .sorted(Comparator.comparing(User::userId))
+              .limit(request.limit() + 1L)
+              .toList();
+      return guests.size() <= request.limit()
+          ? new UserPage(guests, "")
+          : new UserPage(
+              guests.subList(0, request.limit()), guests.get(request.limit() - 1).userId());
+    }
     if (!request.email().isEmpty()) {
       var user = view.userByEmail(CredentialFormat.normalize(request.email()));
       return new UserPage(user.filter(found -> hasRole(found, request)).stream().toList(), "");

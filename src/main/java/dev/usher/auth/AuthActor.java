@@ -70,8 +70,9 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
       InstantSource clock,
       AuthSettings settings) {
     var check = new CredentialCheck(hasher, clock);
-    var accounts = new AccountService(directory, hasher, check, random, clock);
     var sessions = new SessionService(directory, check, random, clock, settings);
+    var contacts = new ContactService(sessions, hasher, check, random, clock);
+    var accounts = new AccountService(directory, hasher, check, random, clock, contacts);
     return Behaviors.transformMessages(
         AuthActorMessages.Request.class,
         Behaviors.<Command>setup(

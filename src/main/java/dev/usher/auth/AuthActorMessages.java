@@ -68,7 +68,7 @@ public final class AuthActorMessages {
    */
   public record LoggedIn(
       AccountDirectoryView.User user, AccountDirectoryView.Session session, Secret token)
-      implements LoginReply {}
+      implements LoginReply, AccountReply {}
 
   /**
    * Finds the principal of a token.
@@ -82,7 +82,8 @@ public final class AuthActorMessages {
 
   public sealed interface AuthenticateReply {}
 
-  public record Authenticated(Principal principal) implements AuthenticateReply {}
+  public record Authenticated(Principal principal, Optional<AccountDirectoryView.User> user)
+      implements AuthenticateReply, AccountReply {}
 
   /** Ends a session. Idempotent. */
   public record Logout(
@@ -115,11 +116,13 @@ public final class AuthActorMessages {
    * Lists accounts by id. Reply: {@link UserPage}.
    *
    * @param email only the account with this address; empty for all
+   * @param guests list the guests with that address instead
    * @param role only accounts with this role
    * @param after id of the last account of the previous page; empty for the first page
    */
   public record ListUsers(
       String email,
+      boolean guests,
       Optional<Role> role,
       String after,
       int limit,
@@ -208,6 +211,66 @@ public final class AuthActorMessages {
       String userId,
       Optional<Secret> password,
       String clientAddress,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** Reply: {@link LoggedIn}. */
+  public record CreateGuest(String language, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * Creates a customer's account with a session. Reply: {@link LoggedIn}.
+   *
+   * @param guestId the guest who becomes the account
+   */
+  public record SignUp(
+      String email,
+      String displayName,
+      Secret password,
+      String language,
+      Optional<String> guestId,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * Reply: {@link ContactChanged}.
+   *
+   * @param contact an empty address or language stays as it is. The password is that of the account
+   * @param byStaff the user must be a guest
+   */
+  public record SetContact(
+      String userId,
+      Contact contact,
+      boolean byStaff,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  public record Contact(String email, String language, Secret password, String clientAddress) {}
+
+  public record ContactChanged(AccountDirectoryView.User user, boolean hasNewEmail)
+      implements AccountReply {}
+
+  /** Reply: {@link Done}. */
+  public record ConfirmEmail(Secret token, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** Sets a password with the token of a mailed link. Reply: {@link LoggedIn}. */
+  public record RecoverAccount(
+      Secret token,
+      Secret newPassword,
+      Secret totpCode,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** Finds the user of a booking's link. Reply: {@link Authenticated}, without a session. */
+  public record AuthenticateLink(
+      Secret token,
+      String eventId,
+      String bookingId,
       Duration timeout,
       ActorRef<AccountReply> replyTo)
       implements AccountRequest {}

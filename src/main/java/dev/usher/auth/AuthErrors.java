@@ -74,6 +74,11 @@ final class AuthErrors {
     return new Refused("SESSION_EXPIRED", "The session has expired; log in again.", NO_RETRY);
   }
 
+  static Refused linkInvalid() {
+    return new Refused(
+        "LINK_INVALID", "This link is incomplete or no longer valid; ask for a new one.", NO_RETRY);
+  }
+
   static Refused noUser(String userId) {
     return new Refused("RESOURCE_NOT_FOUND", "There is no users/" + userId + ".", NO_RETRY);
   }

@@ -100,7 +100,8 @@ final class CredentialCheck {
         .thenApply(matches -> matches ? user : Optional.empty());
   }
 
-  private CheckedCredentials checkCode(User user, Secret code) {
+  /** For a caller that has proved the first factor. */
+  CheckedCredentials checkCode(User user, Secret code) {
     var account = user.account();
     var proof = CheckedCredentials.newBuilder().setVersion(account.getCredentialsVersion());
     if (account.getTotpSecret().isEmpty()) {

@@ -54,6 +54,17 @@ record DeadlineDirectoryClient(AccountDirectoryClient directory, long endNanos) 
     return directory.replica().clusterVersion() >= ClusterVersion.V3;
   }
 
+  /** Whether all nodes know guests, languages and mailed links. */
+  boolean hasContactCommands() {
+    return directory.replica().clusterVersion() >= ClusterVersion.V5;
+  }
+
+  void requireContactCommands() {
+    if (!hasContactCommands()) {
+      throw new RefusedException(AuthErrors.olderNodes());
+    }
+  }
+
   void requireAccountCommands() {
     if (!hasAccountCommands()) {
       throw new RefusedException(AuthErrors.olderNodes());

@@ -13,12 +13,13 @@ import dev.usher.auth.AuthActorMessages.LogoutReply;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.AuthErrors.RefusedException;
-import dev.usher.auth.CredentialCheck.Checked;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.Session;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.CheckedCredentials;
+import dev.usher.directory.proto.CreateGuest;
 import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.DeleteSession;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -28,6 +29,7 @@ import dev.usher.replica.Batcher;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -74,7 +76,8 @@ final class SessionService {
         .thenCompose(
             checked -> {
               requireChosenPassword(checked.user(), request.credentials().password());
-              return createSession(checked, call);
+              return createSession(checked.user().userId(), checked.proof(), call)
+                  .<LoginReply>thenApply(session -> session);
             })
         .exceptionally(AuthErrors::of);
   }
@@ -95,29 +98,50 @@ final class SessionService {
     }
   }
 
-  private CompletionStage<LoginReply> createSession(Checked checked, DeadlineDirectoryClient call) {
-    var user = checked.user();
+  CompletionStage<LoggedIn> createSession(
+      String userId, CheckedCredentials proof, DeadlineDirectoryClient call) {
     var token = CredentialFormat.token(random);
-    var digest = CredentialFormat.digest(token);
-    var command =
-        CreateSession.newBuilder()
-            .setSessionId(CredentialFormat.id("s", random))
-            .setUserId(user.userId())
-            .setTokenSha256(ByteString.copyFrom(digest.unsafeArray()))
-            .setAbsoluteLifetimeMillis(settings.sessionLifetime().toMillis());
+    var command = newSession(userId, token, settings.sessionLifetime());
     if (call.hasAccountCommands()) {
       command
           .setIdleLifetimeMillis(settings.sessionIdleLifetime().toMillis())
-          .setCredentials(checked.proof());
+          .setCredentials(proof);
     }
-    return call.apply(DirectoryCommand.newBuilder().setCreateSession(command))
-        .thenCompose(done -> call.read(view -> view.session(digest)))
+    return open(DirectoryCommand.newBuilder().setCreateSession(command), token, call);
+  }
+
+  CompletionStage<LoggedIn> createGuest(String language, DeadlineDirectoryClient call) {
+    call.requireContactCommands();
+    var token = CredentialFormat.token(random);
+    var lifetime =
+        Collections.min(
+            List.of(settings.sessionLifetime(), AccountDirectoryLimits.MAX_GUEST_SESSION_LIFETIME));
+    var session =
+        newSession(CredentialFormat.id("u", random), token, lifetime)
+            .setIdleLifetimeMillis(settings.sessionIdleLifetime().toMillis());
+    var command = CreateGuest.newBuilder().setSession(session).setLanguage(language);
+    return open(DirectoryCommand.newBuilder().setCreateGuest(command), token, call);
+  }
+
+  private CreateSession.Builder newSession(String userId, Secret token, Duration lifetime) {
+    return CreateSession.newBuilder()
+        .setSessionId(CredentialFormat.id("s", random))
+        .setUserId(userId)
+        .setTokenSha256(ByteString.copyFrom(CredentialFormat.digest(token).unsafeArray()))
+        .setAbsoluteLifetimeMillis(lifetime.toMillis());
+  }
+
+  private static CompletionStage<LoggedIn> open(
+      DirectoryCommand.Builder command, Secret token, DeadlineDirectoryClient call) {
+    var digest = CredentialFormat.digest(token);
+    return call.apply(command)
+        .thenCompose(done -> call.read(view -> findCaller(view, digest)))
         .thenApply(
-            session ->
-                session
-                    .<LoginReply>map(created -> new LoggedIn(user, created, token))
+            caller ->
+                caller
+                    .map(found -> new LoggedIn(found.user(), found.session(), token))
                     // Ended by another login, or by an operator, since it was created.
-                    .orElseGet(AuthErrors::sessionExpired));
+                    .orElseThrow(() -> new RefusedException(AuthErrors.sessionExpired())));
   }
 
   CompletionStage<AuthenticateReply> authenticate(Authenticate request) {
@@ -144,26 +168,22 @@ final class SessionService {
             caller -> {
               caller.ifPresent(one -> renewal.used(one.session()));
               return caller
-                  .<AuthenticateReply>map(one -> new Authenticated(one.principal()))
+                  .<AuthenticateReply>map(Caller::authenticated)
                   .orElseGet(AuthErrors::sessionExpired);
             })
         .exceptionally(AuthErrors::of);
   }
 
-  private record Caller(Principal principal, Session session) {}
+  private record Caller(User user, Session session) {
+    Authenticated authenticated() {
+      var roles = user.roles().stream().map(Role::valueOf).collect(Collectors.toUnmodifiableSet());
+      return new Authenticated(
+          new Principal(user.userId(), session.sessionId(), roles), Optional.of(user));
+    }
+  }
 
   private static Optional<Caller> findCaller(AccountDirectoryView view, Bytes digest) {
-    return view.session(digest)
-        .map(
-            session ->
-                new Caller(
-                    new Principal(
-                        session.userId(),
-                        session.sessionId(),
-                        owner(view, session).roles().stream()
-                            .map(Role::valueOf)
-                            .collect(Collectors.toUnmodifiableSet())),
-                    session));
+    return view.session(digest).map(session -> new Caller(owner(view, session), session));
   }
 
   private static User owner(AccountDirectoryView view, Session session) {

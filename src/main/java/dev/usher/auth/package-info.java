@@ -1,5 +1,5 @@
 /**
- * Accounts, passwords, sessions and roles.
+ * Accounts, guests, passwords, sessions and roles.
  *
  * <p>Start with {@link dev.usher.auth.AuthActor} and its {@link dev.usher.auth.AuthActorMessages}.
  *

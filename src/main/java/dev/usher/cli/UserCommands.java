@@ -15,6 +15,7 @@ import dev.usher.api.auth.v1.ListUsersRequest;
 import dev.usher.api.auth.v1.ListUsersResponse;
 import dev.usher.api.auth.v1.ResetPasswordRequest;
 import dev.usher.api.auth.v1.Session;
+import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.auth.v1.UpdateUserRequest;
 import dev.usher.api.auth.v1.User;
 import dev.usher.cli.client.PageFetcher;
@@ -52,6 +53,7 @@ final class UserCommands {
         new Disable(cli),
         new Enable(cli),
         new ChangePassword(cli),
+        new SetEmail(cli),
         new ResetPassword(cli),
         new Sessions(cli),
         new EndSessions(cli),
@@ -81,6 +83,7 @@ final class UserCommands {
         Table.of("NAME", "VALUE")
             .row("user", ShortNames.id(user.getName()))
             .row("email", user.getEmail())
+            .row("email confirmed", user.getEmailConfirmed() ? "yes" : "no")
             .row("display name", user.getDisplayName())
             .row("roles", roles(user))
             .row("created", Times.text(user.getCreateTime()))
@@ -96,6 +99,9 @@ final class UserCommands {
   private static String state(User user) {
     if (user.getDisabled()) {
       return "disabled";
+    }
+    if (user.getGuest()) {
+      return "guest";
     }
     return user.hasPasswordExpireTime()
         ? "temporary password until " + Times.text(user.getPasswordExpireTime())
@@ -121,6 +127,13 @@ final class UserCommands {
         order = 2)
     int limit = 1000;
 
+    @Option(
+        names = "--guests",
+        paramLabel = "EMAIL",
+        description = "List the guests with this address instead.",
+        order = 3)
+    Optional<String> guestEmail = Optional.empty();
+
     ListUsers(CliContext cli) {
       super(cli);
     }
@@ -132,6 +145,7 @@ final class UserCommands {
       }
       var request = ListUsersRequest.newBuilder().setPageSize(Math.min(limit, 1000));
       role.map(AccountCommands::role).ifPresent(request::setRole);
+      guestEmail.ifPresent(email -> request.setGuests(true).setEmail(email));
       List<User> users =
           PageFetcher.first(
               limit,
@@ -143,7 +157,7 @@ final class UserCommands {
       return print(users, () -> table(users));
     }
 
-    private static String table(List<User> users) {
+    private String table(List<User> users) {
       var table = Table.of("EMAIL", "ROLES", "STATE", "CREATED", "USER");
       users.forEach(
           user ->
@@ -153,7 +167,9 @@ final class UserCommands {
                   state(user),
                   Times.text(user.getCreateTime()),
                   ShortNames.id(user.getName())));
-      return users.isEmpty() ? "No accounts." : table.render();
+      return users.isEmpty()
+          ? (guestEmail.isPresent() ? "No guests." : "No accounts.")
+          : table.render();
     }
   }
 
@@ -190,6 +206,45 @@ final class UserCommands {
               AuthServiceGrpc.getGetUserMethod(),
               GetUserRequest.newBuilder().setName(name(client)).build());
       return print(found, () -> describe(found));
+    }
+  }
+
+  @Command(
+      name = "set-email",
+      header = "Correct the email address of a guest.",
+      description = {
+        "",
+        "For box office and operators. The booking links that went to the old address stop"
+            + " working. A booking names its guest; an operator finds one with usher user list"
+            + " --guests EMAIL."
+      },
+      footer = {"", "Example:", "  usher user set-email u5f0c… ada@example.org"})
+  static final class SetEmail extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "GUEST", description = "Id of the guest.")
+    String guest = "";
+
+    @Parameters(index = "1", paramLabel = "EMAIL", description = "The right address.")
+    String email = "";
+
+    SetEmail(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      if (guest.contains("@") || email.isBlank()) {
+        throw CliException.usage(
+            "give the guest's id, then the new address; to find the id: usher user list --guests"
+                + " EMAIL");
+      }
+      User changed =
+          client.call(
+              AuthServiceGrpc.getUpdateContactMethod(),
+              UpdateContactRequest.newBuilder()
+                  .setName(ShortNames.expand("users", guest))
+                  .setEmail(email)
+                  .build());
+      return print(changed, () -> describe(changed));
     }
   }
 

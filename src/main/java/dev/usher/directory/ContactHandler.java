@@ -120,7 +120,7 @@ final class ContactHandler {
       var due =
           guests.find(review.getUserId()).filter(guest -> GuestTable.reviewMs(guest) <= timeMs);
       long untilMs = review.getKeepUntilMillis();
-      if (untilMs == 0) {
+      if (untilMs <= timeMs) {
         due.ifPresent(this::erase);
       } else {
         due.ifPresent(

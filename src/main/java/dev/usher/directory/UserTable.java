@@ -283,7 +283,7 @@ final class UserTable {
       return outdated;
     }
     var account = user.account();
-    if (account.getTotpSecret().isEmpty()) {
+    if (account.getTotpSecret().isEmpty() || checked.getCodeConsumed()) {
       return Optional.empty();
     }
     var codes = account.getRecoveryCodeSha256List();

@@ -55,7 +55,7 @@ public final class CallAudit {
     if (!isRecorded || !policy.meetsAuditCondition(request)) {
       return body.get();
     }
-    var log = call.caller().isPresent() ? logs.changes() : logs.access();
+    var log = call.caller().isPresent() && !call.isGuest() ? logs.changes() : logs.access();
     if (!log.reserve()) {
       throw ApiErrors.of(
           ErrorReason.DISK_FULL,

@@ -1,6 +1,7 @@
 package dev.usher.grpc;
 
 import com.google.protobuf.Message;
+import com.google.rpc.Code;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
@@ -21,6 +22,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -33,6 +35,11 @@ import org.apache.pekko.stream.javadsl.Source;
  * session, role and the limits of the account first, and fails the call when its deadline passes.
  */
 public final class CallAuthorizer {
+  /** Carries the token of a booking's link. It takes precedence over a session. */
+  public static final String LINK_HEADER = "usher-link";
+
+  private static final Pattern BOOKING_NAME =
+      Pattern.compile("events/([^/]+)/bookings/([^/]+)(/.*)?");
   private static final String BEARER = "bearer ";
   private static final int MAX_TOKEN_LENGTH = 512;
 
@@ -77,7 +84,7 @@ public final class CallAuthorizer {
           metadata.getText(CallTracer.HEADER),
           CallAuthorizer::errorType,
           () ->
-              authorize(policy, metadata, deadline)
+              authorize(policy, request, metadata, deadline)
                   .thenCompose(
                       call -> {
                         var work = audit.run(policy, request, call, () -> body.apply(call));
@@ -110,7 +117,7 @@ public final class CallAuthorizer {
     try {
       var deadline = deadlineOf(policy, metadata);
       var opened =
-          Source.completionStage(authorize(policy, metadata, deadline))
+          Source.completionStage(authorize(policy, request, metadata, deadline))
               .flatMapConcat(call -> counted(call, audited(policy, request, call, body)));
       return metadata.getText(CallContext.CallDeadline.HEADER).isEmpty()
           ? opened
@@ -217,16 +224,27 @@ public final class CallAuthorizer {
 
   /** Identifies the caller and checks its role. */
   private CompletionStage<CallContext> authorize(
-      MethodPolicy policy, Metadata metadata, CallContext.CallDeadline deadline) {
+      MethodPolicy policy, Message request, Metadata metadata, CallContext.CallDeadline deadline) {
     var client =
         metadata
             .getText(ClientAddress.HEADER)
             .map(ClientAddress::parse)
             .orElse(ClientAddress.UNKNOWN);
-    var anonymous = new CallContext(Optional.empty(), client, deadline);
+    var anonymous = CallContext.anonymous(client, deadline);
     var session = policy.declared().getSession();
-    if (session == Policy.Session.SESSION_IGNORED || session == Policy.Session.SESSION_IF_VALID) {
+    if (session == Policy.Session.SESSION_IGNORED) {
       return CompletableFuture.completedFuture(anonymous);
+    }
+    if (session == Policy.Session.SESSION_IF_VALID) {
+      return findGuest(anonymous, metadata);
+    }
+    var link =
+        policy.declared().getBookingLink().isEmpty()
+            ? ""
+            : metadata.getText(LINK_HEADER).orElse("");
+    if (!link.isBlank()) {
+      return checkLink(anonymous, new Secret(link.strip()), policy.linkedName(request))
+          .thenApply(call -> count(requireRole(call, policy), policy.name()));
     }
     var token = token(metadata);
     if (token.isEmpty() && policy.roles().isEmpty()) {
@@ -237,6 +255,43 @@ public final class CallAuthorizer {
             token.orElseThrow(CallAuthorizer::sessionRequired),
             session != Policy.Session.SESSION_OPTIONAL_STALE)
         .thenApply(call -> count(requireRole(call, policy), policy.name()));
+  }
+
+  private CompletionStage<CallContext> findGuest(CallContext anonymous, Metadata metadata) {
+    return CompletableFuture.completedStage(metadata)
+        .thenCompose(
+            sent ->
+                token(sent)
+                    .map(token -> authenticate(anonymous, token, true))
+                    .orElse(CompletableFuture.completedStage(anonymous)))
+        .handle(
+            (call, failure) -> {
+              if (failure == null) {
+                return call.isGuest() ? call : anonymous;
+              }
+              var cause = ExceptionMapper.unwrap(failure);
+              if (cause instanceof ApiErrors.CallException error
+                  && error.reason().code() == Code.UNAUTHENTICATED) {
+                return anonymous;
+              }
+              throw new CompletionException(cause);
+            });
+  }
+
+  /**
+   * @param name of a booking, or of something below one
+   */
+  private CompletionStage<CallContext> checkLink(CallContext anonymous, Secret token, String name) {
+    var booking = BOOKING_NAME.matcher(name);
+    if (!booking.matches() || token.value().length() > MAX_TOKEN_LENGTH) {
+      throw ApiErrors.of(
+          ErrorReason.LINK_INVALID, "This is not the link of a booking; copy all of it.");
+    }
+    return this.<AuthActorMessages.AccountReply>ask(
+        anonymous,
+        replyTo ->
+            new AuthActorMessages.AuthenticateLink(
+                token, booking.group(1), booking.group(2), anonymous.timeout(), replyTo));
   }
 
   private CallContext count(CallContext call, String method) {
@@ -257,27 +312,31 @@ public final class CallAuthorizer {
 
   private CompletionStage<CallContext> checkSession(
       CallContext anonymous, Secret token, boolean linearizable) {
+    return this.<AuthActorMessages.AuthenticateReply>ask(
+        anonymous,
+        replyTo ->
+            new AuthActorMessages.Authenticate(token, linearizable, anonymous.timeout(), replyTo));
+  }
+
+  /** For a request whose reply is {@code Authenticated} or {@code Refused}. */
+  private <R> CompletionStage<CallContext> ask(
+      CallContext anonymous, Function<ActorRef<R>, AuthActorMessages.Request> request) {
     var deadline = anonymous.deadline();
-    var timeout = deadline.stepTimeout();
-    CompletionStage<AuthActorMessages.AuthenticateReply> reply =
+    CompletionStage<R> reply =
         AskPattern.ask(
-            auth,
-            replyTo -> new AuthActorMessages.Authenticate(token, linearizable, timeout, replyTo),
-            deadline.remaining().plusMillis(1),
-            system.scheduler());
+            auth, request::apply, deadline.remaining().plusMillis(1), system.scheduler());
     // Without an executor, stages of AskPattern continue on the JDK's common pool.
     return reply.handleAsync(
         (answer, failure) -> {
           if (failure != null) {
             throw authenticationFailed(failure);
           }
-          return switch (answer) {
-            case AuthActorMessages.Authenticated session ->
-                new CallContext(Optional.of(session.principal()), anonymous.client(), deadline);
-            case AuthActorMessages.Refused refused ->
-                throw ApiErrors.ofReasonName(
-                    refused.reason(), refused.message(), refused.retryAfter());
-          };
+          if (answer instanceof AuthActorMessages.Refused refused) {
+            throw ApiErrors.ofReasonName(refused.reason(), refused.message(), refused.retryAfter());
+          }
+          var found = (AuthActorMessages.Authenticated) answer;
+          return new CallContext(
+              Optional.of(found.principal()), found.user(), anonymous.client(), deadline);
         },
         system.executionContext());
   }
@@ -299,6 +358,10 @@ public final class CallAuthorizer {
           ErrorReason.ROLE_REQUIRED,
           "This method requires one of the roles " + String.join(", ", roles) + ".",
           Map.of("method", method, "roles", String.join(",", roles)));
+    }
+    if (required.declared().getAccountsOnly() && call.isGuest()) {
+      throw ApiErrors.of(
+          ErrorReason.ACCOUNT_REQUIRED, "A guest cannot do this. Log in, or create an account.");
     }
     return call;
   }

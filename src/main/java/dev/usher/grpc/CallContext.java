@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.ClientAddress;
 import java.time.Duration;
@@ -14,9 +15,21 @@ import org.apache.pekko.grpc.javadsl.Metadata;
  * An authorized call: its caller, where it comes from, and its deadline.
  *
  * @param caller empty when the method allows anonymous calls and there is no session
+ * @param user the caller's record when the call was authorized
  */
 public record CallContext(
-    Optional<AuthActorMessages.Principal> caller, ClientAddress client, CallDeadline deadline) {
+    Optional<AuthActorMessages.Principal> caller,
+    Optional<AccountDirectoryView.User> user,
+    ClientAddress client,
+    CallDeadline deadline) {
+  static CallContext anonymous(ClientAddress client, CallDeadline deadline) {
+    return new CallContext(Optional.empty(), Optional.empty(), client, deadline);
+  }
+
+  public boolean isGuest() {
+    return user.isPresent() && user.get().guest();
+  }
+
   /** The caller of a method that requires a role. */
   public AuthActorMessages.Principal principal() {
     return caller.orElseThrow(

@@ -15,6 +15,7 @@ import dev.usher.booking.PersistentSaga;
 import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
+import dev.usher.booking.recovery.GuestErasure;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanSearchSchedule;
 import dev.usher.booking.recovery.RecoveryActor;
@@ -162,7 +163,8 @@ final class ApplicationActors {
                         pendingSagas, store, bookings, settings.self(), replication::liveNodes),
                     new SettlementRecovery(seats, settlements, settlementTiming()),
                     orphans,
-                    reversals),
+                    reversals,
+                    new GuestErasure(directory, seats, System::currentTimeMillis)),
                 ApplicationActors::monotonicMs),
             "recovery");
     var relay =

@@ -163,6 +163,7 @@ public final class SeatGroups {
           RECORD_ATTEMPT,
           REFUSE_BOOKING,
           RELEASE_UNPAID,
+          ADOPT_HOLDS,
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
           RECORD_REVERSALS,
@@ -209,6 +210,7 @@ public final class SeatGroups {
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
       case UPDATE_HOLD -> command.getUpdateHold().getEventId();
       case EXTEND_HOLD -> command.getExtendHold().getEventId();
+      case ADOPT_HOLDS -> command.getAdoptHolds().getEventId();
       case SHORTEN_HOLD -> command.getShortenHold().getEventId();
       case COMMIT_BOOKING -> command.getCommitBooking().getEventId();
       case RECORD_CAPTURE -> command.getRecordCapture().getEventId();

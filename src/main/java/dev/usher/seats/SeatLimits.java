@@ -86,6 +86,9 @@ public final class SeatLimits {
   public static final Duration DEFAULT_HOLD_TTL = Duration.ofMinutes(15);
   public static final Duration MAX_HOLD_TTL = Duration.ofHours(2);
 
+  /** The same for a guest, unless its payment needs longer. */
+  public static final Duration MAX_GUEST_HOLD_TTL = Duration.ofMinutes(30);
+
   /** Live holds of a group, from cluster version 5 on. Further ones are refused. */
   public static final int MAX_HOLDS = 500_000;
 

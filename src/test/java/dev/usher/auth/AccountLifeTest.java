@@ -161,7 +161,8 @@ class AccountLifeTest {
   }
 
   private UserPage list(String email, Optional<Role> role, String after, int limit) {
-    return (UserPage) fixture.request(to -> new ListUsers(email, role, after, limit, TIMEOUT, to));
+    return (UserPage)
+        fixture.request(to -> new ListUsers(email, false, role, after, limit, TIMEOUT, to));
   }
 
   @Test

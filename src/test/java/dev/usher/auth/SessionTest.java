@@ -53,9 +53,10 @@ class SessionTest {
         new AuthActorMessages.Principal(
             session.user().userId(), session.session().sessionId(), Set.of(Role.CUSTOMER));
 
-    assertThat(fixture.authenticate(session.token(), true)).isEqualTo(new Authenticated(principal));
+    assertThat(fixture.authenticate(session.token(), true))
+        .isEqualTo(new Authenticated(principal, Optional.of(session.user())));
     assertThat(fixture.authenticate(session.token(), false))
-        .isEqualTo(new Authenticated(principal));
+        .isEqualTo(new Authenticated(principal, Optional.of(session.user())));
   }
 
   @Test

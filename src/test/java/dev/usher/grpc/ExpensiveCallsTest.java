@@ -14,7 +14,6 @@ import dev.usher.trace.CallTracer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -109,8 +108,6 @@ class ExpensiveCallsTest {
   private CompletableFuture<Boolean> call(
       ClientAddress client, Supplier<CompletionStage<Boolean>> work) {
     var deadline = new CallContext.CallDeadline(1, nanos::get);
-    return authorizer
-        .inTurn(new CallContext(Optional.empty(), client, deadline), work)
-        .toCompletableFuture();
+    return authorizer.inTurn(CallContext.anonymous(client, deadline), work).toCompletableFuture();
   }
 }

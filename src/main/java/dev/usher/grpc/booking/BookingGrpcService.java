@@ -85,6 +85,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final BlockRpcHandler blocks;
   private final BookingRpcHandler bookings;
   private final CreditRpcHandler credits;
+  private final BuyerRules buyers;
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
   private final SeatWatch.WatchSettings watchSettings;
@@ -107,6 +108,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.blocks = new BlockRpcHandler(seats, requestIds);
     this.bookings = bookings;
     this.credits = credits;
+    this.buyers = bookings.buyers();
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
     this.watchSettings = watchSettings;
@@ -267,8 +269,18 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     StandingRequests.requireAllowed(standing, isV5, call);
     hold.setByStaff(isV5 && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
-    var command = SeatCommand.newBuilder().setCreateHold(hold).build();
-    return propose(call, "CreateHold", requestId, eventId, command)
+    return buyers
+        .hold(
+            hold,
+            seatCount,
+            call,
+            command ->
+                propose(
+                    call,
+                    "CreateHold",
+                    requestId,
+                    eventId,
+                    SeatCommand.newBuilder().setCreateHold(command).build()))
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
   }
 
@@ -369,7 +381,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                     .setEventId(name.eventId())
                     .setHoldId(name.id())
                     .setUserId(call.userId())
-                    .setTtlMillis(ttlMs))
+                    .setTtlMillis(ttlMs)
+                    .setByGuest(call.isGuest()))
             .build();
     return propose(call, "ExtendHold", requestId, name.eventId(), command)
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));

@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
@@ -45,23 +46,31 @@ public final class BookingRpcHandler {
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
   private final CallLimiter limits;
+  private final BuyerRules buyers;
 
   public BookingRpcHandler(
       BookingCoordinator bookings,
       SeatGroups seats,
       TicketCodeService ticketCodes,
       RequestIds requestIds,
-      CallLimiter limits) {
+      CallLimiter limits,
+      LinkSigners signers) {
     this.bookings = bookings;
     this.seats = seats;
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
     this.limits = limits;
+    this.buyers = new BuyerRules(limits, signers);
+  }
+
+  BuyerRules buyers() {
+    return buyers;
   }
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
     var order = parseOrder(in, call);
     var bookingId = ResourceIds.bookingId(call.userId(), order.requestId());
+    buyers.checkOrder(in, bookingId, call);
     limits
         .countOrder(bookingId, call.client(), call.userId())
         .ifPresent(
@@ -76,11 +85,15 @@ public final class BookingRpcHandler {
                   result instanceof BookingCoordinator.Authorizing
                       || result instanceof BookingCoordinator.PaymentUnknown;
               limits.orderAnswered(bookingId, call.client(), isUnfinished);
+              if (result instanceof BookingCoordinator.Refused refused) {
+                buyers.orderRefused(refused.refusal(), bookingId, call);
+              }
               if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
                 throw ApiErrors.refusal(markedFinal(refused.refusal()));
               }
               return toBooking(result, call.userId());
             })
+        .thenCompose(booking -> buyers.withLink(booking, call))
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
   }
 
@@ -250,6 +263,7 @@ public final class BookingRpcHandler {
                     .filter(
                         b -> b.getUser().equals(ResourceNames.user(call.userId())) || isStaff(call))
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(booking -> buyers.withLink(booking, call))
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))
         .thenApply(
             booking -> in.getIncludeQrCodes() ? TicketCodeService.withQrCodes(booking) : booking);
@@ -274,7 +288,14 @@ public final class BookingRpcHandler {
             : seats
                 .groupOf(eventId)
                 .read(view -> view.bookingsOf(query.atEvent(eventId)), call.timeout());
-    return found.thenApply(next -> response(next, pages, window));
+    return found
+        .thenApply(next -> response(next, pages, window))
+        .thenCompose(
+            page ->
+                buyers
+                    .withLinks(page.getBookingsList(), call)
+                    .thenApply(
+                        linked -> page.toBuilder().clearBookings().addAllBookings(linked).build()));
   }
 
   private CompletionStage<ListBookingsResponse> listUnfinished(

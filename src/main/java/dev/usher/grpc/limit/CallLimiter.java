@@ -50,6 +50,7 @@ public final class CallLimiter {
   private final RateLimiter payments;
   private final RateLimiter messages;
   private final RateLimiter conversations;
+  private final GuestLimiter guests;
   private final Cache<String, Boolean> knownConversations;
   private final Cache<String, Boolean> unfinishedOrders;
   private final ConnectionLimiter connections;
@@ -72,6 +73,7 @@ public final class CallLimiter {
     this.payments = new RateLimiter(settings.paymentsPerAccount(), nanoTime);
     this.messages = new RateLimiter(settings.messagesPerAccount(), nanoTime);
     this.conversations = new RateLimiter(settings.conversationsPerAccount(), nanoTime);
+    this.guests = new GuestLimiter(settings.guests(), nanoTime);
     this.connections =
         new ConnectionLimiter(trusted, settings.connectionsPerAddress(), this::countConnection);
     this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
@@ -90,6 +92,10 @@ public final class CallLimiter {
             .ticker(nanoTime::getAsLong)
             .executor(Runnable::run)
             .build();
+  }
+
+  public GuestLimiter guests() {
+    return guests;
   }
 
   /** Where a request comes from. */
@@ -135,6 +141,12 @@ public final class CallLimiter {
     var wait = block.isZero() ? requestsByAddress.count(network) : block;
     if (wait.isZero() && costs(method, Policy.Cost.COST_PASSWORD_HASH)) {
       return refusal(network, logins.count(network), "logins and new accounts");
+    }
+    if (wait.isZero() && costs(method, Policy.Cost.COST_GUEST)) {
+      return refusal(network, guests.countSession(network), "new guests");
+    }
+    if (wait.isZero() && costs(method, Policy.Cost.COST_MAIL)) {
+      return refusal(network, guests.countMail(network), "requests for mail");
     }
     return refusal(network, wait, "requests");
   }
@@ -204,6 +216,18 @@ public final class CallLimiter {
         : countPayment(userId);
   }
 
+  /** Whether this order was unfinished a moment ago, so that a call only asks for its outcome. */
+  public boolean isUnfinished(String bookingId) {
+    return unfinishedOrders.getIfPresent(bookingId) != null;
+  }
+
+  /** Counts a password check of a method that does not always make one. */
+  public Optional<Refusal> countLogin(ClientAddress client) {
+    return client.isLimited()
+        ? refusal(client.network(), logins.count(client.network()), "logins and new accounts")
+        : Optional.empty();
+  }
+
   public void orderAnswered(String bookingId, ClientAddress client, boolean isUnfinished) {
     if (client.isLimited() && isUnfinished) {
       unfinishedOrders.put(bookingId, true);
@@ -233,7 +257,7 @@ public final class CallLimiter {
     return refusal(wait, what + " from your network");
   }
 
-  private static Optional<Refusal> refusal(Duration wait, String what) {
+  static Optional<Refusal> refusal(Duration wait, String what) {
     if (wait.isZero()) {
       return Optional.empty();
     }

@@ -27,7 +27,21 @@ public record LimitSettings(
     int streamsPerAddress,
     int streamsPerAccount,
     int connectionsPerAddress,
-    long requestBytes) {
+    long requestBytes,
+    Guests guests) {
+  /**
+   * The limits for guests and for mail that anybody can ask for.
+   *
+   * @param sharePercent of an event's unsold seats that guests may hold without paying
+   */
+  public record Guests(
+      Rate sessionsPerAddress,
+      Rate seatsPerAddress,
+      Rate declinesPerAddress,
+      int sharePercent,
+      Rate mailsPerAddress,
+      int mailsPerRecipientAndHour) {}
+
   /**
    * @param perMinute sustained rate
    * @param burst calls allowed in a burst after a pause
@@ -55,7 +69,23 @@ public record LimitSettings(
         positive(limits, "streams-per-address"),
         positive(limits, "streams-per-account"),
         positive(limits, "connections-per-address"),
-        limits.getBytes("request-bytes"));
+        limits.getBytes("request-bytes"),
+        guests(limits));
+  }
+
+  private static Guests guests(Config limits) {
+    int share = positive(limits, "guest-share-percent");
+    if (share > 100) {
+      throw new IllegalArgumentException(
+          "usher.limits.guest-share-percent is " + share + "; it must be at most 100");
+    }
+    return new Guests(
+        rate(limits, "guests-per-address"),
+        rate(limits, "guest-seats-per-address"),
+        rate(limits, "guest-declines-per-address"),
+        share,
+        rate(limits, "mails-per-address"),
+        positive(limits, "mails-per-recipient-and-hour"));
   }
 
   private static Rate rate(Config limits, String name) {

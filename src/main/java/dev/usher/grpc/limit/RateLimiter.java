@@ -22,9 +22,13 @@ final class RateLimiter {
    * @param nanoTime monotonic
    */
   RateLimiter(LimitSettings.Rate rate, LongSupplier nanoTime) {
-    this.burst = rate.burst();
+    this(rate.burst(), rate.perMinute(), Duration.ofMinutes(1), nanoTime);
+  }
+
+  RateLimiter(int burst, int perPeriod, Duration period, LongSupplier nanoTime) {
+    this.burst = burst;
     var clock = new NanoClock(nanoTime);
-    var untilFull = Duration.ofMinutes(1).multipliedBy(rate.burst()).dividedBy(rate.perMinute());
+    var untilFull = period.multipliedBy(burst).dividedBy(perPeriod);
     this.buckets =
         Caffeine.newBuilder()
             .maximumSize(MAX_CALLERS)
@@ -35,11 +39,7 @@ final class RateLimiter {
                 caller ->
                     Bucket.builder()
                         .withCustomTimePrecision(clock)
-                        .addLimit(
-                            limit ->
-                                limit
-                                    .capacity(rate.burst())
-                                    .refillGreedy(rate.perMinute(), Duration.ofMinutes(1)))
+                        .addLimit(limit -> limit.capacity(burst).refillGreedy(perPeriod, period))
                         .build());
   }
 
@@ -51,6 +51,17 @@ final class RateLimiter {
   Duration count(String caller, long tokens) {
     var result = buckets.get(caller).tryConsumeAndReturnRemaining(tokens);
     return result.isConsumed() ? Duration.ZERO : Duration.ofNanos(result.getNanosToWaitForRefill());
+  }
+
+  /** How long {@link #count(String)} would make the caller wait. Counts nothing. */
+  Duration peek(String caller) {
+    return Duration.ofNanos(
+        buckets.get(caller).estimateAbilityToConsume(1).getNanosToWaitForRefill());
+  }
+
+  /** Returns tokens that were counted for work that was not done. */
+  void giveBack(String caller, long tokens) {
+    buckets.get(caller).addTokens(tokens);
   }
 
   /** Tokens that the caller has taken and that have not been refilled yet. */

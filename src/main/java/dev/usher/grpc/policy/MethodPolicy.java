@@ -83,6 +83,10 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
       throw new IllegalArgumentException(
           name + " needs a policy with an effect, and with either roles or a session");
     }
+    if (!declared.getBookingLink().isEmpty()
+        && method.getInputType().findFieldByName(declared.getBookingLink()) == null) {
+      throw new IllegalArgumentException(name + " has no field " + declared.getBookingLink());
+    }
     var roles =
         declared.getSession() == Policy.Session.SESSION_REQUIRED
             ? Set.copyOf(EnumSet.allOf(Role.class))
@@ -95,6 +99,12 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
   public boolean meetsAuditCondition(Message request) {
     var field = method.getInputType().findFieldByName(declared.getAuditIf());
     return field == null || request.getField(field).equals(true);
+  }
+
+  /** The value of the request's field that {@code booking_link} names. */
+  public String linkedName(Message request) {
+    return (String)
+        request.getField(method.getInputType().findFieldByName(declared.getBookingLink()));
   }
 
   /** Empty for an unknown method. */

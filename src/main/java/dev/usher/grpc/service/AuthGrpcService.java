@@ -1,7 +1,6 @@
 package dev.usher.grpc.service;
 
 import com.google.protobuf.Empty;
-import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.auth.v1.AuthServicePowerApi;
 import dev.usher.api.auth.v1.ChangePasswordRequest;
@@ -35,7 +34,6 @@ import dev.usher.api.auth.v1.User;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
@@ -44,8 +42,11 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.AuthClient;
+import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.UserMapper;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -54,11 +55,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.grpc.javadsl.Metadata;
-import org.apache.pekko.japi.function.Function;
 
 /** Accounts and sessions. */
 final class AuthGrpcService implements AuthServicePowerApi {
@@ -71,19 +68,22 @@ final class AuthGrpcService implements AuthServicePowerApi {
   private static final Set<String> UPDATABLE = Set.of("roles", "disabled");
 
   private final CallAuthorizer authorizer;
-  private final ActorSystem<?> system;
-  private final ActorRef<AuthActorMessages.Request> auth;
+  private final AuthClient auth;
+  private final BuyerRpcHandler buyers;
+  private final LinkMailer links;
   private final PaymentMethodRpcHandler cards;
   private final RequestIds requestIds;
 
   AuthGrpcService(
       CallAuthorizer authorizer,
-      ActorSystem<?> system,
-      ActorRef<AuthActorMessages.Request> auth,
+      AuthClient auth,
+      BuyerRpcHandler buyers,
+      LinkMailer links,
       PaymentMethodRpcHandler cards,
       RequestIds requestIds) {
     this.authorizer = authorizer;
-    this.system = system;
+    this.buyers = buyers;
+    this.links = links;
     this.auth = auth;
     this.cards = cards;
     this.requestIds = requestIds;
@@ -113,7 +113,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
           Map.of("roles", Role.OPERATOR.name()));
     }
     var timeout = call.timeout();
-    return this.<AuthActorMessages.CreateUserReply>ask(
+    return auth.<AuthActorMessages.CreateUserReply>ask(
             replyTo ->
                 new AuthActorMessages.CreateUser(
                     email, name, new Secret(in.getPassword()), roles, key, timeout, replyTo),
@@ -121,8 +121,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
         .thenApply(
             reply ->
                 switch (reply) {
-                  case AuthActorMessages.UserCreated created -> user(created.user());
-                  case AuthActorMessages.Refused refused -> throw error(refused);
+                  case AuthActorMessages.UserCreated created -> UserMapper.user(created.user());
+                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
                 });
   }
 
@@ -132,15 +132,18 @@ final class AuthGrpcService implements AuthServicePowerApi {
   }
 
   private CompletionStage<User> getUser(GetUserRequest in, CallContext call) {
-    var userId = userId(in.getName(), "name", call);
+    var userId = BuyerRpcHandler.userOrGuestId(in.getName(), call);
+    boolean seesAccount = userId.equals(call.userId()) || call.has(Role.OPERATOR);
     var timeout = call.timeout();
-    return this.<AuthActorMessages.GetUserReply>ask(
+    return auth.<AuthActorMessages.GetUserReply>ask(
             replyTo -> new AuthActorMessages.GetUser(userId, timeout, replyTo), timeout)
         .thenApply(
             reply ->
                 switch (reply) {
-                  case AuthActorMessages.FoundUser found -> user(found.user());
-                  case AuthActorMessages.Refused refused -> throw error(refused);
+                  case AuthActorMessages.FoundUser found when seesAccount || found.user().guest() ->
+                      UserMapper.user(found.user());
+                  case AuthActorMessages.FoundUser hidden -> throw ApiErrors.notFound(in.getName());
+                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
                 });
   }
 
@@ -164,22 +167,33 @@ final class AuthGrpcService implements AuthServicePowerApi {
   private CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, CallContext call) {
     var violations = new Violations();
     violations.limited("email", in.getEmail(), MAX_EMAIL_LENGTH);
+    if (in.getGuests() && in.getEmail().isBlank()) {
+      violations.add("email", "is required to list guests");
+    }
     var role =
         in.getRole() == dev.usher.api.auth.v1.Role.ROLE_UNSPECIFIED
             ? Optional.<Role>empty()
             : roles(List.of(in.getRole()), "role", violations).stream().findFirst();
-    var pages = new Paginator("ListUsers " + role + " " + in.getEmail(), 100, 1000);
+    var pages =
+        new Paginator(
+            "ListUsers " + role + (in.getGuests() ? " guests " : " ") + in.getEmail(), 100, 1000);
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
     violations.check();
-    return request(
+    return auth.request(
         AuthActorMessages.UserPage.class,
         replyTo ->
             new AuthActorMessages.ListUsers(
-                in.getEmail(), role, window.after(), window.size(), call.timeout(), replyTo),
+                in.getEmail(),
+                in.getGuests(),
+                role,
+                window.after(),
+                window.size(),
+                call.timeout(),
+                replyTo),
         call,
         page ->
             ListUsersResponse.newBuilder()
-                .addAllUsers(page.users().stream().map(AuthGrpcService::user).toList())
+                .addAllUsers(page.users().stream().map(UserMapper::user).toList())
                 .setNextPageToken(page.next().isEmpty() ? "" : pages.encodeToken(page.next()))
                 .build());
   }
@@ -203,7 +217,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     var key = RequestIds.idempotencyKey(call.userId(), "UpdateUser", requestId);
-    return request(
+    return auth.request(
         AuthActorMessages.FoundUser.class,
         replyTo ->
             new AuthActorMessages.UpdateUser(
@@ -214,7 +228,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 call.timeout(),
                 replyTo),
         call,
-        changed -> user(changed.user()));
+        changed -> UserMapper.user(changed.user()));
   }
 
   @Override
@@ -232,7 +246,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
         .deleteAllAtProvider(userId, call)
         .thenCompose(
             deleted ->
-                request(
+                auth.request(
                     AuthActorMessages.Done.class,
                     replyTo ->
                         new AuthActorMessages.EraseUser(userId, key, call.timeout(), replyTo),
@@ -253,7 +267,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
     violations.limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     violations.check();
-    return request(
+    return auth.request(
         AuthActorMessages.Done.class,
         replyTo ->
             new AuthActorMessages.ChangePassword(
@@ -275,7 +289,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
   private CompletionStage<ResetPasswordResponse> resetPassword(
       ResetPasswordRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
-    return request(
+    return auth.request(
         AuthActorMessages.TemporaryPassword.class,
         replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
         call,
@@ -293,7 +307,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
         in,
         metadata,
         call ->
-            request(
+            auth.request(
                 AuthActorMessages.NewTotpSecret.class,
                 replyTo ->
                     new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
@@ -316,7 +330,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.required("secret", in.getSecret(), MAX_CODE_LENGTH);
     violations.required("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     violations.check();
-    return request(
+    return auth.request(
         AuthActorMessages.RecoveryCodes.class,
         replyTo ->
             new AuthActorMessages.EnableTotp(
@@ -347,7 +361,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
       violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     }
     violations.check();
-    return request(
+    return auth.request(
         AuthActorMessages.Done.class,
         replyTo ->
             new AuthActorMessages.DisableTotp(
@@ -374,17 +388,13 @@ final class AuthGrpcService implements AuthServicePowerApi {
     violations.check();
     var timeout = call.timeout();
     var credentials = credentials(email, in.getPassword(), in.getTotpCode(), call);
-    return this.<AuthActorMessages.LoginReply>ask(
+    return auth.<AuthActorMessages.LoginReply>ask(
             replyTo -> new AuthActorMessages.Login(credentials, timeout, replyTo), timeout)
-        .thenApply(
+        .thenCompose(
             reply ->
                 switch (reply) {
-                  case AuthActorMessages.LoggedIn created ->
-                      session(created.session())
-                          .setToken(created.token().value())
-                          .setUser(user(created.user()))
-                          .build();
-                  case AuthActorMessages.Refused refused -> throw error(refused);
+                  case AuthActorMessages.LoggedIn created -> buyers.withHoldsOfGuest(created, call);
+                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
                 });
   }
 
@@ -397,14 +407,16 @@ final class AuthGrpcService implements AuthServicePowerApi {
   private CompletionStage<ListSessionsResponse> listSessions(
       ListSessionsRequest in, CallContext call) {
     var userId = userId(in.getParent(), "parent", call);
-    return request(
+    return auth.request(
         AuthActorMessages.UserSessions.class,
         replyTo -> new AuthActorMessages.ListSessions(userId, call.timeout(), replyTo),
         call,
         found ->
             ListSessionsResponse.newBuilder()
                 .addAllSessions(
-                    found.sessions().stream().map(session -> session(session).build()).toList())
+                    found.sessions().stream()
+                        .map(session -> UserMapper.session(session).build())
+                        .toList())
                 .build());
   }
 
@@ -427,81 +439,64 @@ final class AuthGrpcService implements AuthServicePowerApi {
       throw ApiErrors.notFound(in.getName());
     }
     var timeout = call.timeout();
-    return this.<AuthActorMessages.LogoutReply>ask(
+    return auth.<AuthActorMessages.LogoutReply>ask(
             replyTo -> new AuthActorMessages.Logout(userId, sessionId, timeout, replyTo), timeout)
         .thenApply(
             reply ->
                 switch (reply) {
                   case AuthActorMessages.LoggedOut out -> Empty.getDefaultInstance();
-                  case AuthActorMessages.Refused refused -> throw error(refused);
+                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
                 });
   }
 
   @Override
   public CompletionStage<Session> createGuestSession(
       CreateGuestSessionRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(in, metadata, call -> buyers.createGuest(in, call));
   }
 
   @Override
   public CompletionStage<Session> signUp(SignUpRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> buyers.signUp(in, call)));
   }
 
   @Override
   public CompletionStage<User> updateContact(UpdateContactRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
+            in.getPassword().isEmpty()
+                ? buyers.updateContact(in, call)
+                : authorizer.inTurn(call, () -> buyers.updateContact(in, call)));
   }
 
   @Override
   public CompletionStage<Empty> sendConfirmationLink(
       SendConfirmationLinkRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(in, metadata, call -> links.sendConfirmation(call));
   }
 
   @Override
   public CompletionStage<Empty> confirmEmail(ConfirmEmailRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(in, metadata, call -> buyers.confirmEmail(in, call));
   }
 
   @Override
   public CompletionStage<Empty> sendPasswordLink(SendPasswordLinkRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(in, metadata, call -> links.sendPasswordLink(in));
   }
 
   @Override
   public CompletionStage<Session> recoverAccount(RecoverAccountRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> buyers.recover(in, call)));
   }
 
   @Override
   public CompletionStage<Empty> sendBookingLinks(SendBookingLinksRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> notServedYet());
-  }
-
-  private static <T> CompletionStage<T> notServedYet() {
-    throw ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "This version does not serve the method yet.");
-  }
-
-  private <R> CompletionStage<R> ask(
-      Function<ActorRef<R>, AuthActorMessages.Request> message, Duration timeout) {
-    return AskPattern.ask(auth, message, timeout, system.scheduler());
-  }
-
-  /** Asks for a reply of one type, or throws the refusal. */
-  private <R extends AuthActorMessages.AccountReply, T> CompletionStage<T> request(
-      Class<R> type,
-      Function<ActorRef<AuthActorMessages.AccountReply>, AuthActorMessages.Request> message,
-      CallContext call,
-      java.util.function.Function<R, T> response) {
-    return this.<AuthActorMessages.AccountReply>ask(message, call.timeout())
-        .thenApply(
-            reply -> {
-              if (reply instanceof AuthActorMessages.Refused refused) {
-                throw error(refused);
-              }
-              return response.apply(type.cast(reply));
-            });
+    return authorizer.unary(in, metadata, call -> links.sendBookingLinks(in));
   }
 
   private static Empty empty(AuthActorMessages.Done done) {
@@ -512,10 +507,6 @@ final class AuthGrpcService implements AuthServicePowerApi {
       String email, String password, String totpCode, CallContext call) {
     return new AuthActorMessages.Credentials(
         email, new Secret(password), new Secret(totpCode), call.client().ip());
-  }
-
-  private static ApiErrors.CallException error(AuthActorMessages.Refused refused) {
-    return ApiErrors.ofReasonName(refused.reason(), refused.message(), refused.retryAfter());
   }
 
   /** Takes the place of the user id in the idempotency key: there is none before the account. */
@@ -544,41 +535,5 @@ final class AuthGrpcService implements AuthServicePowerApi {
       }
     }
     return roles;
-  }
-
-  private static Session.Builder session(AccountDirectoryView.Session session) {
-    var message =
-        Session.newBuilder()
-            .setName(ResourceNames.session(session.userId(), session.sessionId()))
-            .setCreateTime(Timestamps.fromMillis(session.createTimeMs()))
-            .setExpireTime(Timestamps.fromMillis(session.expireTimeMs()))
-            .setLastUseTime(Timestamps.fromMillis(session.lastUseMs()));
-    if (session.idleLifetimeMs() != 0) {
-      message.setIdleLifetime(Durations.fromMillis(session.idleLifetimeMs()));
-    }
-    return message;
-  }
-
-  private static User user(AccountDirectoryView.User user) {
-    var message =
-        User.newBuilder()
-            .setName(ResourceNames.user(user.userId()))
-            .setEmail(user.email())
-            .setDisplayName(user.displayName())
-            .setCreateTime(Timestamps.fromMillis(user.createTimeMs()))
-            .setDisabled(user.account().getDisabled())
-            .setGuest(user.guest())
-            .setLanguage(user.language())
-            .setEmailConfirmed(user.emailConfirmed())
-            .setTotpEnabled(!user.account().getTotpSecret().isEmpty());
-    if (user.account().getPasswordExpireMillis() != 0) {
-      message.setPasswordExpireTime(
-          Timestamps.fromMillis(user.account().getPasswordExpireMillis()));
-    }
-    user.roles().stream()
-        .map(name -> dev.usher.api.auth.v1.Role.valueOf("ROLE_" + name))
-        .sorted()
-        .forEach(message::addRoles);
-    return message.build();
   }
 }

@@ -25,6 +25,7 @@ import dev.usher.api.house.v1.HouseServicePowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.chat.ChatClient;
@@ -40,6 +41,9 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.UnaryFastPath;
+import dev.usher.grpc.account.AuthClient;
+import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.CreditRpcHandler;
@@ -180,6 +184,8 @@ public final class EdgeServices {
   private final ExceptionMapper exceptionMapper;
   private final DrainControl drainControl = new DrainControl();
   private final CallLimiter limits;
+  private final LinkSigners signers;
+  private final LinkMailer links;
 
   private EdgeServices(ActorSystem<?> system, EdgeDependencies deps) {
     this.system = system;
@@ -188,6 +194,16 @@ public final class EdgeServices {
     this.metrics = new RequestMetrics(deps.runtime().metrics());
     this.exceptionMapper = new ExceptionMapper(deps.runtime().random(), metrics);
     this.limits = new CallLimiter(deps.runtime().limits(), deps.runtime().nanoTime());
+    var directory = deps.payments().directory();
+    this.signers = new LinkSigners(directory, deps.runtime().random());
+    this.links =
+        new LinkMailer(
+            deps.mail().accounts(),
+            directory,
+            deps.seats(),
+            signers,
+            limits.guests(),
+            deps.runtime().clock());
   }
 
   /**
@@ -224,6 +240,7 @@ public final class EdgeServices {
             SERVICES,
             edge.exceptionMapper,
             deps.web(),
+            edge.links::isAvailable,
             system);
     var busyThread =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.busy-caller-dispatcher"));
@@ -248,11 +265,7 @@ public final class EdgeServices {
     var handlers = new HashMap<String, RequestRouter.Handler>();
     handlers.put(
         AuthService.name,
-        AuthServicePowerApiHandlerFactory.create(
-                new AuthGrpcService(authorizer(), system, deps.auth(), cards, requestIds),
-                exceptionMapper,
-                system)
-            ::apply);
+        AuthServicePowerApiHandlerFactory.create(accounts(cards), exceptionMapper, system)::apply);
     handlers.put(
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
@@ -322,6 +335,12 @@ public final class EdgeServices {
         authorizer(), deps.payments().directory(), requestIds, deps.runtime().clock().getZone());
   }
 
+  private AuthGrpcService accounts(PaymentMethodRpcHandler cards) {
+    var auth = new AuthClient(deps.auth(), system.scheduler());
+    var buyers = new BuyerRpcHandler(auth, deps.seats(), links, limits);
+    return new AuthGrpcService(authorizer(), auth, buyers, links, cards, requestIds);
+  }
+
   private TicketCodeService ticketCodes() {
     return new TicketCodeService(
         deps.payments().directory(), deps.seats(), deps.runtime().random());
@@ -333,7 +352,8 @@ public final class EdgeServices {
         new BookingGrpcService(
             authorizer(),
             deps.seats(),
-            new BookingRpcHandler(deps.bookings(), deps.seats(), ticketCodes, requestIds, limits),
+            new BookingRpcHandler(
+                deps.bookings(), deps.seats(), ticketCodes, requestIds, limits, signers),
             new CreditRpcHandler(deps.bookings(), deps.seats(), requestIds, InstantSource.system()),
             ticketCodes,
             requestIds,

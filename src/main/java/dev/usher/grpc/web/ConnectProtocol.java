@@ -360,7 +360,7 @@ final class ConnectProtocol {
   }
 
   /** The error in the headers or trailers of a gRPC response. */
-  private static Optional<Status> error(Iterable<HttpHeader> headers) {
+  static Optional<Status> error(Iterable<HttpHeader> headers) {
     for (var header : headers) {
       if (header.is(ExceptionMapper.DETAILS)) {
         try {

@@ -1,5 +1,6 @@
 package dev.usher.grpc.web;
 
+import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.ExceptionMapper;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,8 @@ final class Cors {
   private static final String REQUEST_HEADERS =
       "authorization, connect-protocol-version, connect-timeout-ms, content-type, grpc-timeout,"
           + " traceparent, tracestate, x-grpc-web, x-user-agent, "
+          + CallAuthorizer.LINK_HEADER
+          + ", "
           + SessionCookie.PAGE_HEADER;
 
   /** gRPC-Web sends an error in headers. Pages take the server's time from {@code date}. */

@@ -1,13 +1,17 @@
 package dev.usher.grpc.web;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.rpc.ErrorInfo;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.policy.MethodPolicy;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -16,14 +20,18 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
  * Keeps the session of a page in a cookie that its scripts cannot read. Applies to calls with the
- * header {@code usher-page}, which browsers do not let foreign pages send: CreateSession sets the
- * cookie, and every other call is authorized by it.
+ * header {@code usher-page}, which browsers do not let foreign pages send: a call that returns a
+ * session sets the cookie, and every other call is authorized by it.
  */
 final class SessionCookie {
   static final String PAGE_HEADER = "usher-page";
   static final String NAME = "usher_session";
 
-  private static final String LOGIN = "/" + AuthService.name + "/CreateSession";
+  private static final Set<String> LOGINS =
+      MethodPolicy.all().stream()
+          .filter(policy -> policy.method().getOutputType().equals(Session.getDescriptor()))
+          .map(policy -> "/" + policy.name())
+          .collect(Collectors.toUnmodifiableSet());
   private static final String LOGOUT = "/" + AuthService.name + "/DeleteSession";
 
   private final RequestRouter router;
@@ -67,13 +75,29 @@ final class SessionCookie {
   private static HttpResponse updateCookie(String path, HttpResponse response, boolean secure) {
     var status = response.getHeader("grpc-status").map(header -> header.value()).orElse("0");
     boolean succeeded = status.equals("0");
-    if (path.equals(LOGIN) && succeeded) {
+    if (LOGINS.contains(path) && succeeded) {
       return moveTokenToCookie(response, secure);
     }
     boolean sessionEnded =
-        status.equals(Integer.toString(Status.Code.UNAUTHENTICATED.value()))
+        (status.equals(Integer.toString(Status.Code.UNAUTHENTICATED.value()))
+                && isAboutSession(response))
             || (path.equals(LOGOUT) && succeeded);
     return sessionEnded ? response.addHeader(cookie("", 0, secure)) : response;
+  }
+
+  /** A wrong password or code is UNAUTHENTICATED too, but must not cost a guest its seats. */
+  private static boolean isAboutSession(HttpResponse response) {
+    try {
+      for (var detail :
+          ConnectProtocol.error(response.getHeaders()).orElseThrow().getDetailsList()) {
+        if (detail.is(ErrorInfo.class)) {
+          return detail.unpack(ErrorInfo.class).getReason().startsWith("SESSION_");
+        }
+      }
+      return true;
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("malformed error details", e);
+    }
   }
 
   private static HttpResponse moveTokenToCookie(HttpResponse response, boolean secure) {
@@ -87,7 +111,7 @@ final class SessionCookie {
               GrpcFrame.encode(0, session.toBuilder().clearToken().build().toByteArray()))
           .addHeader(cookie(session.getToken(), seconds, secure));
     } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("CreateSession returned no session", e);
+      throw new IllegalStateException("a login returned no session", e);
     }
   }
 

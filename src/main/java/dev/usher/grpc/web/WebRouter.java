@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.ServiceDescription;
@@ -44,6 +45,7 @@ public final class WebRouter {
   private final ConnectProtocol connect;
   private final Cors cors = new Cors(this::isAllowedOrigin);
   private final WebSettings settings;
+  private final BooleanSupplier guestCheckout;
   private final PagePolicy policy;
   private final WebFiles files;
   private final ShopPages shop;
@@ -51,6 +53,7 @@ public final class WebRouter {
 
   /**
    * @param services those that can be called with JSON
+   * @param guestCheckout whether guests can buy, and links can be mailed
    */
   public WebRouter(
       PaymentHttpRoutes paymentRoutes,
@@ -59,12 +62,14 @@ public final class WebRouter {
       List<ServiceDescription> services,
       ExceptionMapper exceptionMapper,
       WebSettings settings,
+      BooleanSupplier guestCheckout,
       ActorSystem<?> system) {
     this.paymentRoutes = paymentRoutes;
     this.pictures = pictures;
     this.grpc = grpc;
     this.connect = new ConnectProtocol(services, grpc, exceptionMapper, system);
     this.settings = settings;
+    this.guestCheckout = guestCheckout;
     this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
     this.shop = new ShopPages(files);
@@ -167,6 +172,7 @@ public final class WebRouter {
     config.put("cluster", settings.clusterName());
     nodes.forEach(config.putArray("nodes")::add);
     config.put("timeZone", settings.timeZone().getId());
+    config.put("guestCheckout", guestCheckout.getAsBoolean());
     var cardForm = config.putObject("cardForm");
     switch (settings.cardForm()) {
       case WebSettings.CardForm.Sandbox sandbox ->

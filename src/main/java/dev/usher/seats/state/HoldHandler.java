@@ -195,7 +195,7 @@ final class HoldHandler {
         .or(() -> checkAllSeats(event, command.getUserId(), wantedSeats(command)));
   }
 
-  private static int wantedSeats(CreateHold command) {
+  static int wantedSeats(CreateHold command) {
     return command.hasBest()
         ? command.getBest().getCount()
         : SeatAssignment.count(command.getSeatIdsList(), command.getStandingList());
@@ -307,6 +307,7 @@ final class HoldHandler {
             .addAllStanding(command.getStandingList())
             .setByStaff(command.getByStaff())
             .setCurrency(event.currency())
+            .setGuest(command.getGuestSharePercent() > 0)
             .setExpireTimeMillis(timeMs + ttlMs)
             .setCreateTimeMillis(timeMs)
             .setRevision(index)
@@ -332,7 +333,8 @@ final class HoldHandler {
     if (command.getTtlMillis() < 0) {
       return SeatResults.refused(SeatResults.malformed("ttl_millis", "must not be negative"));
     }
-    long maxMs = SeatLimits.MAX_HOLD_TTL.toMillis();
+    long maxMs =
+        (command.getByGuest() ? SeatLimits.MAX_GUEST_HOLD_TTL : SeatLimits.MAX_HOLD_TTL).toMillis();
     long latestMs = timeMs + Math.min(command.getTtlMillis(), maxMs);
     return moveDeadline(
         index,

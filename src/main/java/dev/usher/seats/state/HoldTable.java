@@ -20,6 +20,7 @@ final class HoldTable {
   private final RowTable<ResourceKey, HoldRecord>.Index<String> byEvent;
   private final RowTable<ResourceKey, HoldRecord>.Index<ResourceKey> byEventAndUser;
   private final RowTable<ResourceKey, HoldRecord>.Deadlines expiries;
+  private final RowTable<ResourceKey, HoldRecord>.Sums<String> guestSeats;
   private final RowTable<ResourceKey, HoldRecord> ended;
   private final RowTable<ResourceKey, HoldRecord>.Deadlines purges;
 
@@ -34,6 +35,8 @@ final class HoldTable {
     byEvent = live.index(HoldRecord::getEventId);
     byEventAndUser = live.index(hold -> new ResourceKey(hold.getEventId(), hold.getUserId()));
     expiries = live.deadlines(HoldRecord::getExpireTimeMillis);
+    guestSeats =
+        live.sums(HoldRecord::getEventId, hold -> hold.getGuest() ? hold.getSeatIdsCount() : 0);
     live.onRestore(
         hold ->
             events
@@ -90,6 +93,11 @@ final class HoldTable {
 
   boolean hasRoomFor(HoldRecord hold) {
     return live.hasRoomFor(hold);
+  }
+
+  /** Seats in the live holds of guests. */
+  int guestSeats(String eventId) {
+    return guestSeats.of(eventId);
   }
 
   /** Adds or replaces a live hold. */

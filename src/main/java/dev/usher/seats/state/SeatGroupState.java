@@ -74,6 +74,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final BookingRejections rejections;
   private final CommitBookingHandler commit;
   private final AttemptHandler unfinished;
+  private final GuestHolds guests;
   private final BookingTransitions transitions;
   private final Bookkeeper books;
   private final CreditHandler credits;
@@ -123,6 +124,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.rejections = new BookingRejections(holds, bookings, attempts);
     this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections, books);
     this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
+    this.guests = new GuestHolds(events, holds, attempts);
     this.transitions = new BookingTransitions(events, bookings, books);
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
@@ -225,7 +227,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CANCEL_EVENT -> cancellations.cancel(index, timeMs, command.getCancelEvent());
       case BLOCK_SEATS -> blocks.block(index, timeMs, command.getBlockSeats());
       case UNBLOCK_SEATS -> blocks.unblock(index, command.getUnblockSeats());
-      case CREATE_HOLD -> holds.create(index, timeMs, command.getCreateHold());
+      case CREATE_HOLD ->
+          guests
+              .check(timeMs, command.getCreateHold())
+              .map(SeatResults::refused)
+              .orElseGet(() -> holds.create(index, timeMs, command.getCreateHold()));
+      case ADOPT_HOLDS -> guests.adopt(index, timeMs, command.getAdoptHolds());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
       case UPDATE_HOLD -> unfinished.updateHold(index, command.getUpdateHold());
       case EXTEND_HOLD -> holds.extend(index, timeMs, command.getExtendHold());

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,13 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
     var index = new Index<>(valueOf);
     derived.add(index);
     return index;
+  }
+
+  /** Declares sums over the rows that share a value. Call it before the table has rows. */
+  public <I> Sums<I> sums(Function<R, I> valueOf, ToIntFunction<R> amountOf) {
+    var sums = new Sums<>(valueOf, amountOf);
+    derived.add(sums);
+    return sums;
   }
 
   /**
@@ -204,6 +212,43 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
     @Override
     public void clear() {
       keys.clear();
+    }
+  }
+
+  /** An amount of each row, added up by a value that several may share. */
+  public final class Sums<I> implements Derived<K, R> {
+    private final Function<R, I> valueOf;
+    private final ToIntFunction<R> amountOf;
+    private final Map<I, Integer> sums = new HashMap<>();
+
+    private Sums(Function<R, I> valueOf, ToIntFunction<R> amountOf) {
+      this.valueOf = valueOf;
+      this.amountOf = amountOf;
+    }
+
+    public int of(I value) {
+      return sums.getOrDefault(value, 0);
+    }
+
+    @Override
+    public void add(K key, R row) {
+      change(valueOf.apply(row), amountOf.applyAsInt(row));
+    }
+
+    @Override
+    public void remove(K key, R row) {
+      change(valueOf.apply(row), -amountOf.applyAsInt(row));
+    }
+
+    private void change(I value, int amount) {
+      if (amount != 0 && sums.merge(value, amount, Integer::sum) == 0) {
+        sums.remove(value);
+      }
+    }
+
+    @Override
+    public void clear() {
+      sums.clear();
     }
   }
 

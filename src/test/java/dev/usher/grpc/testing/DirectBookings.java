@@ -6,6 +6,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.RecordCapture;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Books without a saga and captures at once. With the payment method {@code pm_slow} a booking
- * never completes, with {@code pm_unknown} its payment has an unknown outcome.
+ * never completes, with {@code pm_unknown} its payment has an unknown outcome, and {@code
+ * pm_refused} is declined.
  */
 public final class DirectBookings implements BookingCoordinator {
   private final SeatGroups seats;
@@ -33,6 +35,13 @@ public final class DirectBookings implements BookingCoordinator {
     var bookingId = ResourceIds.bookingId(order.userId(), order.requestId());
     return switch (order.paymentMethodId()) {
       case "pm_slow" -> new CompletableFuture<>();
+      case "pm_refused" ->
+          CompletableFuture.completedFuture(
+              new Refused(
+                  Refusal.newBuilder()
+                      .setReason("PAYMENT_DECLINED")
+                      .setMessage("Declined.")
+                      .build()));
       case "pm_unknown" ->
           CompletableFuture.completedFuture(new PaymentUnknown(order.eventId(), bookingId));
       default -> commit(order, bookingId, timeout);

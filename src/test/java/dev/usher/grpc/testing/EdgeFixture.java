@@ -1,7 +1,9 @@
 package dev.usher.grpc.testing;
 
 import com.typesafe.config.ConfigFactory;
+import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.TestPasswordHasher;
 import dev.usher.auth.audit.AuditLogs;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
@@ -108,7 +110,7 @@ public final class EdgeFixture implements AutoCloseable {
   private final AuditLogs audit = openAudit(auditDirectory);
   public final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   public final TestInbox inbox = new TestInbox();
-  private final AccountMails accountMails = inbox.accountMails();
+  private AccountMails accountMails = inbox.accountMails();
   private final PaymentWebhookHandler webhook;
   public final EdgeServer server;
   public final GrpcTestClient client;
@@ -165,6 +167,21 @@ public final class EdgeFixture implements AutoCloseable {
   public EdgeServer bindWithoutCardNumbers(PaymentProvider provider) {
     acceptsCardNumbers = false;
     return bind(provider, seats, SeatWatch.WatchSettings.DEFAULT);
+  }
+
+  /** A second client port with the real auth actor. */
+  public EdgeServer bindWithAccounts(InstantSource clock) {
+    var random = new SecureRandom();
+    var hasher = TestPasswordHasher.cheap(random);
+    var directory = new AccountDirectoryClient(system);
+    return bind(
+        kit.spawn(
+            AuthActor.create(directory, hasher, random, clock, AuthActor.AuthSettings.DEFAULT)));
+  }
+
+  /** Client ports that are bound from now on have no mail relay. */
+  public void switchMailOff() {
+    accountMails = new AccountMails(Optional.empty(), () -> TestInbox.HOUSE);
   }
 
   /** A second client port with other accounts. */

@@ -7,6 +7,7 @@ import dev.usher.directory.proto.AccountState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.Behavior;
@@ -89,7 +90,7 @@ public final class TestAuthActor {
             roles == null
                 ? refused("SESSION_EXPIRED", "The session has ended; log in again.")
                 : new AuthActorMessages.Authenticated(
-                    new AuthActorMessages.Principal(token, token, roles)));
+                    new AuthActorMessages.Principal(token, token, roles), Optional.empty()));
   }
 
   private void create(AuthActorMessages.CreateUser create) {

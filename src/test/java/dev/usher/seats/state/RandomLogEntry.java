@@ -23,6 +23,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
   private enum Kind {
     HOLD,
     HOLD_KINDS,
+    GUEST_HOLD,
+    ADOPT_HOLDS,
     UPDATE_HOLD,
     COMMIT_KINDS,
     REPRICE,
@@ -87,6 +89,9 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
         switch (kind) {
           case HOLD_KINDS ->
               TestPrices.ofKinds(SeatGroupStateFixture.hold(holdId, userId, seats), kindIds);
+          case GUEST_HOLD ->
+              GuestHoldsTest.asGuest(SeatGroupStateFixture.hold(holdId, userId, seats));
+          case ADOPT_HOLDS -> GuestHoldsTest.adopt(userId, "user-" + amount % 3);
           case UPDATE_HOLD -> TestPrices.updateHold(holdId, userId, kindIds);
           case COMMIT_KINDS ->
               TestPrices.ofKinds(

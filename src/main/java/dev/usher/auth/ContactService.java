@@ -1,0 +1,214 @@
+package dev.usher.auth;
+
+import dev.usher.auth.AuthActorMessages.AuthenticateLink;
+import dev.usher.auth.AuthActorMessages.Authenticated;
+import dev.usher.auth.AuthActorMessages.ConfirmEmail;
+import dev.usher.auth.AuthActorMessages.ContactChanged;
+import dev.usher.auth.AuthActorMessages.CreateGuest;
+import dev.usher.auth.AuthActorMessages.Credentials;
+import dev.usher.auth.AuthActorMessages.Done;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.AuthActorMessages.RecoverAccount;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.AuthActorMessages.SetContact;
+import dev.usher.auth.AuthActorMessages.SignUp;
+import dev.usher.auth.AuthErrors.RefusedException;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.CheckedCredentials;
+import dev.usher.directory.proto.CreateUser;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.SetPassword;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Guests, sign-up, a user's address, and what the tokens of mailed links allow. Methods throw, or
+ * fail with, {@link RefusedException}. Safe for any thread.
+ */
+final class ContactService {
+  private static final List<String> CUSTOMER = List.of(Role.CUSTOMER.name());
+
+  private final SessionService sessions;
+  private final PasswordHasher hasher;
+  private final CredentialCheck check;
+  private final SecureRandom random;
+  private final InstantSource clock;
+
+  ContactService(
+      SessionService sessions,
+      PasswordHasher hasher,
+      CredentialCheck check,
+      SecureRandom random,
+      InstantSource clock) {
+    this.sessions = sessions;
+    this.hasher = hasher;
+    this.check = check;
+    this.random = random;
+    this.clock = clock;
+  }
+
+  CompletionStage<LoggedIn> createGuest(CreateGuest request, DeadlineDirectoryClient call) {
+    return sessions.createGuest(request.language(), call);
+  }
+
+  CompletionStage<LoggedIn> signUp(SignUp request, DeadlineDirectoryClient call) {
+    var email = address(request.email());
+    PasswordPolicy.check(request.password(), email, CUSTOMER, false)
+        .ifPresent(
+            weakness -> {
+              throw new RefusedException(weakness);
+            });
+    var userId = request.guestId().orElseGet(() -> CredentialFormat.id("u", random));
+    var command =
+        CreateUser.newBuilder()
+            .setUserId(userId)
+            .setFromGuest(request.guestId().isPresent())
+            .setEmail(email)
+            .setDisplayName(request.displayName())
+            .setLanguage(call.hasContactCommands() ? request.language() : "")
+            .addAllRoles(CUSTOMER);
+    return hasher
+        .hash(request.password())
+        .thenCompose(
+            hash ->
+                call.apply(
+                    DirectoryCommand.newBuilder().setCreateUser(command.setPasswordHash(hash))))
+        .thenCompose(
+            done -> sessions.createSession(userId, CheckedCredentials.getDefaultInstance(), call));
+  }
+
+  private static String address(String typed) {
+    var email = CredentialFormat.normalize(typed);
+    if (!CredentialFormat.isEmail(email)) {
+      throw new RefusedException(AuthErrors.emailMalformed());
+    }
+    return email;
+  }
+
+  CompletionStage<ContactChanged> setContact(SetContact request, DeadlineDirectoryClient call) {
+    call.requireContactCommands();
+    var contact = request.contact();
+    var email = contact.email().isEmpty() ? "" : address(contact.email());
+    return AccountService.user(request.userId(), call)
+        .thenCompose(
+            user -> {
+              boolean isNew = !email.isEmpty() && !email.equals(user.email());
+              var credentials =
+                  new Credentials(
+                      user.email(), contact.password(), new Secret(""), contact.clientAddress());
+              var allowed =
+                  isNew && !user.guest() && !request.byStaff()
+                      ? check.checkPassword(credentials, call)
+                      : CompletableFuture.completedStage(user);
+              var command =
+                  dev.usher.directory.proto.SetContact.newBuilder()
+                      .setUserId(user.userId())
+                      .setEmail(isNew ? email : "")
+                      .setLanguage(contact.language())
+                      // No account has version -1: a guest who has just signed up needs its
+                      // password.
+                      .setCredentialsVersion(
+                          user.guest() ? -1 : user.account().getCredentialsVersion())
+                      .setByStaff(request.byStaff());
+              return allowed
+                  .thenCompose(
+                      checked -> call.apply(DirectoryCommand.newBuilder().setSetContact(command)))
+                  .thenCompose(done -> AccountService.user(user.userId(), call))
+                  .thenApply(changed -> new ContactChanged(changed, isNew));
+            });
+  }
+
+  CompletionStage<Done> confirmEmail(ConfirmEmail request, DeadlineDirectoryClient call) {
+    return userOf(LinkSigner.Purpose.CONFIRM_EMAIL, request.token(), call)
+        .thenCompose(
+            user ->
+                user.emailConfirmed()
+                    ? CompletableFuture.<Void>completedStage(null)
+                    : call.apply(
+                        DirectoryCommand.newBuilder()
+                            .setConfirmEmail(
+                                dev.usher.directory.proto.ConfirmEmail.newBuilder()
+                                    .setUserId(user.userId())
+                                    .setEmail(user.email()))))
+        .thenApply(done -> new Done());
+  }
+
+  CompletionStage<LoggedIn> recover(RecoverAccount request, DeadlineDirectoryClient call) {
+    return userOf(LinkSigner.Purpose.RESET_PASSWORD, request.token(), call)
+        .thenCompose(
+            user -> {
+              boolean hasSecondFactor = !user.account().getTotpSecret().isEmpty();
+              PasswordPolicy.check(
+                      request.newPassword(), user.email(), user.roles(), hasSecondFactor)
+                  .ifPresent(
+                      weakness -> {
+                        throw new RefusedException(weakness);
+                      });
+              // The log accepts a version once, so concurrent calls cannot share the link.
+              var command =
+                  SetPassword.newBuilder()
+                      .setUserId(user.userId())
+                      .setCredentials(check.checkCode(user, request.totpCode()))
+                      .setConfirmsEmail(true);
+              return hasher
+                  .hash(request.newPassword())
+                  .thenCompose(
+                      hash ->
+                          call.apply(
+                              DirectoryCommand.newBuilder()
+                                  .setSetPassword(command.setPasswordHash(hash))))
+                  .thenCompose(
+                      done ->
+                          sessions.createSession(
+                              user.userId(),
+                              CheckedCredentials.newBuilder()
+                                  .setVersion(user.account().getCredentialsVersion() + 1)
+                                  .setCodeConsumed(true)
+                                  .build(),
+                              call));
+            });
+  }
+
+  private CompletionStage<User> userOf(
+      LinkSigner.Purpose purpose, Secret token, DeadlineDirectoryClient call) {
+    call.requireContactCommands();
+    long nowMs = clock.millis();
+    return call.read(
+            view ->
+                LinkSigner.of(view)
+                    .flatMap(
+                        signer ->
+                            signer.checkAccountToken(purpose, token.value(), nowMs, view::user)))
+        .thenApply(ContactService::requireGenuine);
+  }
+
+  CompletionStage<Authenticated> authenticate(
+      AuthenticateLink request, DeadlineDirectoryClient call) {
+    return call.read(
+            view ->
+                LinkSigner.of(view)
+                    .flatMap(
+                        signer ->
+                            signer.checkBookingToken(
+                                request.token().value(),
+                                request.eventId(),
+                                request.bookingId(),
+                                view::user)))
+        .thenApply(ContactService::requireGenuine)
+        .thenApply(
+            user ->
+                new Authenticated(
+                    new Principal(user.userId(), "", Set.of(Role.CUSTOMER)), Optional.of(user)));
+  }
+
+  private static User requireGenuine(Optional<User> user) {
+    return user.orElseThrow(() -> new RefusedException(AuthErrors.linkInvalid()));
+  }
+}

@@ -1,0 +1,131 @@
+package dev.usher.booking.recovery;
+
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.GuestReview;
+import dev.usher.directory.proto.ReviewGuests;
+import dev.usher.raft.Bytes;
+import dev.usher.retry.Backoff;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ReversalRecord;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/**
+ * Erases the guests that are no longer needed, on the leader of the system group. A booking writes
+ * nothing there, so each guest is reviewed after a day, and then whenever its time seems to be
+ * over. An item is a batch of user ids.
+ */
+public final class GuestErasure implements RecoveryTask<List<String>> {
+  /** After the guest's last event. */
+  static final Duration RETENTION = Duration.ofDays(180);
+
+  /** Between two reviews while money is open. */
+  private static final Duration RECHECK = Duration.ofDays(1);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final Timing TIMING =
+      new Timing(
+          Duration.ofSeconds(30),
+          Duration.ZERO,
+          new Backoff(Duration.ofMinutes(1), Duration.ofHours(1)),
+          1);
+
+  private final AccountDirectoryClient directory;
+  private final SeatGroups seats;
+  private final LongSupplier nowMs;
+
+  /**
+   * @param nowMs since 1970. Only log time erases, so a wrong clock erases nobody early
+   */
+  public GuestErasure(AccountDirectoryClient directory, SeatGroups seats, LongSupplier nowMs) {
+    this.directory = directory;
+    this.seats = seats;
+    this.nowMs = nowMs;
+  }
+
+  @Override
+  public Timing timing() {
+    return TIMING;
+  }
+
+  @Override
+  public CompletionStage<List<List<String>>> find(Set<String> waiting) {
+    if (!directory.replica().isLeader() || !waiting.isEmpty()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    return directory
+        .replica()
+        .readStale(
+            view ->
+                view.guestsToReview(nowMs.getAsLong(), AccountDirectoryLimits.MAX_REVIEWED_GUESTS))
+        .thenApply(
+            due -> due.isEmpty() ? List.of() : List.of(due.stream().map(User::userId).toList()));
+  }
+
+  @Override
+  public String key(List<String> userIds) {
+    return "users/" + userIds.getFirst();
+  }
+
+  @Override
+  public CompletionStage<Boolean> complete(List<String> userIds) {
+    return seats
+        .readAll(
+            view -> userIds.stream().map(userId -> review(view, userId)).toList(),
+            Comparator.comparingLong(GuestReview::getKeepUntilMillis),
+            TIMEOUT)
+        .thenCompose(
+            ofAllGroups -> {
+              var latest = new LinkedHashMap<String, GuestReview>();
+              ofAllGroups.forEach(review -> latest.put(review.getUserId(), review));
+              var command = ReviewGuests.newBuilder().addAllReviews(latest.values());
+              return directory.propose(
+                  "",
+                  Bytes.EMPTY,
+                  DirectoryCommand.newBuilder().setReviewGuests(command).build(),
+                  TIMEOUT);
+            })
+        .thenApply(AccountDirectoryOutcome.Applied.class::isInstance);
+  }
+
+  private GuestReview review(SeatGroupView view, String userId) {
+    long recheckMs = Math.max(nowMs.getAsLong(), view.timeMs()) + RECHECK.toMillis();
+    long untilMs = view.attemptsOf(userId).isEmpty() ? 0 : recheckMs;
+    for (var booking : view.bookingsOf(UserBookingsQuery.newest(userId, Integer.MAX_VALUE))) {
+      if (isMoneyOpen(booking)) {
+        untilMs = Math.max(untilMs, recheckMs);
+      }
+      if (booking.getState() != BookingRecord.State.STATE_RELEASED) {
+        long startMs =
+            view.event(booking.getEventId())
+                .map(SeatGroupView.Event::startTimeMs)
+                .orElse(booking.getCreateTimeMillis());
+        untilMs =
+            Math.max(
+                untilMs, Math.max(startMs, booking.getCreateTimeMillis()) + RETENTION.toMillis());
+      }
+    }
+    return GuestReview.newBuilder().setUserId(userId).setKeepUntilMillis(untilMs).build();
+  }
+
+  private static boolean isMoneyOpen(BookingRecord booking) {
+    return booking.getCapturePending()
+        || booking.getVoidPending()
+        || BookingMoney.due(booking) > 0
+        || BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN);
+  }
+}

@@ -1,0 +1,245 @@
+package dev.usher.grpc.account;
+
+import com.google.protobuf.Empty;
+import dev.usher.api.auth.v1.ConfirmEmailRequest;
+import dev.usher.api.auth.v1.CreateGuestSessionRequest;
+import dev.usher.api.auth.v1.RecoverAccountRequest;
+import dev.usher.api.auth.v1.Session;
+import dev.usher.api.auth.v1.SignUpRequest;
+import dev.usher.api.auth.v1.UpdateContactRequest;
+import dev.usher.api.auth.v1.User;
+import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.AuthActorMessages.LoggedIn;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.AdoptHolds;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.text.EmailAddresses;
+import dev.usher.text.InvalidTextException;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** Guests, sign-up, addresses, and the calls that take the token of a mailed link. */
+public final class BuyerRpcHandler {
+  private static final int MAX_PASSWORD_LENGTH = 128;
+  private static final int MAX_NAME_LENGTH = 200;
+  private static final int MAX_CODE_LENGTH = 64;
+  private static final int MAX_TOKEN_LENGTH = 512;
+  private static final Pattern LANGUAGE = Pattern.compile("[a-zA-Z]{2,3}([-_][a-zA-Z0-9]{1,8})*");
+
+  private final AuthClient auth;
+  private final SeatGroups seats;
+  private final LinkMailer links;
+  private final CallLimiter limits;
+
+  public BuyerRpcHandler(AuthClient auth, SeatGroups seats, LinkMailer links, CallLimiter limits) {
+    this.auth = auth;
+    this.seats = seats;
+    this.links = links;
+    this.limits = limits;
+  }
+
+  public CompletionStage<Session> createGuest(CreateGuestSessionRequest in, CallContext call) {
+    var violations = new Violations();
+    var language = language(in.getLanguage(), violations);
+    violations.check();
+    links.requireAvailable();
+    return auth.request(
+        LoggedIn.class,
+        replyTo -> new AuthActorMessages.CreateGuest(language, call.timeout(), replyTo),
+        call,
+        UserMapper::newSession);
+  }
+
+  public CompletionStage<Session> signUp(SignUpRequest in, CallContext call) {
+    var violations = new Violations();
+    violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    var name = violations.limited("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
+    var language = language(in.getLanguage(), violations);
+    violations.check();
+    var email = email(in.getEmail());
+    var guestId = call.isGuest() ? Optional.of(call.userId()) : Optional.<String>empty();
+    return auth.request(
+        LoggedIn.class,
+        replyTo ->
+            new AuthActorMessages.SignUp(
+                email,
+                name,
+                new Secret(in.getPassword()),
+                language,
+                guestId,
+                call.timeout(),
+                replyTo),
+        call,
+        created -> {
+          links.offerConfirmation(created.user());
+          return UserMapper.newSession(created);
+        });
+  }
+
+  public CompletionStage<User> updateContact(UpdateContactRequest in, CallContext call) {
+    var userId = userOrGuestId(in.getName(), call);
+    var violations = new Violations();
+    var language = language(in.getLanguage(), violations);
+    violations.limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    var email = in.getEmail().isEmpty() ? "" : email(in.getEmail());
+    boolean byStaff = !userId.equals(call.userId());
+    boolean needsPassword =
+        !byStaff
+            && !call.isGuest()
+            && !email.isEmpty()
+            && !call.user().map(user -> user.email().equals(email)).orElse(false);
+    if (needsPassword && in.getPassword().isEmpty()) {
+      violations.add("password", "is required to change the address of an account");
+    }
+    violations.check();
+    if (needsPassword) {
+      limits
+          .countLogin(call.client())
+          .ifPresent(
+              refusal -> {
+                throw ApiErrors.rateLimited(refusal);
+              });
+    }
+    var contact =
+        new AuthActorMessages.Contact(
+            email, language, new Secret(in.getPassword()), call.client().ip());
+    return auth.request(
+        AuthActorMessages.ContactChanged.class,
+        replyTo ->
+            new AuthActorMessages.SetContact(userId, contact, byStaff, call.timeout(), replyTo),
+        call,
+        changed -> {
+          if (changed.hasNewEmail() && !changed.user().guest()) {
+            links.offerConfirmation(changed.user());
+          }
+          return UserMapper.user(changed.user());
+        });
+  }
+
+  /**
+   * The caller's id, or for box office and operators any. The user may still be hidden from them.
+   */
+  public static String userOrGuestId(String name, CallContext call) {
+    var violations = new Violations();
+    var named = ResourceNames.parse(name, "users", "name", violations);
+    violations.check();
+    var userId = named.equals("me") ? call.userId() : named;
+    if (!userId.equals(call.userId()) && !call.has(Role.OPERATOR) && !call.has(Role.BOX_OFFICE)) {
+      throw ApiErrors.notFound(name);
+    }
+    return userId;
+  }
+
+  public CompletionStage<Empty> confirmEmail(ConfirmEmailRequest in, CallContext call) {
+    var violations = new Violations();
+    var token = token(in.getToken(), violations);
+    violations.check();
+    return auth.request(
+        AuthActorMessages.Done.class,
+        replyTo -> new AuthActorMessages.ConfirmEmail(token, call.timeout(), replyTo),
+        call,
+        done -> Empty.getDefaultInstance());
+  }
+
+  public CompletionStage<Session> recover(RecoverAccountRequest in, CallContext call) {
+    var violations = new Violations();
+    var token = token(in.getToken(), violations);
+    violations.required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
+    violations.limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
+    violations.check();
+    return auth.request(
+            LoggedIn.class,
+            replyTo ->
+                new AuthActorMessages.RecoverAccount(
+                    token,
+                    new Secret(in.getNewPassword()),
+                    new Secret(in.getTotpCode()),
+                    call.timeout(),
+                    replyTo),
+            call,
+            Function.identity())
+        .thenCompose(created -> withHoldsOfGuest(created, call));
+  }
+
+  /**
+   * Passes the holds of a guest who has logged in to the account. If that fails so does the login,
+   * and the caller is still the guest.
+   */
+  public CompletionStage<Session> withHoldsOfGuest(LoggedIn created, CallContext call) {
+    var session = UserMapper.newSession(created);
+    if (!call.isGuest() || !created.user().roles().contains(Role.CUSTOMER.name())) {
+      return CompletableFuture.completedStage(session);
+    }
+    var adopt =
+        AdoptHolds.newBuilder()
+            .setGuestId(call.userId())
+            .setUserId(created.user().userId())
+            .build();
+    return seats
+        .readAll(
+            view ->
+                view.holdsOf(call.userId()).stream()
+                    .map(live -> live.hold().getEventId())
+                    .distinct()
+                    .toList(),
+            Comparator.<String>naturalOrder(),
+            call.timeout())
+        .thenCompose(
+            eventIds ->
+                CompletableFuture.allOf(
+                    eventIds.stream()
+                        .map(id -> adopt(adopt.toBuilder().setEventId(id).build(), call))
+                        .toArray(CompletableFuture[]::new)))
+        .thenApply(adopted -> session);
+  }
+
+  private CompletableFuture<?> adopt(AdoptHolds command, CallContext call) {
+    return seats
+        .propose("", SeatCommand.newBuilder().setAdoptHolds(command).build(), call.timeout())
+        .thenApply(
+            outcome ->
+                ApiErrors.requireApplied(outcome, seats.groupOf(command.getEventId()).leader()))
+        .toCompletableFuture();
+  }
+
+  private static Secret token(String given, Violations violations) {
+    return new Secret(violations.required("token", given.strip(), MAX_TOKEN_LENGTH));
+  }
+
+  static String email(String typed) {
+    try {
+      return EmailAddresses.read(typed);
+    } catch (InvalidTextException e) {
+      throw ApiErrors.invalidField(
+          ErrorReason.EMAIL_MALFORMED, "email", String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** In the usual spelling: {@code de_at} is {@code de-AT}. Empty stays empty. */
+  static String language(String typed, Violations violations) {
+    var tag = typed.strip();
+    if (tag.isEmpty()) {
+      return "";
+    }
+    if (tag.length() > AccountDirectoryLimits.MAX_LANGUAGE_LENGTH
+        || !LANGUAGE.matcher(tag).matches()) {
+      violations.add("language", "must be a language tag such as en or de-AT");
+      return "";
+    }
+    return Locale.forLanguageTag(tag.replace('_', '-')).toLanguageTag();
+  }
+}

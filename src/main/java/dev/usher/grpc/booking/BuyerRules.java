@@ -1,0 +1,122 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.auth.link.LinkSigners;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** What a guest may hold and book, and the link that a buyer gets with a booking. */
+final class BuyerRules {
+  private final CallLimiter limits;
+  private final LinkSigners signers;
+
+  BuyerRules(CallLimiter limits, LinkSigners signers) {
+    this.limits = limits;
+    this.signers = signers;
+  }
+
+  /** Proposes a hold. That of a guest is marked for the log, and counted by network address. */
+  <T> CompletionStage<T> hold(
+      CreateHold.Builder hold,
+      int seatCount,
+      CallContext call,
+      Function<CreateHold, CompletionStage<T>> propose) {
+    if (!call.isGuest()) {
+      return propose.apply(hold.build());
+    }
+    var guests = limits.guests();
+    require(guests.countSeats(call.client(), seatCount));
+    hold.setTtlMillis(Math.min(hold.getTtlMillis(), SeatLimits.MAX_GUEST_HOLD_TTL.toMillis()));
+    return propose
+        .apply(hold.setGuestSharePercent(guests.sharePercent()).build())
+        .whenComplete(
+            (held, failure) -> {
+              if (failure != null
+                  && ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
+                  && error.reason() != ErrorReason.OUTCOME_UNKNOWN) {
+                guests.seatsRefused(call.client(), seatCount);
+              }
+            });
+  }
+
+  /** Throws if the caller is a guest and may not place this order. */
+  void checkOrder(CreateBookingRequest in, String bookingId, CallContext call) {
+    if (!call.isGuest()) {
+      return;
+    }
+    // The limits for guests are those of holds.
+    if (in.getHold().isEmpty()) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID, "hold", "is required for a guest; call CreateHold first");
+    }
+    if (in.getSavePaymentMethod()) {
+      throw ApiErrors.of(
+          ErrorReason.ACCOUNT_REQUIRED,
+          "Only an account can save a card. Pay without saving it, or create an account.");
+    }
+    if (call.user().orElseThrow().email().isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.EMAIL_REQUIRED,
+          "The tickets need an address to go to; call UpdateContact first.");
+    }
+    if (!in.getProviderPaymentMethod().isEmpty() && !limits.isUnfinished(bookingId)) {
+      require(limits.guests().checkDeclines(call.client()));
+    }
+  }
+
+  void orderRefused(Refusal refusal, String bookingId, CallContext call) {
+    if (call.isGuest() && refusal.getReason().equals(ErrorReason.PAYMENT_DECLINED.name())) {
+      limits.guests().countDecline(call.client(), bookingId);
+    }
+  }
+
+  CompletionStage<Booking> withLink(Booking booking, CallContext call) {
+    return withLinks(List.of(booking), call).thenApply(List::getFirst);
+  }
+
+  /** Adds the links to the caller's own bookings. Leaves them out if the secret cannot be read. */
+  CompletionStage<List<Booking>> withLinks(List<Booking> bookings, CallContext call) {
+    if (call.user().isEmpty() || bookings.isEmpty()) {
+      return CompletableFuture.completedStage(bookings);
+    }
+    var user = call.user().get();
+    var own = ResourceNames.user(user.userId());
+    return signers
+        .get(call.timeout().dividedBy(2))
+        .exceptionally(noLeader -> Optional.empty())
+        .thenApply(
+            signer ->
+                bookings.stream()
+                    .map(
+                        booking -> {
+                          if (signer.isEmpty() || !booking.getUser().equals(own)) {
+                            return booking;
+                          }
+                          var ids =
+                              ResourceNames.match(booking.getName(), "events", "bookings")
+                                  .orElseThrow();
+                          var link = signer.get().bookingLink(user, ids.get(0), ids.get(1));
+                          return booking.toBuilder().setLink(link.pathAndFragment()).build();
+                        })
+                    .toList());
+  }
+
+  private static void require(Optional<CallLimiter.Refusal> refusal) {
+    if (refusal.isPresent()) {
+      throw ApiErrors.rateLimited(refusal.get());
+    }
+  }
+}

@@ -1,0 +1,13 @@
+package dev.usher.auth;
+
+import dev.usher.auth.AuthActorMessages.Secret;
+
+/** An authenticator app, for tests of other packages. */
+public final class TestTotp {
+  private TestTotp() {}
+
+  public static String codeNow(String secret) {
+    return Totp.code(
+        Totp.decode(new Secret(secret)).orElseThrow(), System.currentTimeMillis() / Totp.STEP_MS);
+  }
+}

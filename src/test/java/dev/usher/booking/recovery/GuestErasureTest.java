@@ -1,0 +1,111 @@
+package dev.usher.booking.recovery;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.raft.Bytes;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.state.SeatGroupStateFixture;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The event is on day 30. */
+class GuestErasureTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final String GUEST = "gus";
+
+  private final LocalReplica<AccountDirectoryView> system =
+      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
+  private final AccountDirectoryClient directory = new AccountDirectoryClient(system);
+  private final SeatGroups seats = new SeatGroups(List.of(group("seats-0"), group("seats-1")));
+  private final GuestErasure erasure = new GuestErasure(directory, seats, system::time);
+
+  private static LocalReplica<SeatGroupView> group(String name) {
+    return new LocalReplica<>(new GroupId(name), new SeatGroupState());
+  }
+
+  @BeforeEach
+  void createGuestAndEvent() {
+    var create = DirectoryCommand.newBuilder();
+    create
+        .getCreateGuestBuilder()
+        .getSessionBuilder()
+        .setUserId(GUEST)
+        .setSessionId("s")
+        .setTokenSha256(ByteString.copyFrom(new byte[32]))
+        .setAbsoluteLifetimeMillis(1000);
+    var contact = DirectoryCommand.newBuilder();
+    contact.getSetContactBuilder().setUserId(GUEST).setEmail("gus@example.org");
+    for (var command : List.of(create, contact)) {
+      assertThat(join(directory.propose("", Bytes.EMPTY, command.build(), TIMEOUT)))
+          .isInstanceOf(AccountDirectoryOutcome.Applied.class);
+    }
+    apply(SeatGroupStateFixture.event(EVENT));
+    apply(SeatGroupStateFixture.publish(EVENT));
+  }
+
+  @Test
+  void aGuestWhoBoughtNothingIsErasedAfterADay() {
+    assertThat(existsOnDay(0)).isTrue();
+    assertThat(existsOnDay(1)).isFalse();
+  }
+
+  @Test
+  void aBuyerIsErased180DaysAfterTheEvent() {
+    apply(SeatGroupStateFixture.commit("b", GUEST, 2500, "a-1"));
+    apply(SeatGroupStateFixture.captured("b", 2500));
+
+    assertThat(existsOnDay(1)).isTrue();
+    assertThat(join(erasure.find(Set.of()))).isEmpty();
+    assertThat(existsOnDay(209)).isTrue();
+    assertThat(existsOnDay(210)).isFalse();
+  }
+
+  @Test
+  void aBuyerStaysWhileARefundIsOwed() {
+    apply(SeatGroupStateFixture.commit("b", GUEST, 2500, "a-1"));
+    apply(SeatGroupStateFixture.captured("b", 2500));
+    var cancel = SeatCommand.newBuilder();
+    cancel.getCancelBookingBuilder().setEventId(EVENT).setBookingId("b").setUserId(GUEST);
+    apply(cancel);
+    assertThat(existsOnDay(400)).isTrue();
+
+    var refunded = SeatCommand.newBuilder();
+    refunded.getRecordRefundBuilder().setEventId(EVENT).setBookingId("b").setRefundedMinor(2500);
+    apply(refunded);
+
+    assertThat(existsOnDay(401)).isFalse();
+  }
+
+  private boolean existsOnDay(int day) {
+    system.setTime(LocalReplica.START_MS + Duration.ofDays(day).toMillis());
+    join(erasure.find(Set.of()))
+        .forEach(batch -> assertThat(join(erasure.complete(batch))).isTrue());
+    return join(directory.user(GUEST, TIMEOUT)).isPresent();
+  }
+
+  private void apply(SeatCommand.Builder command) {
+    assertThat(join(seats.propose("", command.build(), TIMEOUT)))
+        .isInstanceOf(SeatOutcome.Applied.class);
+  }
+
+  private static <T> T join(CompletionStage<T> stage) {
+    return stage.toCompletableFuture().join();
+  }
+}

@@ -1,0 +1,254 @@
+package dev.usher.grpc.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.RoleSet;
+import dev.usher.directory.proto.UpdateUser;
+import dev.usher.grpc.EdgeServer;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.mail.TestInbox;
+import dev.usher.raft.Bytes;
+import dev.usher.seats.proto.CreateEvent;
+import dev.usher.seats.state.SeatGroupStateFixture;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+
+/** A client port with real accounts, and visitors who call it as a page does: with a cookie. */
+final class ShopFixture implements AutoCloseable {
+  static final String PASSWORD = "correct horse battery";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  final EdgeFixture edge = new EdgeFixture(EdgeFixture.UnreachableProvider.get());
+
+  /** How far the clock that checks links is ahead. */
+  volatile Duration later = Duration.ZERO;
+
+  private final AtomicInteger ids = new AtomicInteger();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private EdgeServer server = bind();
+
+  private EdgeServer bind() {
+    return edge.bindWithAccounts(() -> Instant.now().plus(later));
+  }
+
+  void restartWithoutMail() {
+    edge.switchMailOff();
+    server = bind();
+  }
+
+  /** The name of a new event next month, with the seats a-1 to a-5 and b-1 to b-5. */
+  String event() {
+    return event(event -> {});
+  }
+
+  String event(Consumer<CreateEvent.Builder> change) {
+    var id = "show-" + ids.incrementAndGet();
+    var command = SeatGroupStateFixture.event(id);
+    change.accept(
+        command
+            .getCreateEventBuilder()
+            .setStartTimeMillis(Instant.now().plus(Duration.ofDays(30)).toEpochMilli()));
+    edge.propose(command.build());
+    edge.propose(SeatGroupStateFixture.publish(id).build());
+    return "events/" + id;
+  }
+
+  String newEmail() {
+    return "buyer" + ids.incrementAndGet() + "@example.org";
+  }
+
+  /** From a network address of its own. */
+  Visitor visitor() {
+    return new Visitor("203.0.113." + ids.incrementAndGet());
+  }
+
+  Visitor staff(String role) {
+    return staff(role, newEmail());
+  }
+
+  Visitor staff(String role, String email) {
+    var visitor = visitor();
+    var id = visitor.signUp(email).at("/user/name").asText().substring("users/".length());
+    var update =
+        UpdateUser.newBuilder().setUserId(id).setRoles(RoleSet.newBuilder().addRoles(role));
+    EdgeFixture.await(
+        new AccountDirectoryClient(edge.system)
+            .propose(
+                "",
+                Bytes.EMPTY,
+                DirectoryCommand.newBuilder().setUpdateUser(update).build(),
+                EdgeFixture.TIMEOUT)
+            .toCompletableFuture());
+    visitor.logIn(email);
+    return visitor;
+  }
+
+  /** Waits for a mail with such links, and returns them from the path on. */
+  List<String> mailedLinks(String email, String path) {
+    var mail = edge.inbox.take(one -> one.to().equals(email) && one.text().contains(path));
+    return TestInbox.links(mail.text()).stream()
+        .filter(link -> link.contains(path))
+        .map(link -> link.substring(link.indexOf(path)))
+        .toList();
+  }
+
+  String mailedToken(String email, String path) {
+    return token(mailedLinks(email, path).getFirst());
+  }
+
+  static String token(String link) {
+    return link.substring(link.indexOf('#') + 1);
+  }
+
+  JsonNode config() throws Exception {
+    return JSON.readTree(
+        http.send(request("page/config.json").build(), HttpResponse.BodyHandlers.ofString())
+            .body());
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(
+        URI.create("http://127.0.0.1:" + server.address().getPort() + "/" + path));
+  }
+
+  @Override
+  public void close() {
+    http.shutdownNow();
+    edge.close();
+  }
+
+  final class Visitor {
+    private final String address;
+    String cookie = "";
+    private String link = "";
+
+    private Visitor(String address) {
+      this.address = address;
+    }
+
+    /** Another browser in the same network. */
+    Visitor neighbour() {
+      return new Visitor(address);
+    }
+
+    Visitor withLink(String bookingLink) {
+      link = token(bookingLink);
+      return this;
+    }
+
+    Visitor asGuest() {
+      ok("auth/CreateGuestSession", Map.of());
+      return this;
+    }
+
+    JsonNode signUp(String email) {
+      return ok("auth/SignUp", Map.of("email", email, "password", PASSWORD));
+    }
+
+    JsonNode logIn(String email) {
+      return ok("auth/CreateSession", Map.of("email", email, "password", PASSWORD));
+    }
+
+    JsonNode me() {
+      return ok("auth/GetUser", Map.of("name", "users/me"));
+    }
+
+    JsonNode setEmail(String email) {
+      return ok("auth/UpdateContact", Map.of("name", "users/me", "email", email));
+    }
+
+    String hold(String event, String... seats) {
+      return ok("booking/CreateHold", holdRequest(event, seats)).get("name").asText();
+    }
+
+    static Map<String, ?> holdRequest(String event, String... seats) {
+      var names = Arrays.stream(seats).map(seat -> event + "/seats/" + seat).toList();
+      return Map.of("parent", event, "hold", Map.of("seats", names));
+    }
+
+    Map<String, ?> order(String hold, String card) {
+      var event = hold.substring(0, hold.indexOf("/holds/"));
+      return Map.of(
+          "parent",
+          event,
+          "hold",
+          hold,
+          "providerPaymentMethod",
+          card,
+          "requestId",
+          "r" + ids.incrementAndGet());
+    }
+
+    JsonNode book(String hold) {
+      return ok("booking/CreateBooking", order(hold, "pm_good"));
+    }
+
+    /** The whole checkout of a guest. */
+    JsonNode buy(String email, String event, String... seats) {
+      var hold = asGuest().hold(event, seats);
+      setEmail(email);
+      return book(hold);
+    }
+
+    JsonNode ok(String method, Map<String, ?> request) {
+      var answer = call(method, request);
+      assertThat(answer.has("code")).as("%s: %s", method, answer).isFalse();
+      return answer;
+    }
+
+    /** The reason of the error; empty if there is none. */
+    String reason(String method, Map<String, ?> request) {
+      return call(method, request).at("/details/0/debug/reason").asText();
+    }
+
+    /**
+     * @param method such as {@code auth/SignUp}
+     */
+    private JsonNode call(String method, Map<String, ?> body) {
+      var service = method.substring(0, method.indexOf('/'));
+      var path =
+          "usher.%s.v1.%S%sService%s"
+              .formatted(
+                  service,
+                  service.charAt(0),
+                  service.substring(1),
+                  method.substring(service.length()));
+      try {
+        var request =
+            request(path)
+                .headers("content-type", "application/json", "usher-page", "1")
+                .headers(
+                    "x-forwarded-for",
+                    address,
+                    "cookie",
+                    "usher_session=" + cookie,
+                    "usher-link",
+                    link)
+                .POST(HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(body)));
+        var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        response
+            .headers()
+            .firstValue("set-cookie")
+            .ifPresent(set -> cookie = set.substring(set.indexOf('=') + 1, set.indexOf(';')));
+        return JSON.readTree(response.body());
+      } catch (IOException | InterruptedException e) {
+        throw new AssertionError(e);
+      }
+    }
+  }
+}
