@@ -68,6 +68,7 @@ final class BookingCommands {
         "Examples:",
         "  usher book hamlet --seats stalls-a-1,stalls-a-2 --test-card ok",
         "  usher book hamlet --best 2 --test-card ok",
+        "  usher book hamlet --standing Yard=2 --test-card ok",
         "  usher book hamlet --hold h3f… --card"
       })
   static final class Book extends ApiCommand {
@@ -80,14 +81,8 @@ final class BookingCommands {
     SeatsOrHold selection = new SeatsOrHold();
 
     static final class SeatsOrHold {
-      @Option(
-          names = "--seats",
-          split = ",",
-          hideParamSyntax = true,
-          paramLabel = "SEAT,…",
-          description = "Seats to book, such as stalls-a-5 or 'Stalls row A seats 5-8'.",
-          order = 1)
-      List<String> seats = List.of();
+      @ArgGroup(exclusive = false)
+      @Nullable NamedSeatsOptions named;
 
       @Option(
           names = "--hold",
@@ -118,9 +113,13 @@ final class BookingCommands {
 
     @Override
     protected int run(UsherClient client) {
+      if (selection.named == null && selection.best == null && selection.hold.isEmpty()) {
+        throw CliException.usage("missing seats: give --seats, --standing, --best or --hold");
+      }
       String parent = CatalogLookup.event(client, event);
       var lookup = new SeatLookup(client, parent);
-      var seats = lookup.seats(selection.seats);
+      var wanted =
+          selection.named == null ? NamedSeatsOptions.Wanted.NONE : selection.named.resolve(lookup);
       var best = selection.best == null ? null : selection.best.toProto(lookup);
       var request =
           CreateBookingRequest.newBuilder()
@@ -136,11 +135,12 @@ final class BookingCommands {
           setKinds(client, request.getHold());
         }
       } else {
-        request.getBookingBuilder().addAllSeats(seats);
-        request.addAllKindIds(kinds.forSeats(seats.size()));
+        request.getBookingBuilder().addAllSeats(wanted.seats());
+        request.addAllStanding(wanted.standing());
+        request.addAllKindIds(kinds.forSeats(wanted.count()));
       }
       Booking booking = book(client, request.build());
-      print(booking, () -> text(booking));
+      print(booking, () -> text(booking, lookup));
       if (BookingText.isUnfinished(booking)) {
         requestId.printRetryHint(
             cli,
@@ -286,7 +286,7 @@ final class BookingCommands {
       return requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request);
     }
 
-    private static String text(Booking booking) {
+    private static String text(Booking booking, SeatLookup lookup) {
       if (BookingText.isUnfinished(booking)) {
         return ShortNames.label(booking.getState()) + ": " + booking.getName();
       }
@@ -294,7 +294,7 @@ final class BookingCommands {
           "%s: %s for %s, %s"
                   .formatted(
                       ShortNames.label(booking.getState()),
-                      seatIds(booking.getSeatsList(), ", "),
+                      lookup.text(booking.getSeatsList()),
                       price(booking.getTotal()),
                       booking.getName())
               + remarks(booking)

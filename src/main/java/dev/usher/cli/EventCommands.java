@@ -10,6 +10,8 @@ import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -24,8 +26,8 @@ final class EventCommands {
       header = "Show the seats of an event.",
       description = {
         "",
-        "Draws a map: ○ free, ◐ held, ● booked. With --list, shows names and prices instead. Reads"
-            + " are linearizable, unless --stale is set.",
+        "Draws a map: ○ free, ◐ held, ● booked, and for staff × blocked. With --list, shows names"
+            + " and prices instead. Reads are linearizable, unless --stale is set.",
       },
       footer = {"", "Examples:", "  usher seats hamlet", "  usher seats hamlet --list --free"})
   static final class ShowSeats extends ApiCommand {
@@ -59,17 +61,32 @@ final class EventCommands {
 
     private static String table(List<Seat> seats) {
       var table = Table.of("SEAT", "SECTION", "ROW", "NUMBER", "CATEGORY", "PRICE", "STATE");
+      var places = new LinkedHashMap<List<String>, List<Seat>>();
       for (Seat seat : seats) {
-        table.row(
-            ShortNames.id(seat.getName()),
-            seat.getSection(),
-            seat.getRow(),
-            seat.getNumber(),
-            seat.getCategory(),
-            Amounts.text(seat.getPrice()),
-            ShortNames.label(seat.getState()));
+        if (seat.getStandingArea().isEmpty()) {
+          row(table, ShortNames.id(seat.getName()), seat, seat.getRow(), seat.getNumber());
+        } else {
+          places
+              .computeIfAbsent(List.of(seat.getStandingArea(), state(seat)), k -> new ArrayList<>())
+              .add(seat);
+        }
+      }
+      for (var alike : places.values()) {
+        var count = alike.size() + (alike.size() == 1 ? " place" : " places");
+        row(table, alike.getFirst().getStandingArea(), alike.getFirst(), "standing", count);
       }
       return table.render();
+    }
+
+    private static void row(Table table, String name, Seat seat, String row, String number) {
+      var price = Amounts.text(seat.getPrice());
+      table.row(name, seat.getSection(), row, number, seat.getCategory(), price, state(seat));
+    }
+
+    private static String state(Seat seat) {
+      return seat.getBlock().isEmpty()
+          ? ShortNames.label(seat.getState())
+          : "blocked: " + seat.getBlock();
     }
   }
 }

@@ -51,6 +51,7 @@ final class HoldCommands {
         "Examples:",
         "  usher hold hamlet --seats stalls-a-1,stalls-a-2 --minutes 5",
         "  usher hold hamlet --best 2 --section Balcony",
+        "  usher hold hamlet --standing Yard=2",
         "  usher hold hamlet --best 2 --kind full,reduced",
         "  usher book hamlet --hold HOLD --test-card ok"
       })
@@ -62,14 +63,8 @@ final class HoldCommands {
     SeatSelection selection = new SeatSelection();
 
     static final class SeatSelection {
-      @Option(
-          names = "--seats",
-          split = ",",
-          hideParamSyntax = true,
-          paramLabel = "SEAT,…",
-          description = "Seats to hold. `usher seats EVENT --list` shows their names.",
-          order = 1)
-      List<String> seats = List.of();
+      @ArgGroup(exclusive = false)
+      @Nullable NamedSeatsOptions named;
 
       @ArgGroup(exclusive = false)
       @Nullable BestSeatsOptions best;
@@ -93,16 +88,21 @@ final class HoldCommands {
 
     @Override
     protected int run(UsherClient client) {
+      if (selection.named == null && selection.best == null) {
+        throw CliException.usage("missing seats: give --seats, --standing or --best");
+      }
       String parent = CatalogLookup.event(client, event);
       var lookup = new SeatLookup(client, parent);
-      var seats = lookup.seats(selection.seats);
+      var wanted =
+          selection.named == null ? NamedSeatsOptions.Wanted.NONE : selection.named.resolve(lookup);
       var request = CreateHoldRequest.newBuilder().setParent(parent).setRequestId(requestId.id());
       if (selection.best != null) {
         request.setBestAvailable(selection.best.toProto(lookup));
       } else {
-        request.getHoldBuilder().addAllSeats(seats);
+        request.getHoldBuilder().addAllSeats(wanted.seats());
+        request.addAllStanding(wanted.standing());
       }
-      int count = selection.best == null ? seats.size() : request.getBestAvailable().getCount();
+      int count = selection.best == null ? wanted.count() : request.getBestAvailable().getCount();
       request.addAllKindIds(kinds.forSeats(count));
       minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
       Hold hold =
@@ -112,8 +112,8 @@ final class HoldCommands {
           () ->
               "Held %s%s for %s until %s%s%n→ Book them: usher book %s --hold %s%s"
                   .formatted(
-                      seatIds(hold.getSeatsList(), ", "),
-                      hold.getAdjacent() ? "" : " (not adjacent)",
+                      lookup.text(hold.getSeatsList()),
+                      hold.getAdjacent() || !wanted.standing().isEmpty() ? "" : " (not adjacent)",
                       price(hold.getTotal()),
                       new EventClock(client).text(hold.getExpireTime(), parent),
                       KindOption.text(hold.getTicketPricesList()),
@@ -233,7 +233,7 @@ final class HoldCommands {
           hold,
           () ->
               "Released %s. Nothing is charged for this hold."
-                  .formatted(seatIds(hold.getSeatsList(), ", ")));
+                  .formatted(new SeatLookup(client, name).text(hold.getSeatsList())));
     }
   }
 

@@ -84,10 +84,12 @@ final class TicketCommands {
       if (prices) {
         return print(found.toBuilder().clearTickets().build(), () -> BookingText.account(found));
       }
-      return print(found.getTicketsList(), () -> text(found, new EventClock(client)));
+      return print(
+          found.getTicketsList(),
+          () -> text(found, new EventClock(client), new SeatLookup(client, found.getName())));
     }
 
-    private static String text(Booking booking, EventClock clock) {
+    private static String text(Booking booking, EventClock clock, SeatLookup seats) {
       return booking.getTicketsCount() == 0
               || booking.getTicketBlock() != Booking.TicketBlock.TICKET_BLOCK_UNSPECIFIED
           ? "No tickets. State of the booking: " + BookingText.state(booking) + "."
@@ -96,7 +98,7 @@ final class TicketCommands {
                   ticket ->
                       "%s: %s%n%s"
                           .formatted(
-                              ShortNames.id(ticket.getName()),
+                              seats.text(List.of(ticket.getName())),
                               state(ticket, clock),
                               ticket.getCode()))
               .collect(Collectors.joining("\n"));

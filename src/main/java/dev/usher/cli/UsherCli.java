@@ -203,6 +203,8 @@ public final class UsherCli {
             CatalogCommands.venues(cli),
             CatalogCommands.venueGroup(cli, new ImportVenueCommand(cli)),
             CatalogCommands.eventGroup(cli),
+            CatalogCommands.block(cli),
+            CatalogCommands.unblock(cli),
             new TicketCommands.Redeem(cli),
             TicketCommands.group(cli),
             new PaymentCommands.ListPayments(cli),

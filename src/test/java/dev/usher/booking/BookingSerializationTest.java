@@ -53,6 +53,28 @@ class BookingSerializationTest {
   }
 
   @Test
+  void aSagaKeepsItsStandingPlaces() {
+    var places = List.of(new BookingOrder.Places("yard", 2, "guests"));
+    var order =
+        new BookingOrder(
+            "ann",
+            "b1",
+            "show",
+            List.of(),
+            "",
+            "pm_1",
+            OptionalLong.empty(),
+            "",
+            List.of(),
+            true,
+            places);
+    var intent = new BookingOrder.BookingIntent(order, new BookingOrder.Price(5000, "EUR"));
+    var stored = new PersistentSaga.Stored(Optional.of(SavedSaga.pending(intent)));
+
+    assertThat(kit.serializationTestKit().verifySerialization(stored, true)).isEqualTo(stored);
+  }
+
+  @Test
   void messagesToASavedSagaArriveAsTheyWereSent() {
     var saga = saga(9);
     var probe = kit.createTestProbe(PersistentSaga.Stored.class);

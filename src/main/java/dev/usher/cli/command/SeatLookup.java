@@ -1,18 +1,22 @@
 package dev.usher.cli.command;
 
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,6 +86,69 @@ public final class SeatLookup {
   /** The price category's name in the plan; empty for an empty text. */
   public String category(String typed) {
     return typed.isEmpty() ? "" : name("category", typed, all(), Seat::getCategory);
+  }
+
+  /** Standing places such as {@code Yard=2}, or {@code 2} if the event has only one area. */
+  public StandingPlaces standing(String typed) {
+    int sign = typed.lastIndexOf('=');
+    var name = Characters.trim(typed.substring(0, Math.max(0, sign)));
+    var count = Characters.trim(typed.substring(sign + 1));
+    if (!NUMBER.matcher(count).matches() || Integer.parseInt(count) == 0) {
+      throw CliException.usage(
+          "invalid --standing %s; expected an area and a number of places, such as Yard=2"
+              .formatted(Characters.quote(typed)));
+    }
+    return StandingPlaces.newBuilder()
+        .setAreaId(areaId(name))
+        .setCount(Integer.parseInt(count))
+        .build();
+  }
+
+  private String areaId(String typed) {
+    if (all().isEmpty()) {
+      return typed;
+    }
+    var places = all().stream().filter(seat -> !seat.getStandingArea().isEmpty()).toList();
+    if (places.isEmpty()) {
+      throw miss("standing area.");
+    }
+    var names = places.stream().map(Seat::getSection).distinct().toList();
+    if (typed.isEmpty() && names.size() > 1) {
+      throw CliException.usage("--standing needs AREA=N; the areas are " + Names.listed(names));
+    }
+    if (places.stream().anyMatch(place -> place.getStandingArea().equals(typed))) {
+      return typed;
+    }
+    var name =
+        typed.isEmpty() ? names.getFirst() : name("standing area", typed, places, Seat::getSection);
+    return places.stream()
+        .filter(place -> place.getSection().equals(name))
+        .findFirst()
+        .orElseThrow()
+        .getStandingArea();
+  }
+
+  /** The ids of seats or tickets, and for standing places {@code 2 × Yard, standing}. */
+  public String text(List<String> names) {
+    var counts = new LinkedHashMap<String, Integer>();
+    names.forEach(name -> counts.merge(placeText(ShortNames.id(name)), 1, Integer::sum));
+    boolean hasPlaces = counts.keySet().stream().anyMatch(text -> text.contains(","));
+    return counts.entrySet().stream()
+        .map(each -> (each.getValue() > 1 ? each.getValue() + " × " : "") + each.getKey())
+        .collect(Collectors.joining(hasPlaces ? "; " : ", "));
+  }
+
+  /** Never fails, because it reports what has been done. Reads the seats only for a place. */
+  private String placeText(String id) {
+    try {
+      return (id.contains("-standing-") ? words().withId(id) : Optional.<Seat>empty())
+          .filter(seat -> !seat.getStandingArea().isEmpty())
+          .map(seat -> Table.oneLine(seat.getSection()) + ", standing")
+          .orElse(id);
+    } catch (CallFailedException e) {
+      words = new SeatWords(List.of());
+      return id;
+    }
   }
 
   private String name(String kind, String typed, List<Seat> seats, Function<Seat, String> part) {

@@ -16,6 +16,14 @@ public final class CatalogCommands {
     return new VenueCommands.ListVenues(cli);
   }
 
+  public static ApiCommand block(CliContext cli) {
+    return new BlockCommands.AddToBlock(cli);
+  }
+
+  public static ApiCommand unblock(CliContext cli) {
+    return new BlockCommands.Unblock(cli);
+  }
+
   public static CommandGroup eventGroup(CliContext cli) {
     return CommandGroup.of(
         "event",

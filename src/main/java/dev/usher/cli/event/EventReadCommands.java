@@ -42,7 +42,7 @@ final class EventReadCommands {
     }
   }
 
-  @Command(name = "show", header = "Show an event with its times and prices.")
+  @Command(name = "show", header = "Show an event with its times, prices and blocked seats.")
   static final class Show extends ApiCommand {
     @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
     String event = "";
@@ -54,7 +54,13 @@ final class EventReadCommands {
     @Override
     protected int run(UsherClient client) {
       var found = new CatalogCalls(client).event(event);
-      return print(found, () -> ShortNames.id(found.getName()) + "\n" + EventText.details(found));
+      return print(
+          found,
+          () ->
+              ShortNames.id(found.getName())
+                  + "\n"
+                  + EventText.details(found)
+                  + BlockCommands.table(client, found));
     }
   }
 }

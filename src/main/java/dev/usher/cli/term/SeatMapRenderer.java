@@ -19,6 +19,7 @@ public final class SeatMapRenderer {
   private static final String FREE = "○";
   private static final String HELD = "◐";
   private static final String BOOKED = "●";
+  private static final String BLOCKED = "×";
 
   /** Wider gaps are drawn with this width. */
   private static final int MAX_GAP_SEATS = 4;
@@ -35,7 +36,8 @@ public final class SeatMapRenderer {
       return "This event has no seats.\n";
     }
     var text = new StringBuilder();
-    for (var section : grouped(seats, Seat::getSection).entrySet()) {
+    var numbered = seats.stream().filter(seat -> seat.getStandingArea().isEmpty()).toList();
+    for (var section : grouped(numbered, Seat::getSection).entrySet()) {
       long free = count(section.getValue(), Seat.State.STATE_FREE);
       text.append(terminal.styled(Style.STRONG, heading(section.getKey())))
           .append("  ")
@@ -46,8 +48,23 @@ public final class SeatMapRenderer {
       rows(text, section.getValue());
       text.append('\n');
     }
+    var areas = grouped(seats, Seat::getStandingArea);
+    areas.remove("");
+    areas.values().forEach(places -> area(text, places));
     legend(text, seats);
     return text.toString();
+  }
+
+  private void area(StringBuilder text, List<Seat> places) {
+    var first = places.getFirst();
+    text.append(terminal.styled(Style.STRONG, heading(first.getSection()) + ", standing"))
+        .append("  ")
+        .append(count(places, Seat.State.STATE_FREE))
+        .append(" of ")
+        .append(places.size())
+        .append(" free  ")
+        .append(terminal.styled(Style.FAINT, "--standing " + first.getStandingArea() + "=N"))
+        .append("\n\n");
   }
 
   private static String heading(String section) {
@@ -84,7 +101,9 @@ public final class SeatMapRenderer {
       long steps = spacing > 0 ? Math.round((seat.getX() - before) / spacing) - 1 : 0;
       boolean first = before == left - spacing;
       long gap = first ? Math.max(0, steps) : Math.clamp(steps, 0, MAX_GAP_SEATS);
-      line.append("  ".repeat((int) Math.min(gap, 40))).append(mark(seat.getState())).append(' ');
+      line.append("  ".repeat((int) Math.min(gap, 40)))
+          .append(seat.getBlock().isEmpty() ? mark(seat.getState()) : BLOCKED)
+          .append(' ');
       before = seat.getX();
     }
     String first = ordered.getFirst().getNumber();
@@ -119,17 +138,19 @@ public final class SeatMapRenderer {
   }
 
   private void legend(StringBuilder text, List<Seat> seats) {
+    long blocked = seats.stream().filter(seat -> !seat.getBlock().isEmpty()).count();
     text.append(mark(Seat.State.STATE_FREE))
         .append(" free ")
         .append(count(seats, Seat.State.STATE_FREE))
         .append("   ")
         .append(mark(Seat.State.STATE_HELD))
         .append(" held ")
-        .append(count(seats, Seat.State.STATE_HELD))
+        .append(count(seats, Seat.State.STATE_HELD) - blocked)
         .append("   ")
         .append(mark(Seat.State.STATE_BOOKED))
         .append(" booked ")
         .append(count(seats, Seat.State.STATE_BOOKED))
+        .append(blocked == 0 ? "" : "   " + BLOCKED + " blocked " + blocked)
         .append('\n');
     Set<String> prices = new TreeSet<>(ShortNames.NATURAL_ORDER);
     seats.forEach(
@@ -138,6 +159,7 @@ public final class SeatMapRenderer {
     text.append(String.join(" · ", prices)).append('\n');
     seats.stream()
         .filter(seat -> seat.getState() == Seat.State.STATE_FREE)
+        .filter(seat -> seat.getStandingArea().isEmpty())
         .findFirst()
         .ifPresent(
             seat ->

@@ -23,10 +23,14 @@ import dev.usher.seats.proto.BlockSeats;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.UnblockSeats;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
 import java.util.concurrent.CompletionStage;
 
 /** Blocks and unblocks seats, and lists the blocks. */
 final class BlockRpcHandler {
+  private static final int MAX_LABEL = SeatLimits.MAX_BLOCK_LABEL_LENGTH;
+
   private final SeatGroups seats;
   private final RequestIds requestIds;
 
@@ -45,13 +49,8 @@ final class BlockRpcHandler {
     var command =
         BlockSeats.newBuilder()
             .setEventId(eventId)
-            .setLabel(
-                violations.required(
-                    "label", in.getLabel().strip(), SeatLimits.MAX_BLOCK_LABEL_LENGTH))
+            .setLabel(violations.required("label", label(in.getLabel(), violations), MAX_LABEL))
             .setSelection(parse(in.getSelector(), eventId, violations));
-    if (in.getLabel().strip().chars().anyMatch(Character::isISOControl)) {
-      violations.add("label", "must be one line of text");
-    }
     if (in.hasReleaseTime()) {
       if (Timestamps.isValid(in.getReleaseTime()) && in.getReleaseTime().getSeconds() > 0) {
         command.setReleaseTimeMillis(Timestamps.toMillis(in.getReleaseTime()));
@@ -74,11 +73,10 @@ final class BlockRpcHandler {
     var command =
         UnblockSeats.newBuilder()
             .setEventId(eventId)
-            .setLabel(
-                violations.limited(
-                    "label", in.getLabel().strip(), SeatLimits.MAX_BLOCK_LABEL_LENGTH))
+            .setLabel(violations.limited("label", label(in.getLabel(), violations), MAX_LABEL))
             .setSelection(parse(in.getSelector(), eventId, violations));
-    if (in.getLabel().isBlank() && in.getSelector().equals(SeatSelector.getDefaultInstance())) {
+    if (command.getLabel().isEmpty()
+        && in.getSelector().equals(SeatSelector.getDefaultInstance())) {
       violations.add("label", "give label, selector or both");
     }
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
@@ -88,6 +86,15 @@ final class BlockRpcHandler {
         SeatCommand.newBuilder().setUnblockSeats(command).build(),
         RequestIds.idempotencyKey(call.userId(), "UnblockSeats", requestId),
         call);
+  }
+
+  private static String label(String typed, Violations violations) {
+    try {
+      return Names.readOptional(typed);
+    } catch (InvalidTextException e) {
+      violations.add("label", String.valueOf(e.getMessage()));
+      return typed;
+    }
   }
 
   private static SeatSelection parse(SeatSelector in, String eventId, Violations violations) {

@@ -25,6 +25,7 @@ public final class TestAuthActor {
   public static final String OPERATOR = "operator";
   public static final String GATE = "gate";
   public static final String BOX_OFFICE = "box-office";
+  public static final String SELLER = "seller";
   public static final String UNANSWERED_TOKEN = "unanswered";
 
   /** Any token that begins with it is that of a customer. */
@@ -38,6 +39,7 @@ public final class TestAuthActor {
               ORGANIZER, Set.of(Role.ORGANIZER),
               FINANCE, Set.of(Role.FINANCE),
               OPERATOR, Set.of(Role.OPERATOR),
+              SELLER, Set.of(Role.BOX_OFFICE, Role.CUSTOMER),
               GATE, Set.of(Role.GATE),
               BOX_OFFICE, Set.of(Role.BOX_OFFICE)));
   private final Map<String, AccountDirectoryView.User> users = new HashMap<>();
