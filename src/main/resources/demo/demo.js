@@ -35,6 +35,9 @@ function act(path, done = () => {}) {
 /** Buyers side by side in the foyer, and the distance of its two rows in CSS pixels. */
 const COLUMNS = 15;
 const ROW = 36;
+/** At most, in CSS pixels. A name that would touch an earlier one is not shown. */
+const LETTER_WIDTH = 7;
+const LABEL_HEIGHT = 15;
 const MARKS = { BOOKED: '✓', REFUSED: '×', FAILED: '!', RETURNED: '↩' };
 
 class Buyers {
@@ -49,6 +52,7 @@ class Buyers {
     for (const buyer of buyers) {
       if (buyer.seat >= 0) crowd.set(buyer.seat, [...(crowd.get(buyer.seat) ?? []), buyer.name]);
     }
+    const labels = [];
     buyers.forEach((buyer, i) => {
       const dot = this.dots.get(buyer.name) ?? this.add(buyer.name);
       const { x, y } = buyer.seat < 0 ? this.foyer(i) : this.near(buyer, crowd.get(buyer.seat));
@@ -58,8 +62,12 @@ class Buyers {
       const waitMillis = buyer.phase === 'WAITING' ? now() - buyer.since : buyer.waitMillis;
       const isAlone = crowd.get(buyer.seat)?.length < 3;
       // Thirty names around one seat cannot be read.
-      dot.label.hidden = buyer.seat >= 0 && !isAlone && buyer.phase !== 'BOOKED';
+      const isWanted = buyer.seat < 0 || isAlone || buyer.phase === 'BOOKED';
       dot.label.textContent = waitMillis > 400 && isAlone ? `${buyer.name} ${(waitMillis / 1000).toFixed(1)} s` : buyer.name;
+      const width = dot.label.textContent.length * LETTER_WIDTH;
+      const touches = (other) => Math.abs(other.x - x) < (other.width + width) / 2 && Math.abs(other.y - y) < LABEL_HEIGHT;
+      dot.label.hidden = !isWanted || labels.some(touches);
+      if (!dot.label.hidden) labels.push({ x, y, width });
     });
   }
 
@@ -284,7 +292,7 @@ async function check() {
 const { event, plan, canCut } = await (await fetch('plan')).json();
 // All seats have the same price, and here it does not matter for whom they are.
 const seats = plan.seats.map((seat) => ({ ...seat, category: '', access: '' }));
-const map = new HallMap($('map'), { seats }, {
+const map = new HallMap($('map'), { ...plan, seats }, {
   label: 'Map of the hall. Choose a free seat with the arrow keys and Enter.',
   stage: 'Stage',
   onChoose: (seat) => mine(`you/hold?seat=${seat}`),

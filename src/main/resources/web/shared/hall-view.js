@@ -1,16 +1,17 @@
-/** The map with its legend, tools, floors, and the facts of the seat that is pointed at. */
-import { html, useEffect, useLayoutEffect, useRef, useState } from './preact.js';
+/** The map with its tools, floors and the facts of the seat that is pointed at, and its legend. */
+import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from './preact.js';
 import { HallMap } from './hall.js';
+import { t } from './map-words.js';
 import { announce } from './parts.js';
-import { COMPANION, WHEELCHAIR } from './plan.js';
-import { SIGNS, letterOf } from './seat-layer.js';
+import { COMPANION, KINDS, WHEELCHAIR } from './plan.js';
+import { SIGNS } from './seat-layer.js';
 import { describeSeats, price, w } from './words.js';
 
-export function HallView({ sale, chosen, own, focus, onlyAccessible, onToggle }) {
+export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, onToggle, onAddPlace }) {
   const canvas = useRef(null);
   const hall = useRef(null);
-  const choose = useRef(onToggle);
-  choose.current = onToggle;
+  const latest = useRef(null);
+  latest.current = { onToggle, onAddPlace, standing };
   const [pointed, setPointed] = useState(null);
   const [floor, setFloor] = useState(0);
   const { plan } = sale;
@@ -20,7 +21,12 @@ export function HallView({ sale, chosen, own, focus, onlyAccessible, onToggle })
     const map = new HallMap(canvas.current, plan, {
       label: w.mapLabel,
       stage: w.stage,
-      onChoose: (seat) => choose.current(seat),
+      describeArea: ({ areaId, displayName, seats }) => [
+        latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${displayName}` : displayName,
+        `${price(sale.price(seats[0]))} · ${t.placesLeft(sale.freeCount(seats))}`,
+      ],
+      onChoose: (seat) => latest.current.onToggle(seat),
+      onChooseArea: (area) => latest.current.onAddPlace(area),
       onPoint: (seat, place) => setPointed(seat < 0 ? null : { seat, place }),
     });
     map.setStates(sale.states);
@@ -31,17 +37,21 @@ export function HallView({ sale, chosen, own, focus, onlyAccessible, onToggle })
       map.destroy();
     };
   }, [sale]);
-  useLayoutEffect(() => hall.current.select(chosen), [chosen]);
+  useLayoutEffect(() => hall.current.select(chosen), [chosen, standing]);
   useLayoutEffect(() => hall.current.markOwn([...own.keys()]), [own]);
   useLayoutEffect(() => hall.current.showOnlyAccessible(onlyAccessible), [onlyAccessible]);
-  useLayoutEffect(() => hall.current.setTexts({ label: w.mapLabel, stage: w.stage }), [w.mapLabel]);
+  useLayoutEffect(() => {
+    const differ = sale.prices.filter(({ isForAll }) => isForAll).length > 1;
+    const prices = differ ? sale.prices.map(({ amount }) => price(amount)) : undefined;
+    hall.current.setTexts({ label: w.mapLabel, stage: w.stage, prices });
+  }, [sale, w.mapLabel]);
   useEffect(() => {
     if (focus.length === 0) return;
     setFloor(plan.floor[focus[0]]);
     hall.current.show(focus);
-    canvas.current.scrollIntoView({ block: 'nearest' });
   }, [focus]);
 
+  const setShape = useMemo(() => (map) => map?.style.setProperty('--shape', shapeOf(plan)), [plan]);
   const showFloor = (index) => {
     setFloor(index);
     hall.current.showFloor(index);
@@ -50,34 +60,37 @@ export function HallView({ sale, chosen, own, focus, onlyAccessible, onToggle })
     ${
       plan.floors.length > 1 &&
       html`
-      <div class="switch" role="group" aria-label=${w.floor}>
-        ${plan.floors.map(
-          (names, i) => html`
-          <button aria-pressed=${i === floor} onClick=${() => showFloor(i)}>${names.join(', ')}</button>`,
-        )}
-      </div>`
+      <label class="select floors">
+        <span class="unseen">${w.floor}</span>
+        <select value=${floor} onChange=${(event) => showFloor(Number(event.target.value))}>
+          ${plan.floors.map((names, i) => html`<option value=${i}>${nameOfFloor(names)}</option>`)}
+        </select>
+      </label>`
     }
-    <div class="map" ref=${(map) => map?.style.setProperty('--shape', shapeOf(plan))}>
+    <div class="tools">
+      <button aria-label=${w.zoomIn} onClick=${() => hall.current.zoom(1.8)}>+</button>
+      <button aria-label=${w.zoomOut} onClick=${() => hall.current.zoom(1 / 1.8)}>−</button>
+      <button aria-label=${w.wholeHall} onClick=${() => hall.current.show()}>
+        <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 6V2h4M10 2h4v4M14 10v4h-4M6 14H2v-4" /></svg>
+      </button>
+    </div>
+    <div class="map" ref=${setShape}>
       <canvas ref=${canvas}></canvas>
       ${
         pointed &&
         html`<${SeatFacts} sale=${sale} pointed=${pointed} isChosen=${chosen.includes(pointed.seat)}
           ownKind=${own.get(pointed.seat)} />`
       }
-      <div class="tools">
-        <button aria-label=${w.zoomIn} onClick=${() => hall.current.zoom(1.8)}>+</button>
-        <button aria-label=${w.zoomOut} onClick=${() => hall.current.zoom(1 / 1.8)}>−</button>
-        <button aria-label=${w.wholeHall} onClick=${() => hall.current.show()}>
-          <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 6V2h4M10 2h4v4M14 10v4h-4M6 14H2v-4" /></svg>
-        </button>
-      </div>
-    </div>
-    <${Legend} sale=${sale} hasOwn=${own.size > 0} />`;
+    </div>`;
 }
 
+/** "Ground floor" for the sections "Ground floor, block 1" and "Ground floor, block 2". */
+const nameOfFloor = (sections) => [...new Set(sections.map((name) => name.split(', ')[0]))].join(', ');
+
 /** Width of the hall with its stage, divided by the height. */
-function shapeOf({ bounds: { left, right, top, bottom }, stage, pitch }) {
-  return (right - left) / (bottom - Math.min(top, stage.y - pitch));
+function shapeOf(plan) {
+  const { left, right, top, bottom } = plan.boundsOf(0);
+  return (right - left) / (bottom - top);
 }
 
 function SeatFacts({ sale, pointed: { seat, place }, isChosen, ownKind }) {
@@ -102,37 +115,45 @@ function SeatFacts({ sale, pointed: { seat, place }, isChosen, ownKind }) {
 }
 
 /** What can be said about the view from a seat by its place on the plan. */
-function viewFrom({ x, y, stage, bounds }, seat) {
-  const { left, right, top, bottom } = bounds;
-  const depth = Math.hypot(x[seat] - stage.x, y[seat] - stage.y) / Math.hypot((right - left) / 2, bottom - top);
-  const isMiddle = Math.abs(x[seat] - stage.x) < (right - left) / 6;
-  return [
-    depth < 0.33 ? w.nearStage : depth < 0.66 ? w.halfWay : w.farBack,
-    isMiddle ? w.inTheMiddle : w.atTheSide,
-  ].join(', ');
+function viewFrom({ x, y, stage, bounds: { left, right, top, bottom }, pitch }, seat) {
+  const away = (i) => Math.hypot(x[i] - stage.x, y[i] - stage.y);
+  const [near, far] = x.reduce(([least, most], _, i) => [Math.min(least, away(i)), Math.max(most, away(i))], [Infinity, 0]);
+  const depth = (away(seat) - near) / (far - near + pitch);
+  const where = depth < 0.33 ? w.nearStage : depth < 0.66 ? w.halfWay : w.farBack;
+  const [dx, dy] = [(left + right) / 2 - stage.x, (top + bottom) / 2 - stage.y];
+  const length = Math.hypot(dx, dy);
+  // Seats around the stage have no middle.
+  if (length < near) return where;
+  const aside = Math.abs((x[seat] - stage.x) * dy - (y[seat] - stage.y) * dx) / length;
+  const width = Math.abs(dy) > Math.abs(dx) ? right - left : bottom - top;
+  return `${where}, ${aside < width / 6 ? w.inTheMiddle : w.atTheSide}`;
 }
 
-function Legend({ sale, hasOwn }) {
-  const { plan } = sale;
-  const used = new Set(plan.category);
-  const letterOrSign = (i) => (plan.categoryAccess[i] ? sign(plan.categoryAccess[i]) : letterOf(i % 8));
-  const sign = (access) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${SIGNS[access]} /></svg>`;
+export function Legend({ sale, hasOwn }) {
+  const { access, price: prices } = sale.plan;
+  const sign = (kind) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${SIGNS[kind]} /></svg>`;
+  /** Whom all seats at a price are for; 0 also if they differ. */
+  const accessAt = useMemo(() => {
+    const found = [];
+    prices.forEach((i, seat) => {
+      found[i] = (found[i] ?? access[seat]) === access[seat] ? access[seat] : 0;
+    });
+    return found;
+  }, [sale]);
   return html`
-    <ul class="legend">
-      ${sale.event.prices.map(
-        ({ category, price: amount }, i) =>
-          used.has(i) &&
-          html`
-        <li><i class="seat-${(i % 8) + 1}" aria-hidden="true">${letterOrSign(i)}</i>${category} <b>${price(amount)}</b></li>`,
+    <ul class="legend" aria-label=${t.prices}>
+      ${sale.prices.map(
+        ({ amount, categories }, i) => html`
+        <li>
+          ${accessAt[i] ? sign(accessAt[i]) : html`<i class="swatch seat-${(i % KINDS) + 1}"></i>`}
+          <b>${price(amount)}</b> <span>${categories.slice(0, 3).join(', ')}${categories.length > 3 && ', …'}</span>
+        </li>`,
       )}
       ${[WHEELCHAIR, COMPANION].map(
-        (access) =>
-          plan.access.includes(access) &&
-          !plan.categoryAccess.includes(access) &&
-          html`
-        <li>${sign(access)}${w.access[access]}</li>`,
+        (kind) =>
+          access.includes(kind) && !accessAt.includes(kind) && html`<li>${sign(kind)}<span>${w.access[kind]}</span></li>`,
       )}
-      <li><i class="booked" aria-hidden="true"></i>${w.notFree}</li>
-      ${hasOwn && html`<li><i class="own" aria-hidden="true">✓</i>${w.ownSeats}</li>`}
+      <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
+      ${hasOwn && html`<li><i class="swatch own" aria-hidden="true">✓</i><span>${w.ownSeats}</span></li>`}
     </ul>`;
 }

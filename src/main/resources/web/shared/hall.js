@@ -4,9 +4,11 @@
  *   import { HallMap } from './hall.js';
  *
  *   const hall = new HallMap(canvas, plan, {       // plan: the answer of GetSeatingPlan, or a Plan (plan.js)
- *     categories: ['Premium', 'Standard'],         // the dearest first; gives colours, shapes and letters
+ *     prices: ['€45', '€30'],                      // written on the map; one for each price of the Plan
  *     label: 'Map of the hall',                    // for screen readers
- *     stage: 'Stage',                              // written where the stage is
+ *     stage: 'Stage',                              // written on the stage, unless the plan has its own word
+ *     describeArea: (area) => ['Yard', '12 left'], // written in a standing area
+ *     onChooseArea: (area) => …,
  *     onChoose: (index) => …,                      // a seat was clicked, tapped, or chosen with Enter
  *     onPoint: (index, place) => …,                // the seat under the pointer or cursor; -1: none
  *     onDraw: (context, hall) => …,                // draws more on top, in CSS pixels; see place(index)
@@ -22,14 +24,16 @@
  * change them. Seats are painted on a layer of their own, and a change repaints only the seats it names.
  */
 import { listenToGestures } from './gestures.js';
-import { placeRowNames, placeSectionNames } from './names.js';
-import { Plan, changeStates, seatStates } from './plan.js';
-import { FONT, KINDS, LETTERS_FROM, NUMBERS_FROM, SeatLayer } from './seat-layer.js';
+import { Signs } from './map-signs.js';
+import { placeSectionNames, placeSigns } from './names.js';
+import { KINDS, Plan, changeStates, seatStates } from './plan.js';
+import { LETTERS_FROM, NUMBERS_FROM, SeatLayer } from './seat-layer.js';
+import { FONT, boxOf, contains } from './shapes.js';
 
 const FRAME_BUDGET_MS = 8;
 const GLIDE_MS = 180;
 const SETTLE_MS = 90;
-const MARGIN = 20;
+const MARGIN = 12;
 /** Distances between seats in CSS pixels: so that a finger hits one, and the largest. */
 const FINGER_FROM = 20;
 const LARGEST = 96;
@@ -51,7 +55,8 @@ export class HallMap {
   /** Size of text on this page, 1 for 16 pixels: larger on very large screens. */
   #em = 1;
   #colours = {};
-  #rowNames;
+  #signs;
+  #bounds;
   /** By floor, for the current size of the canvas. */
   #sectionNames = new Map();
   #frame = 0;
@@ -63,7 +68,8 @@ export class HallMap {
   #end = new AbortController();
 
   constructor(canvas, plan, options = {}) {
-    this.plan = plan instanceof Plan ? plan : new Plan(plan, options.categories);
+    this.plan = plan instanceof Plan ? plan : new Plan(plan);
+    this.#bounds = this.plan.boundsOf(0);
     this.states = new Uint8Array(this.plan.seats.length);
     this.#canvas = canvas;
     this.#context = canvas.getContext('2d');
@@ -105,15 +111,18 @@ export class HallMap {
   }
 
   /** For another language. */
-  setTexts({ label, stage }) {
-    this.#options = { ...this.#options, stage };
+  setTexts({ label, ...texts }) {
+    this.#options = { ...this.#options, ...texts };
     this.#canvas.setAttribute('aria-label', label);
     this.#repaint();
   }
 
   showFloor(floor) {
     this.#floor = floor;
+    this.#bounds = this.plan.boundsOf(floor);
     this.#point(-1);
+    this.#findFit();
+    this.#moveTo(this.#fit);
     this.#repaint();
   }
 
@@ -126,12 +135,16 @@ export class HallMap {
     const { x, y, pitch, floor } = this.plan;
     if (floor[seats[0]] !== this.#floor) this.showFloor(floor[seats[0]]);
     const middle = (values) => seats.reduce((sum, seat) => sum + values[seat], 0) / seats.length;
+    // Where seats can be told apart and hit, the whole hall says more than a part of it.
+    if (this.#view.scale <= this.#fit.scale && pitch * this.#fit.scale >= FINGER_FROM * 0.8) return;
     const scale = Math.max(this.#view.scale, Math.min((NUMBERS_FROM * 1.2) / pitch, this.#largestScale()));
+    // Towards the stage, as far as the seats stay well inside.
+    const towards = (seat, stage, size) => size / 2 - seat * scale - Math.max(-size / 6, Math.min(size / 6, (stage - seat) * scale));
     this.#glideTo(
       this.#bounded({
         scale,
         x: this.#width / 2 - middle(x) * scale,
-        y: this.#height / 2 - middle(y) * scale,
+        y: towards(middle(y), this.plan.stage.y, this.#height),
       }),
     );
   }
@@ -162,6 +175,8 @@ export class HallMap {
       mine: read('--seat-mine'),
       onMine: read('--on-seat-mine'),
       stage: read('--stage'),
+      line: read('--edge'),
+      isDark: lightness(read('--surface')) < 0.18,
       ink: read('--ink'),
       soft: read('--ink-soft'),
       surface: read('--surface'),
@@ -198,21 +213,21 @@ export class HallMap {
     this.#canvas.width = Math.round(width * this.#ratio);
     this.#canvas.height = Math.round(height * this.#ratio);
     this.#layer.resize(this.#canvas, this.#ratio);
-    const { left, right, top, bottom } = this.#hallBounds();
-    const scale = Math.min(
-      (width - 2 * MARGIN) / (right - left),
-      (height - 2 * MARGIN) / (bottom - top),
-      (0.75 * LARGEST * this.#em) / this.plan.pitch,
-    );
-    this.#fit = { scale, x: (width - (left + right) * scale) / 2, y: (height - (top + bottom) * scale) / 2 };
+    this.#findFit();
     this.#view = wasFit ? this.#fit : this.#bounded(sameMiddle);
     this.#sectionNames.clear();
     this.#repaint();
   }
 
-  #hallBounds() {
-    const { bounds, stage, pitch } = this.plan;
-    return this.#options.stage ? { ...bounds, top: Math.min(bounds.top, stage.y - pitch) } : bounds;
+  #findFit() {
+    const { left, right, top, bottom } = this.#bounds;
+    const [width, height] = [this.#width, this.#height];
+    const scale = Math.min(
+      (width - 2 * MARGIN) / (right - left),
+      (height - 2 * MARGIN) / (bottom - top),
+      (0.6 * LARGEST * this.#em) / this.plan.pitch,
+    );
+    this.#fit = { scale, x: (width - (left + right) * scale) / 2, y: (height - (top + bottom) * scale) / 2 };
   }
 
   #largestScale() {
@@ -228,7 +243,7 @@ export class HallMap {
   /** Keeps the canvas full: at most a quarter of it is beside the hall. */
   #bounded({ scale, x, y }) {
     if (scale <= this.#fit.scale) return this.#fit;
-    const { left, right, top, bottom } = this.#hallBounds();
+    const { left, right, top, bottom } = this.#bounds;
     const within = (value, size, from, to) => {
       const [low, high] = [size * 0.75 - to * scale, size * 0.25 - from * scale];
       return low > high ? (low + high) / 2 : Math.max(low, Math.min(high, value));
@@ -287,7 +302,6 @@ export class HallMap {
         floor: this.#floor,
         onlyAccessible: this.#onlyAccessible,
         colours: this.#colours,
-        stage: this.#options.stage,
       });
       this.#isStale = false;
     }
@@ -300,42 +314,52 @@ export class HallMap {
     context.textBaseline = 'middle';
     context.lineJoin = 'round';
     context.strokeStyle = this.#colours.surface;
-    this.#drawNames(context);
+    this.#drawSectionNames(context);
+    this.#drawSigns(context);
     this.#drawSelection(context);
     this.#options.onDraw?.(context, this);
     if (this.#glide || this.#isStale) this.redraw();
   }
 
-  /** Names of sections, and from near those of rows. */
-  #drawNames(context) {
+  #drawSectionNames(context) {
     const { scale, x, y } = this.#view;
-    const { floors, pitch } = this.plan;
-    const distance = pitch * scale;
-    const isFar = distance < LETTERS_FROM;
-    const write = (names, font, colour, outline) => {
-      context.font = `${font}px ${FONT}`;
-      context.fillStyle = colour;
-      context.lineWidth = outline;
-      for (const name of names) {
-        if (outline) context.strokeText(name.name, name.x * scale + x, name.y * scale + y);
-        context.fillText(name.name, name.x * scale + x, name.y * scale + y);
-      }
-    };
-    if (!isFar) {
-      const rows = this.#rowNamesOfFloor();
-      write(rows, `500 ${Math.round(Math.min(14 * this.#em, distance * 0.6))}`, this.#colours.soft, 0);
-    }
-    if (floors[this.#floor].length < 2) return;
-    const font = `650 ${this.#nameSize(scale)}`;
+    if (this.plan.floors[this.#floor].length < 2) return;
     if (!this.#sectionNames.has(this.#floor)) this.#placeSectionNames(context);
-    // From near a name over its section would hide seats.
-    const names = this.#sectionNames.get(this.#floor).filter(({ isOver }) => isFar || !isOver);
-    write(names, font, this.#colours.ink, 5);
+    context.font = `650 ${this.#nameSize(scale)}px ${FONT}`;
+    context.fillStyle = this.#colours.ink;
+    context.lineWidth = 5;
+    for (const name of this.#sectionNames.get(this.#floor)) {
+      // From near a name over its section would hide seats.
+      if (name.isOver && !this.#isFar()) continue;
+      const top = name.y * scale + y - (name.isOver && this.#options.prices ? this.#nameSize(scale) * 1.4 : 0);
+      context.strokeText(name.name, name.x * scale + x, top);
+      context.fillText(name.name, name.x * scale + x, top);
+    }
   }
 
-  #rowNamesOfFloor() {
-    this.#rowNames ??= placeRowNames(this.plan);
-    return this.#rowNames.filter(({ floor }) => floor === this.#floor);
+  #drawSigns(context) {
+    const { stage, areas } = this.plan;
+    const { prices, describeArea } = this.#options;
+    const view = { ...this.#view, width: this.#width, height: this.#height, em: this.#em };
+    const signs = new Signs(context, view, this.#colours);
+    signs.stage(stage.label || this.#options.stage, stage.box);
+    for (const area of this.#floor === 0 ? areas : []) {
+      signs.area(describeArea?.(area) ?? [area.displayName], boxOf(area.outline));
+    }
+    if (!this.#isFar()) signs.rows(this.#signsOfFloor('rows'), this.plan);
+    for (const { price, over, beside } of prices ? this.#signsOfFloor('prices') : []) {
+      const place = this.#isFar() ? over : beside;
+      if (place) signs.price(prices[price], place, this.#colours.categories[price % KINDS]);
+    }
+  }
+
+  #isFar() {
+    return this.plan.pitch * this.#view.scale < LETTERS_FROM;
+  }
+
+  #signsOfFloor(kind) {
+    this.#signs ??= placeSigns(this.plan);
+    return this.#signs[kind].filter(({ floor }) => floor === this.#floor);
   }
 
   /** Of a section's name: larger on large screens, and where seats are large. */
@@ -351,8 +375,7 @@ export class HallMap {
     const space = {
       left: -x / scale,
       right: (this.#width - x) / scale,
-      stage: this.#options.stage && this.#layer.stageSize(scale),
-      rowNames: this.plan.pitch * scale < LETTERS_FROM ? [] : this.#rowNamesOfFloor(),
+      rowNames: this.plan.pitch * scale < LETTERS_FROM ? [] : this.#signsOfFloor('rows'),
       sizeOf: (name) => ({ width: context.measureText(name).width / scale, height: height / scale }),
     };
     this.#sectionNames.set(this.#floor, placeSectionNames(this.plan, this.#floor, space));
@@ -443,7 +466,11 @@ export class HallMap {
   #tap({ x, y, isTouch, isDouble }) {
     const seat = this.#seatAt(x, y);
     const distance = this.plan.pitch * this.#view.scale;
-    if (seat >= 0 && distance >= (isTouch ? FINGER_FROM : LETTERS_FROM / 2)) {
+    const at = { x: (x - this.#view.x) / this.#view.scale, y: (y - this.#view.y) / this.#view.scale };
+    const area = seat < 0 && this.#floor === 0 && this.plan.areas.find(({ outline }) => contains(outline, at));
+    if (area) {
+      this.#options.onChooseArea?.(area);
+    } else if (seat >= 0 && distance >= (isTouch ? FINGER_FROM : LETTERS_FROM / 2)) {
       this.#options.onChoose?.(seat);
     } else if (seat >= 0 || isDouble) {
       // The seats are too small to be hit: come nearer.
@@ -489,7 +516,7 @@ export class HallMap {
     if (found < 0) return;
     const at = this.place(found);
     const isHidden = at.x < MARGIN || at.y < MARGIN || at.x > this.#width - MARGIN || at.y > this.#height - MARGIN;
-    if (isHidden || at.size < LETTERS_FROM) this.show([found]);
+    if (isHidden || this.#isFar()) this.show([found]);
     this.#point(found);
   }
 }

@@ -1,5 +1,6 @@
-/** Where the names of sections and rows stand on the map, so that they hide no seat. */
+/** Where the names of sections and rows, and the prices, stand on the map, so that they hide no seat. */
 import { Places } from './plan.js';
+import { boxOf } from './shapes.js';
 
 /** How far beyond the ends of a row a section's name may stand, in distances between seats. */
 const MOST_ASIDE = 6;
@@ -9,14 +10,16 @@ const MOST_ASIDE = 6;
  * `{ name, x, y }`. Elsewhere it stands in the middle, with `isOver` set.
  *
  * @param space where the whole hall is shown, in units of the plan: `left` and `right` edge of the canvas,
- *   `stage` with its `width` and `height`, undefined if there is none, `rowNames` that are shown, and
- *   `sizeOf(name)` with the size of a section's name
+ *   `rowNames` that are shown, and `sizeOf(name)` with the size of a section's name
  */
-export function placeSectionNames(plan, shown, { left, right, stage, rowNames, sizeOf }) {
+export function placeSectionNames(plan, shown, { left, right, rowNames, sizeOf }) {
   const { sections, floors, pitch, x, y } = plan;
   const here = sections.filter(({ name }) => floors[shown].includes(name)).map((section) => withBounds(section, plan));
   const taken = rowNames.map((name) => ({ x: name.x, y: name.y, width: pitch, height: pitch }));
-  if (stage) taken.push({ ...plan.stage, ...stage });
+  for (const box of [plan.stage.box, ...plan.areas.map(({ outline }) => boxOf(outline))]) {
+    const [width, height] = [box.right - box.left, box.bottom - box.top];
+    taken.push({ x: box.left + width / 2, y: box.top + height / 2, width, height });
+  }
   const touches = (box, other, room = 0) =>
     Math.abs(box.x - other.x) < (box.width + other.width) / 2 + room &&
     Math.abs(box.y - other.y) < (box.height + other.height) / 2 + room;
@@ -52,7 +55,8 @@ export function placeSectionNames(plan, shown, { left, right, stage, rowNames, s
 }
 
 function withBounds(section, plan) {
-  const rows = section.rows.map(({ seats }) => ({ seats, bounds: boundsOf(seats, plan) }));
+  const rows = section.rows.map(({ walk }) => ({ seats: walk, bounds: boundsOf(walk, plan) }));
+  rows.sort((one, other) => one.bounds.y - other.bounds.y);
   return { ...section, rows, bounds: boundsOf(rows.flatMap((row) => row.seats), plan) };
 }
 
@@ -71,27 +75,59 @@ function range(seats, values) {
   return [least, most];
 }
 
-/** Beside the first or the last seat of each row, where there is room. */
-export function placeRowNames({ rows, x, y, pitch, floor, floors }) {
+/**
+ * `rows`: the name of each, beside one of its ends if there is room (`isPlaced`), or in the middle of a table.
+ * `prices`: one for the seats of a section that have it, `over` these seats and, if there is room, `beside` them.
+ */
+export function placeSigns(plan) {
+  const { x, y, pitch, floor, floors } = plan;
   const taken = floors.map(() => new Places(pitch * 0.4));
   x.forEach((_, seat) => taken[floor[seat]].add(x[seat], y[seat]));
-  const names = [];
-  for (const { name, seats } of rows) {
-    for (const [end, next] of [
-      [seats[0], seats[1]],
-      [seats.at(-1), seats.at(-2)],
-    ]) {
-      const length = next === undefined ? 1 : Math.hypot(x[end] - x[next], y[end] - y[next]) || 1;
-      const dx = next === undefined ? -1 : (x[end] - x[next]) / length;
-      const dy = next === undefined ? 0 : (y[end] - y[next]) / length;
-      const place = { x: x[end] + dx * pitch, y: y[end] + dy * pitch };
-      if (!taken[floor[end]].isTaken(place.x, place.y)) {
-        taken[floor[end]].add(place.x, place.y);
-        // The import adds " (2nd)" to repeated names; on the map the place tells them apart.
-        names.push({ name: name.replace(/ \(\d+\w*\)$/, ''), floor: floor[end], ...place });
-        break;
-      }
-    }
+  const beyond = ([end, next], pitches, side = -1) => {
+    const length = next === undefined ? 1 : plan.distance(end, next) || 1;
+    const dx = next === undefined ? side : (x[end] - x[next]) / length;
+    const dy = next === undefined ? 0 : (y[end] - y[next]) / length;
+    return { x: x[end] + dx * pitch * pitches, y: y[end] + dy * pitch * pitches, side: Math.round(dx) };
+  };
+  const take = (seat, ...places) => {
+    const isFree = !places.some((place) => taken[floor[seat]].isTaken(place.x, place.y));
+    if (isFree) places.forEach((place) => taken[floor[seat]].add(place.x, place.y));
+    return isFree;
+  };
+  const rows = plan.rows.map(({ name, label, walk }) => {
+    const { width, height, ...middle } = boundsOf(walk, plan);
+    const isTable = walk.length > 3 && plan.distance(walk[0], walk.at(-1)) < 1.5 * plan.distance(walk[0], walk[1]);
+    const places = [...(isTable ? [{ ...middle, side: 0 }] : []), beyond(walk, 1), beyond(walk.slice(-2).reverse(), 1)];
+    const place = places.find((each) => take(walk[0], each));
+    return {
+      // Earlier releases added " (2nd)" to repeated names; on the map the place tells them apart.
+      name: (!isTable && label) || name.replace(/ \(\d+\w*\)$/, ''),
+      floor: floor[walk[0]],
+      seats: place === places.at(-1) ? [...walk].reverse() : walk,
+      isPlaced: Boolean(place),
+      ...(place ?? beyond(walk, 1)),
+    };
+  });
+  const prices = plan.sections.flatMap((section) =>
+    [...seatsByPrice(section, plan)].map(([price, seats]) => {
+      const middle = boundsOf(seats, plan);
+      const away = (seat) => Math.hypot(x[seat] - middle.x, y[seat] - middle.y);
+      const over = seats.reduce((a, b) => (away(b) < away(a) ? b : a));
+      const end = section.rows
+        .map(({ walk }) => walk.slice(-2).reverse())
+        .filter(([last]) => plan.price[last] === price)
+        .sort((a, b) => Math.abs(y[a[0]] - y[over]) - Math.abs(y[b[0]] - y[over]))
+        .find((last) => beyond(last, 1, 1).side > 0 && take(over, ...[1, 2, 3].map((n) => beyond(last, n, 1))));
+      return { price, floor: floor[over], over: { x: x[over], y: y[over] }, beside: end && beyond(end, 0.6, 1) };
+    }),
+  );
+  return { rows, prices };
+}
+
+function seatsByPrice({ rows }, { price, access }) {
+  const groups = new Map();
+  for (const seat of rows.flatMap(({ seats }) => seats).filter((each) => !access[each])) {
+    (groups.get(price[seat]) ?? groups.set(price[seat], []).get(price[seat])).push(seat);
   }
-  return names;
+  return groups;
 }

@@ -12,6 +12,7 @@ export class Sale {
   ready: Promise<Sale>;
   event: EventJson;
   plan: Plan;
+  prices: { amount: Money; categories: string[]; isForAll: boolean }[];
   states: Uint8Array;
   subscribe(listener: (changed: number[] | null, change?: SeatMapChangeJson) => void): () => void;
   close(): void;

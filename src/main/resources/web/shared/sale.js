@@ -13,12 +13,17 @@ import { nanos } from './words.js';
 
 /** Storing a large plan would delay the first frame. */
 const KEEP_PLAN_AFTER_MS = 1_000;
-/** Name of the cache, and of the note in localStorage that opening it is worth the time. */
-const PLAN_CACHE = 'usher-plans';
+/**
+ * Name of the cache, and of the note in localStorage that opening it is worth the time. Change it when
+ * GetSeatingPlan says more about the same plan.
+ */
+const PLAN_CACHE = 'usher-plans-2';
 
 export class Sale {
   event = null;
   plan = null;
+  /** The different prices, the dearest first: `{ amount, categories, isForAll }`. */
+  prices = [];
   states = new Uint8Array();
   #revision = '0';
   #early = [];
@@ -33,9 +38,10 @@ export class Sale {
     this.ready = Promise.all([event, snapshot, plan]).then(([found, map, seats]) => {
       this.event = found;
       this.event.prices = [...(found.prices ?? [])].sort((a, b) => nanos(b.price) - nanos(a.price));
+      this.prices = groupPrices(this.event.prices, seats.seats ?? []);
       this.plan = new Plan(
         seats,
-        this.event.prices.map(({ category }) => category),
+        this.prices.map(({ categories }) => categories),
       );
       this.states = seatStates(map, this.plan.seats.length);
       this.#early.forEach((message) => this.#apply(message));
@@ -93,15 +99,17 @@ export class Sale {
   }
 
   price(seat) {
-    return this.event.prices.find(({ category }) => category === this.plan.seats[seat].category)?.price;
+    return this.prices[this.plan.price[seat]]?.amount;
   }
 
   seatName(seat) {
     return `${this.name}/seats/${this.plan.seats[seat].seatId}`;
   }
 
+  /** In the order of the names, which is that of a hold's tickets. */
   seatsOf(names) {
-    return this.indexesOf(names).map((seat) => this.plan.seats[seat]);
+    const found = new Map(this.indexesOf(names).map((seat) => [this.plan.seats[seat].seatId, this.plan.seats[seat]]));
+    return names.flatMap((name) => found.get(lastPart(name)) ?? []);
   }
 
   /** Indexes of seats by their resource names; those that are not on the plan are left out. */
@@ -109,6 +117,18 @@ export class Sale {
     const ids = new Set(names.map(lastPart));
     return this.plan.seats.flatMap((seat, i) => (ids.has(seat.seatId) ? [i] : []));
   }
+}
+
+/** `isForAll`: some numbered seat at this price is not for wheelchair users or companions. */
+function groupPrices(prices, seats) {
+  const used = new Set(seats.map(({ category }) => category));
+  const forAll = new Set(seats.filter((seat) => !seat.access && !seat.standingArea).map(({ category }) => category));
+  const groups = new Map();
+  for (const { category, price } of prices.filter((each) => used.has(each.category))) {
+    const categories = [...(groups.get(nanos(price))?.categories ?? []), category];
+    groups.set(nanos(price), { amount: price, categories, isForAll: categories.some((name) => forAll.has(name)) });
+  }
+  return [...groups.values()];
 }
 
 /** The seats of an event by their ids, without their states: `{ section, row, number, category }`. */
@@ -120,7 +140,7 @@ export async function loadSeats(name) {
 
 /** A plan never changes, so this device keeps it. */
 async function loadPlan(name) {
-  const kept = localStorage.getItem(PLAN_CACHE) && (await caches.match(`/${name}`).catch(() => undefined));
+  const kept = localStorage.getItem(PLAN_CACHE) && (await caches.match(`/${name}`, { cacheName: PLAN_CACHE }).catch(() => undefined));
   if (kept) return kept.json();
   const plan = await call('catalog.CatalogService', 'GetSeatingPlan', { name });
   setTimeout(() => keepPlan(name, plan).catch(() => {}), KEEP_PLAN_AFTER_MS);

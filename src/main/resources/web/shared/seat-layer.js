@@ -2,14 +2,14 @@
  * The seats of a hall, painted on a canvas of their own. While the hall moves, HallMap can show the last
  * picture at another place and size instead of painting 20,000 seats again.
  */
-import { BOOKED, FREE } from './plan.js';
+import { BOOKED, FREE, KINDS } from './plan.js';
+import { FONT, paintShapes, pathOf } from './shapes.js';
 
-export const FONT = 'system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif';
-/** Distances between seats in CSS pixels from which on they have letters, and then numbers. */
+/** Distances between seats in CSS pixels from which on rows have names, and then seats have numbers. */
 export const LETTERS_FROM = 13;
 export const NUMBERS_FROM = 22;
 
-/** Corners of the seats by category, as parts of their size: a second sign beside the colour. */
+/** Corners of the seats by price, as parts of their size: a second sign beside the colour. */
 const SHAPES = [
   [0.5],
   [0.24],
@@ -32,16 +32,12 @@ const SMALLEST_SIGN = 8;
 /** Smaller seats are squares without gaps, which are faster to paint and show no moiré. */
 const SMALLEST_SHAPE = 4;
 
-/** How many categories have a colour and a shape of their own; further ones begin again. */
-export const KINDS = SHAPES.length;
-
-/** Letter of a category, on the map and in the legend. */
-export const letterOf = (category) => String.fromCharCode(65 + (category % KINDS));
-
 export class SeatLayer {
   #plan;
   #canvas = document.createElement('canvas');
   #context = this.#canvas.getContext('2d');
+  /** Below the seats, so that one of them can be erased. */
+  #ground = document.createElement('canvas');
   #ratio = 1;
   /** Where the hall was when it was painted; null: there is no picture. */
   #view = null;
@@ -60,8 +56,8 @@ export class SeatLayer {
   }
 
   resize({ width, height }, ratio) {
-    this.#canvas.width = width;
-    this.#canvas.height = height;
+    this.#canvas.width = this.#ground.width = width;
+    this.#canvas.height = this.#ground.height = height;
     this.#ratio = ratio;
     this.#view = null;
   }
@@ -72,15 +68,15 @@ export class SeatLayer {
     this.#spriteSize = 0;
   }
 
-  /** @param look `{ states, floor, onlyAccessible, colours, stage }`, kept for `update` */
+  /** @param look `{ states, floor, onlyAccessible, colours }`, kept for `update` */
   paint(view, look) {
     const startMs = performance.now();
     this.#view = view;
     this.#look = look;
     this.#context.clearRect(0, 0, this.#canvas.width, this.#canvas.height);
-    if (look.stage) this.#paintStage();
+    this.#paintGround();
     const paint = this.#painter();
-    for (let seat = 0; seat < this.#plan.seats.length; seat++) paint(seat);
+    for (let seat = 0; seat < this.#plan.numbered; seat++) paint(seat);
     this.paintMs = performance.now() - startMs;
   }
 
@@ -92,39 +88,39 @@ export class SeatLayer {
   /** Draws the picture as it looks from `view`, on a context in device pixels. */
   drawOn(context, view) {
     const by = view.scale / this.#view.scale;
-    context.drawImage(
-      this.#canvas,
-      (view.x - this.#view.x * by) * this.#ratio,
-      (view.y - this.#view.y * by) * this.#ratio,
-      this.#canvas.width * by,
-      this.#canvas.height * by,
-    );
+    for (const picture of [this.#ground, this.#canvas]) {
+      context.drawImage(
+        picture,
+        (view.x - this.#view.x * by) * this.#ratio,
+        (view.y - this.#view.y * by) * this.#ratio,
+        picture.width * by,
+        picture.height * by,
+      );
+    }
   }
 
-  /** In units of the plan. At least as large as its text. */
-  stageSize(scale) {
-    const { pitch, bounds } = this.#plan;
-    const width = Math.min(bounds.right - bounds.left, 24 * pitch) * 0.5;
-    return { width: Math.max(64 / scale, width), height: Math.max(18 / scale, pitch) };
-  }
-
-  #paintStage() {
-    const { stage } = this.#plan;
-    const { colours } = this.#look;
-    const ratio = this.#ratio;
-    const scale = this.#view.scale * ratio;
-    const size = this.stageSize(this.#view.scale);
-    const width = size.width * scale;
-    const height = size.height * scale;
-    const x = stage.x * scale + this.#view.x * ratio;
-    const y = stage.y * scale + this.#view.y * ratio;
-    this.#context.fillStyle = colours.stage;
-    this.#context.beginPath();
-    this.#context.roundRect(x - width / 2, y - height / 2, width, height, height * 0.25);
-    this.#context.fill();
-    this.#context.fillStyle = colours.ink;
-    this.#writeIn(this.#context, Math.min(height * 0.6, 28 * ratio));
-    this.#context.fillText(this.#look.stage, x, y);
+  #paintGround() {
+    const { stage, shapes, areas, kind } = this.#plan;
+    const { colours, floor } = this.#look;
+    const context = this.#ground.getContext('2d');
+    const scale = this.#view.scale * this.#ratio;
+    context.resetTransform();
+    context.clearRect(0, 0, this.#ground.width, this.#ground.height);
+    context.setTransform(scale, 0, 0, scale, this.#view.x * this.#ratio, this.#view.y * this.#ratio);
+    context.lineJoin = 'round';
+    if (floor === 0) paintShapes(context, shapes, { ...colours, scale });
+    context.fillStyle = context.strokeStyle = colours.stage;
+    context.lineWidth = (8 * this.#ratio) / scale;
+    context.fill(pathOf(stage.outline));
+    context.stroke(pathOf(stage.outline));
+    context.lineWidth = (2 * this.#ratio) / scale;
+    for (const { outline, seats } of floor === 0 ? areas : []) {
+      context.fillStyle = context.strokeStyle = colours.categories[kind[seats[0]]];
+      context.globalAlpha = 0.2;
+      context.fill(pathOf(outline));
+      context.globalAlpha = 1;
+      context.stroke(pathOf(outline));
+    }
   }
 
   #writeIn(context, size) {
@@ -135,7 +131,7 @@ export class SeatLayer {
 
   /** A function that paints one seat; `over` an earlier picture of it. */
   #painter({ over = false } = {}) {
-    const { x, y, category, access, floor, pitch, seats } = this.#plan;
+    const { x, y, kind: kinds, access, floor, pitch, seats } = this.#plan;
     const { states, colours, onlyAccessible, floor: shownFloor } = this.#look;
     const { scale, x: shiftX, y: shiftY } = this.#view;
     const context = this.#context;
@@ -150,7 +146,7 @@ export class SeatLayer {
       const left = Math.round((x[seat] * scale + shiftX) * this.#ratio - size / 2);
       const top = Math.round((y[seat] * scale + shiftY) * this.#ratio - size / 2);
       if (left < -size || top < -size || left > width || top > height) return;
-      const kind = category[seat] % KINDS;
+      const kind = kinds[seat];
       if (over) context.clearRect(left, top, size, size);
       const state = onlyAccessible && !access[seat] ? BOOKED : states[seat];
       if (size < SMALLEST_SHAPE) {
@@ -162,7 +158,7 @@ export class SeatLayer {
       context.drawImage(this.#sprite(size, state, kind, access[seat]), left, top);
       if (hasNumbers && state === FREE && !access[seat]) {
         context.fillStyle = colours.onCategories[kind];
-        context.fillText(seats[seat].number, left + size / 2, top + size * 0.53);
+        context.fillText(seats[seat].number, left + size / 2, top + size * 0.53, size * 0.9);
       }
     };
   }
@@ -198,23 +194,14 @@ export class SeatLayer {
   }
 
   #paintSprite(context, size, state, kind, access) {
-    const { onCategories } = this.#look.colours;
-    const distance = this.#plan.pitch * this.#view.scale;
     // Taken seats are smaller and faint, so that free ones are seen first.
-    const inset = state === FREE ? 0 : size * 0.16;
+    const inset = state === FREE ? 0 : size * 0.2;
     const side = size - 2 * inset;
     const corners = (state === FREE ? SHAPES[kind] : [0.24]).map((part) => part * size);
     context.fillStyle = this.#colourOf(state, kind);
     context.beginPath();
     context.roundRect(inset, inset, side, side, corners);
     context.fill();
-    const hasLetter = this.#plan.categories.length > 1 && distance >= LETTERS_FROM && distance < NUMBERS_FROM;
-    if (state === FREE && access) {
-      if (size >= SMALLEST_SIGN) this.#paintSign(context, size, kind, access);
-    } else if (state === FREE && hasLetter) {
-      context.fillStyle = onCategories[kind];
-      this.#writeIn(context, size * 0.62);
-      context.fillText(letterOf(kind), size / 2, size * 0.54);
-    }
+    if (state === FREE && access && size >= SMALLEST_SIGN) this.#paintSign(context, size, kind, access);
   }
 }

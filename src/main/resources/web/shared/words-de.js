@@ -81,8 +81,9 @@ export const de = {
   row: (name) => `Reihe ${name}`,
   freeCount: (n) => (n === 0 ? 'keiner frei' : `${n} frei`),
   rowFull: 'In dieser Reihe ist kein Platz frei.',
-  seats: (section, row, numbers, list) =>
-    `${section}, Reihe ${row}, ${numbers.length === 1 ? 'Platz' : 'Plätze'} ${list(numbers)}`,
+  inRow: (name) => `Reihe ${name}`,
+  seatsOfRow: (numbers, list) => `${numbers.length === 1 ? 'Platz' : 'Plätze'} ${list(numbers)}`,
+  standingPlaces: (area, n) => `${area}, ${n} ${n === 1 ? 'Stehplatz' : 'Stehplätze'}`,
 
   howMany: 'Wie viele Plätze',
   seatCount: (n) => count(n, 'Platz', 'Plätze'),

@@ -81,8 +81,9 @@ export const en = {
   row: (name) => `Row ${name}`,
   freeCount: (n) => (n === 0 ? 'none available' : `${n} available`),
   rowFull: 'No free seat in this row.',
-  seats: (section, row, numbers, list) =>
-    `${section}, row ${row}, ${numbers.length === 1 ? 'seat' : 'seats'} ${list(numbers)}`,
+  inRow: (name) => `row ${name}`,
+  seatsOfRow: (numbers, list) => `${numbers.length === 1 ? 'seat' : 'seats'} ${list(numbers)}`,
+  standingPlaces: (area, n) => `${area}, ${count(n, 'standing place', 'standing places')}`,
 
   howMany: 'How many seats',
   seatCount: (n) => count(n, 'seat', 'seats'),

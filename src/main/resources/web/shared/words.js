@@ -124,12 +124,10 @@ export function describeSeats(seats) {
     const key = `${seat.section}\n${seat.row}`;
     rows.set(key, [...(rows.get(key) ?? []), seat]);
   });
-  return [...rows.values()].map((row) =>
-    w.seats(
-      row[0].section,
-      row[0].row,
-      row.map(({ number: n }) => n),
-      list,
-    ),
-  );
+  return [...rows.values()].map((row) => {
+    const { section, row: name, rowLabel, seatLabel, standingArea } = row[0];
+    if (standingArea) return w.standingPlaces(section, row.length);
+    const named = seatLabel ? list(row.map((seat) => seat.seatLabel || seat.number)) : w.seatsOfRow(row.map((seat) => seat.number), list);
+    return [section, rowLabel || (name && w.inRow(name)), named].filter(Boolean).join(', ');
+  });
 }

@@ -1,72 +1,174 @@
 /**
- * Finds free seats for a wish, from what the page knows. Only the server can promise them.
- *
- *   findSeats(sale, { count: 2, upTo: price, together: true })   // indexes of seats; [] if there are none
+ * "2 seats, together, up to 45 €", and up to three offers for it. The node chooses them by the same rule as the
+ * log does; it promises nothing before they are reserved.
  */
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { t } from '../shared/map-words.js';
+import { Refusal } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
-import { nanos } from '../shared/words.js';
+import { call } from '../shared/rpc.js';
+import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
+
+/** Offers that others have taken are replaced no sooner, because all open pages ask at once. */
+const REFRESH_MS = 3_000;
+/** The limit of SuggestSeats. */
+const MAX_EXCLUDED = 500;
 
 /**
- * @param wish count; upTo: the highest price of a seat; together: side by side in one row;
- *   accessible: one for a wheelchair, and the others beside it; near: a place on the plan `{ x, y }`, by
- *   default the stage; except: seats not to offer
+ * Returns the offers, the best first: `{ seats: [index], adjacent }`.
+ *
+ * @param wish count; upTo: the category with the highest price; together: side by side; accessible: with a
+ *   wheelchair space; near: a seat to be near to, instead of the stage; except: seats not to offer
  */
-export function findSeats(sale, { count, upTo, together = true, accessible = false, near, except = [] }) {
-  const { plan } = sale;
-  const isAllowed = (seat) =>
-    sale.isFree(seat) && !except.includes(seat) && (!upTo || nanos(sale.price(seat)) <= nanos(upTo));
-  const goal = near ?? plan.stage;
-  const distance = (seat) => Math.hypot(plan.x[seat] - goal.x, plan.y[seat] - goal.y);
-  const runsOf = (isMeant) =>
-    plan.blocks.flatMap((block) => freeRuns(block, (seat) => isAllowed(seat) && isMeant(seat)));
-  if (accessible) {
-    const hasPlace = (seats) => seats.some((seat) => plan.access[seat] === WHEELCHAIR);
-    const find = (runs) => nearestWindow(runs, count, distance, plan.pitch, hasPlace);
-    // Larger parties use ordinary seats beside those for companions.
-    const found = find(runsOf((seat) => plan.access[seat]));
-    return found.length > 0 ? found : find(runsOf(() => true));
-  }
-  const runs = runsOf((seat) => !plan.access[seat]);
-  const found = nearestWindow(runs, count, distance, plan.pitch);
-  return found.length > 0 || together ? found : scattered(runs, count, distance, plan.pitch);
+export async function findOffers(sale, { count, upTo, together = true, accessible, near, except = [] }) {
+  const idOf = (seat) => sale.plan.seats[seat]?.seatId;
+  const { offers = [] } = await call('booking.BookingService', 'SuggestSeats', {
+    parent: sale.name,
+    count,
+    allowSplit: !together,
+    accessible,
+    maxPriceCategory: upTo,
+    nearSeatId: idOf(near),
+    excludedSeatIds: except.slice(-MAX_EXCLUDED).map(idOf),
+  });
+  return offers.map(({ seats, adjacent }) => ({ seats: sale.indexesOf(seats.map(({ name }) => name)), adjacent }));
 }
 
-/** Parts of a block without a taken seat in between. */
-function freeRuns(block, isAllowed) {
-  const runs = [[]];
-  for (const seat of block) {
-    if (isAllowed(seat)) runs.at(-1).push(seat);
-    else if (runs.at(-1).length > 0) runs.push([]);
-  }
-  return runs.filter((run) => run.length > 0);
-}
+export function BestSeats({ sale, limit, chosen, isQuiet, onFound }) {
+  const [wish, setWish] = useState({ count: Math.min(2, limit), upTo: '', together: true, accessible: false });
+  /** The offers, and the seats of earlier ones for the same wish. */
+  const [{ offers, except, hint, error }, setFound] = useState({ offers: [], except: [] });
+  const asked = useRef(0);
+  const list = useRef(null);
+  const picked = offers.findIndex(({ seats }) => String(seats) === String(chosen));
+  const { count, upTo, together, accessible } = wish;
+  // Companions' seats have a price of their own, but nobody can ask for it.
+  const prices = sale.prices.filter(({ isForAll }) => isForAll);
 
-function nearestWindow(runs, count, distance, pitch, isAllowed = () => true) {
-  let found = [];
-  let least = Infinity;
-  for (const run of runs) {
-    const distances = run.map(distance);
-    for (let from = 0; from + count <= run.length; from++) {
-      // A single free seat beside the chosen ones is hard to sell: worth two rows.
-      const leavesOne = from === 1 || run.length - from - count === 1;
-      const cost = distances.slice(from, from + count).reduce((a, b) => a + b, 0) / count + (leavesOne ? 2 * pitch : 0);
-      if (cost < least && isAllowed(run.slice(from, from + count))) {
-        least = cost;
-        found = run.slice(from, from + count);
-      }
+  const ask = async (next, shown) => {
+    const turn = ++asked.current;
+    try {
+      let found = await findOffers(sale, { ...next, except: shown });
+      const isAtEnd = found.length === 0 && shown.length > 0;
+      if (isAtEnd) found = await findOffers(sale, next);
+      if (turn !== asked.current) return;
+      const reason = next.accessible ? w.noWheelchairSpace : w.noneFound(next.count, next.together);
+      const none = sale.freeCount() === 0 ? w.soldOutHint : reason;
+      setFound({ offers: found, except: isAtEnd ? [] : shown, hint: found.length === 0 ? none : isAtEnd && t.noOtherSeats });
+      // Stays with the price that the buyer has picked.
+      const same = picked > 0 && found.find(({ seats }) => sale.plan.kind[seats[0]] === sale.plan.kind[chosen[0]]);
+      if (found.length > 0) onFound((same || found[0]).seats);
+      else if (picked >= 0) onFound([]);
+      if (offers.length === 0) requestAnimationFrame(() => reveal(list.current));
+    } catch (failure) {
+      if (turn === asked.current) setFound({ offers: [], except: [], error: failure });
     }
-  }
-  return found;
+  };
+  const change = (part) => {
+    setWish({ ...wish, ...part });
+    // Seats that were chosen by hand stay.
+    if (picked >= 0 || (asked.current > 0 && chosen.length === 0)) {
+      ask({ ...wish, ...part }, []);
+    } else {
+      asked.current &&= asked.current + 1;
+      setFound({ offers: [], except: [] });
+    }
+  };
+  const submit = (event) => {
+    event.preventDefault();
+    ask(wish, picked < 0 ? [] : [...except, ...offers.flatMap(({ seats }) => seats)]);
+  };
+
+  useEffect(() => {
+    let timer;
+    let isCurrent = true;
+    const isGone = ({ seats }) => !seats.every((seat) => sale.isFree(seat));
+    const refresh = async () => {
+      const turn = asked.current;
+      const found = await findOffers(sale, { ...wish, except }).catch(() => []);
+      if (!isCurrent || turn !== asked.current) return;
+      const kept = offers.filter((offer) => !isGone(offer));
+      const isNew = ({ seats }) => !kept.some((offer) => offer.seats.some((seat) => seats.includes(seat)));
+      const fresh = found.filter(isNew);
+      setFound({ except, offers: offers.flatMap((offer) => (isGone(offer) ? fresh.splice(0, 1) : [offer])) });
+    };
+    const check = () => {
+      if (offers.some(isGone)) timer ??= setTimeout(refresh, REFRESH_MS);
+    };
+    check();
+    const stop = sale.subscribe(check);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+      stop();
+    };
+  }, [sale, offers]);
+
+  return html`
+    <form class="wish" onSubmit=${submit}>
+      <div class="stepper" role="group" aria-label=${w.howMany}>
+        <button type="button" aria-label=${w.fewer} disabled=${count <= 1} onClick=${() => change({ count: count - 1 })}>
+          −
+        </button>
+        <output aria-live="polite">${w.seatCount(count)}</output>
+        <button type="button" aria-label=${w.more} disabled=${count >= limit}
+          onClick=${() => change({ count: count + 1 })}>+</button>
+      </div>
+      ${
+        prices.length > 1 &&
+        html`
+        <label class="select">
+          <span class="unseen">${w.highestPrice}</span>
+          <select value=${upTo} onChange=${(event) => change({ upTo: event.target.value })}>
+            <option value="">${w.anyPrice}</option>
+            ${prices.slice(1).map(
+              ({ amount, categories }) => html`
+              <option value=${categories[0]}>${isFree(amount) ? w.free : w.upTo(money(amount))}</option>`,
+            )}
+          </select>
+        </label>`
+      }
+      <div class="options">
+        <label class="check">
+          <input type="checkbox" checked=${together || accessible} disabled=${accessible || count === 1}
+            onChange=${(event) => change({ together: event.target.checked })} />
+          ${w.sideBySide}
+        </label>
+        ${
+          sale.plan.access.includes(WHEELCHAIR) &&
+          html`
+          <label class="check">
+            <input type="checkbox" checked=${accessible}
+              onChange=${(event) => change({ accessible: event.target.checked })} />
+            ${w.withWheelchair}
+          </label>`
+        }
+      </div>
+      <button class=${isQuiet ? 'quiet' : 'primary'}>${picked < 0 ? w.findBest : t.otherSeats}</button>
+      <p class="hint" role="status">${hint}</p>
+      ${error && html`<${Refusal} error=${error} />`}
+      ${
+        offers.length > 0 &&
+        html`
+        <div class="offers" role="group" aria-label=${t.offers} ref=${list}>
+          ${offers.map(
+            (offer, i) => html`
+            <${Offer} sale=${sale} offer=${offer} isPicked=${i === picked} onPick=${() => onFound(offer.seats)} />`,
+          )}
+        </div>`
+      }
+    </form>`;
 }
 
-/** In as few groups as possible: the largest that fits first. */
-function scattered(runs, count, distance, pitch) {
-  const free = runs.reduce((sum, run) => sum + run.length, 0);
-  if (free < count) return [];
-  const largest = Math.min(count - 1, Math.max(...runs.map((run) => run.length)));
-  const group = nearestWindow(runs, largest, distance, pitch);
-  const rest = runs.flatMap((run) => freeRuns(run, (seat) => !group.includes(seat)));
-  const left = count - group.length;
-  const more = nearestWindow(rest, left, distance, pitch);
-  return [...group, ...(more.length > 0 || left === 0 ? more : scattered(rest, left, distance, pitch))];
+/** On a phone the hall is below the offers, and both should be in sight. */
+function reveal(offers) {
+  if (matchMedia('(max-width: 56rem)').matches) offers?.scrollIntoView({ block: 'start' });
+}
+
+function Offer({ sale, offer: { seats, adjacent }, isPicked, onPick }) {
+  return html`
+    <button type="button" aria-pressed=${isPicked} onClick=${onPick}>
+      <b><i class="swatch seat-${sale.plan.kind[seats[0]] + 1}"></i>${price(sum(seats.map((seat) => sale.price(seat))))}</b>
+      <span>${describeSeats(seats.map((seat) => sale.plan.seats[seat])).join('; ')}${!adjacent && ` (${t.apart})`}</span>
+    </button>`;
 }

@@ -6,11 +6,12 @@ import { eventOf, hasSeats, listBookings, reservations, UNREAD } from './holds.j
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
+/** @import { Area } from './standing.js' */
 
 /**
  * @typedef {object} Choice
  * @property {string} event
- * @property {string[]} seats their names
+ * @property {string[]} seats their names. Of standing places only the number counts.
  * @property {HoldJson} [replaces] the hold that is being changed; it is kept until the new seats are reserved
  */
 
@@ -39,7 +40,15 @@ export function useChoice(sale) {
   const holds = useStore(reservations);
   const { seats, replaces: begun } = stored && stored.event === sale.name ? stored : NOTHING;
   const booked = useBookedSeats(sale.name, holds);
-  const chosen = useMemo(() => sale.indexesOf(seats), [sale, seats]);
+  const { chosen, standing } = useMemo(() => {
+    const all = sale.indexesOf(seats);
+    /** @type {Record<string, number>} */
+    const counts = Object.create(null);
+    for (const { standingArea } of sale.seatsOf(seats)) {
+      if (standingArea) counts[standingArea] = (counts[standingArea] ?? 0) + 1;
+    }
+    return { chosen: all.filter((seat) => seat < sale.plan.numbered), standing: counts };
+  }, [sale, seats]);
   // After a reload the choice is known before the reservations are.
   const replaces = holds === UNREAD || holds.some(({ name }) => name === begun?.name) ? begun : undefined;
   const own = useMemo(() => {
@@ -50,18 +59,27 @@ export function useChoice(sale) {
     for (const seat of sale.indexesOf(booked)) kinds.set(seat, 'booked');
     return kinds;
   }, [sale, holds, booked]);
+  const replaced = useMemo(() => new Set(sale.indexesOf(replaces?.seats ?? [])), [sale, replaces]);
+  /** @param {number} seat */
+  const isAvailable = (seat) => sale.isFree(seat) || replaced.has(seat);
+  /** @type {(numbered: number[], counts: Record<string, number>) => void} */
+  const set = (numbered, counts) => {
+    const places = sale.plan.areas.flatMap((/** @type {Area} */ area) => area.seats.slice(0, counts[area.areaId] ?? 0));
+    setChoice({ event: sale.name, seats: [...numbered, ...places].map((seat) => sale.seatName(seat)), replaces });
+  };
   return {
     chosen,
+    /** How many standing places are chosen, by the id of their area. */
+    standing,
+    count: Object.values(standing).reduce((all, count) => all + count, chosen.length),
     own,
     replaces: replaces?.name,
-    /**
-     * Whether a seat is free, or held by the reservation that is being changed.
-     *
-     * @param {number} seat
-     */
-    isAvailable: (seat) => sale.isFree(seat) || Boolean(replaces?.seats?.includes(sale.seatName(seat))),
+    /** Whether a seat is free, or held by the reservation that is being changed. */
+    isAvailable,
     /** @param {number[]} next */
-    setChosen: (next) => setChoice({ event: sale.name, seats: next.map((seat) => sale.seatName(seat)), replaces }),
+    setChosen: (next) => set(next, standing),
+    /** @type {(area: Area, count: number) => void} */
+    setStanding: ({ areaId }, count) => set(chosen, Object.assign(Object.create(null), standing, { [areaId]: count })),
   };
 }
 

@@ -1,14 +1,17 @@
 /**
  * Choosing seats of an event: the best ones for a wish, or by hand on the map or in the list. All three
- * share one choice, which others can still take until it is reserved.
+ * share one choice with the standing areas, which others can still take until it is reserved.
  */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
-import { findSeats } from './best-seats.js';
+import { BestSeats, findOffers } from './best-seats.js';
 import { setChoice, useChoice } from './choice.js';
 import { ClosedSale, EventAbout, isCancelled, isOnSale } from './event-status.js';
 import { refreshReservations, releaseHold } from './holds.js';
-import { HallView } from '../shared/hall-view.js';
+import { StandingAreas } from './standing.js';
+import { WheelchairQuestion } from './wheelchair-question.js';
+import { HallView, Legend } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
+import { t } from '../shared/map-words.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { Note, Receipt, Refusal, Title, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
@@ -69,10 +72,10 @@ function priceRange({ prices }) {
 }
 
 function Choosing({ sale }) {
-  const { chosen, setChosen, own, replaces, isAvailable } = useChoice(sale);
+  const { chosen, setChosen, standing, setStanding, count, own, replaces, isAvailable } = useChoice(sale);
+  /** A wheelchair space, and perhaps its companion's seat, that wait for the buyer's yes. */
+  const [asked, setAsked] = useState(null);
   const [problem, setProblem] = useState(null);
-  const [isList, setIsList] = useState(false);
-  const [onlyAccessible, setOnlyAccessible] = useState(false);
   const [focus, setFocus] = useState([]);
   // Reserved seats are not free either, and the stream may say so before the answer arrives.
   const isReserving = useRef(false);
@@ -93,62 +96,93 @@ function Choosing({ sale }) {
     setChosen(seats);
     setFocus(shown);
   };
+  const { plan } = sale;
+  const nameOf = (seat) => describeSeats([plan.seats[seat]])[0];
+  const tooMany = () => setProblem({ title: w.limit(limit), text: w.limitNext });
+  /** A companion's seat goes with its wheelchair space. */
+  const without = (seats) => chosen.filter((seat) => !seats.includes(seat) && !seats.includes(plan.spaceOf(seat)));
   const toggle = (seat) => {
-    if (chosen.includes(seat)) choose(chosen.filter((other) => other !== seat));
-    else if (!isAvailable(seat) && own.has(seat))
-      setProblem({ title: `${describeSeats([sale.plan.seats[seat]])[0]}: ${w.own[own.get(seat)]}` });
-    else if (!isAvailable(seat))
-      setProblem({ title: w.taken(describeSeats([sale.plan.seats[seat]])[0]), text: w.chooseAnother });
-    else if (chosen.length >= limit) setProblem({ title: w.limit(limit), text: w.limitNext });
+    const space = plan.spaceOf(seat);
+    const seats = space < 0 || chosen.includes(space) || (own.has(space) && !isAvailable(space)) ? [seat] : [space, seat];
+    if (chosen.includes(seat)) choose(without([seat]));
+    else if (!isAvailable(seat) && own.has(seat)) setProblem({ title: `${nameOf(seat)}: ${w.own[own.get(seat)]}` });
+    else if (!isAvailable(seat)) setProblem({ title: w.taken(nameOf(seat)), text: w.chooseAnother });
+    else if (!seats.every(isAvailable)) setProblem({ title: t.companionAlone, text: t.spaceTaken });
+    else if (count + seats.length > limit) tooMany();
+    else if (plan.access[seats[0]] === WHEELCHAIR) setAsked(seats);
     else choose([...chosen, seat]);
   };
-  const lose = (lost, receipt) => {
-    const { plan } = sale;
-    const near = { x: plan.x[lost[0]], y: plan.y[lost[0]] };
-    const rest = chosen.filter((seat) => !lost.includes(seat));
-    const accessible = lost.some((seat) => plan.access[seat]);
-    // A refusal can arrive before the stream says that these seats are taken.
-    const offer = findSeats(sale, { count: chosen.length, near, accessible, except: lost });
-    setChosen(rest);
-    setProblem({
-      title: w.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))),
-      lost,
-      offer,
-      receipt,
-    });
+  const answer = (isWanted) => {
+    setAsked(null);
+    if (isWanted) choose([...chosen, ...asked]);
+  };
+  const placesLeft = (area) => area.seats.filter(isAvailable).length;
+  const countPlaces = (area, next) => {
+    const more = next - (standing[area.areaId] ?? 0);
+    setProblem(null);
+    if (more > 0 && count + more > limit) tooMany();
+    else if (more < 0 || next <= placesLeft(area)) setStanding(area, next);
+  };
+  const lose = async (lost, receipt) => {
+    const told = { title: w.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))), lost, receipt };
+    const accessible = chosen.some((seat) => plan.access[seat]);
+    setChosen(without(lost));
+    setProblem(told);
     refreshReservations();
+    // A refusal can arrive before this node's replica knows that these seats are taken.
+    const wish = { count: chosen.length, near: lost[0], accessible, except: lost };
+    const [offer] = await findOffers(sale, wish).catch(() => []);
+    setProblem((now) => (now === told ? { ...told, offer: offer?.seats } : now));
   };
   // The buyer may have taken the seats in another tab.
   const isProblem = problem && !problem.lost?.every((seat) => own.has(seat));
+  const hasSeats = plan.numbered > 0;
 
   return html`
-    <div class="choosing">
+    <div class=${hasSeats ? 'choosing' : 'choosing no-hall'}>
       <section class="panel">
         <${Title}>${sale.event.displayName}<//>
         <${EventFacts} event=${sale.event}><b>${priceRange(sale.event)}</b><//>
-        <${Wish} sale=${sale} limit=${limit} isQuiet=${chosen.length > 0} onFound=${(seats) => choose(seats, seats)} />
+        ${
+          hasSeats &&
+          html`<${BestSeats} sale=${sale} limit=${Math.max(1, limit - count + chosen.length)} chosen=${chosen}
+            isQuiet=${count > 0} onFound=${(seats) => choose(seats, seats)} />`
+        }
+        <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
-        <${Choice} sale=${sale} chosen=${chosen} replaces=${replaces} isReserving=${isReserving} onRemove=${toggle}
-          onLost=${lose} />
+        <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} replaces=${replaces}
+          isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
         <${EventAbout} event=${sale.event} />
       </section>
-      <section class="hall" aria-label=${w.hall}>
-        <div class="switch" role="group" aria-label=${w.showAs}>
-          <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${w.map}</button>
-          <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${w.list}</button>
-        </div>
-        <${isList ? SeatList : HallView} sale=${sale} chosen=${chosen} own=${own} focus=${focus}
-          onlyAccessible=${onlyAccessible} onToggle=${toggle} />
-        ${
-          sale.plan.access.includes(WHEELCHAIR) &&
-          html`
-          <label class="check filter">
-            <input type="checkbox" checked=${onlyAccessible} onChange=${() => setOnlyAccessible(!onlyAccessible)} />
-            ${w.onlyAccessible}
-          </label>`
-        }
-      </section>
+      ${
+        hasSeats &&
+        html`<${Hall} sale=${sale} chosen=${chosen} standing=${standing} own=${own} focus=${focus} onToggle=${toggle}
+          onAddPlace=${(area) => countPlaces(area, (standing[area.areaId] ?? 0) + 1)} />`
+      }
+      ${asked && html`<${WheelchairQuestion} space=${nameOf(asked[0])} withCompanion=${asked.length > 1} onAnswer=${answer} />`}
     </div>`;
+}
+
+function Hall(props) {
+  const [isList, setIsList] = useState(false);
+  const [onlyAccessible, setOnlyAccessible] = useState(false);
+  return html`
+    <section class="hall" aria-label=${w.hall}>
+      <${Legend} sale=${props.sale} hasOwn=${props.own.size > 0} />
+      <div class="switch" role="group" aria-label=${w.showAs}>
+        <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${w.map}</button>
+        <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${w.list}</button>
+      </div>
+      <${isList ? SeatList : HallView} ...${props} onlyAccessible=${onlyAccessible} />
+      ${
+        props.sale.plan.access.includes(WHEELCHAIR) &&
+        html`
+        <label class="check filter">
+          <input type="checkbox" checked=${onlyAccessible} onChange=${() => setOnlyAccessible(!onlyAccessible)} />
+          ${w.onlyAccessible}
+        </label>`
+      }
+    </section>`;
 }
 
 function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }) {
@@ -163,70 +197,20 @@ function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }
     <//>`;
 }
 
-/** "2 seats, together, up to 45 €". */
-function Wish({ sale, limit, isQuiet, onFound }) {
-  const [count, setCount] = useState(Math.min(2, limit));
-  const [highest, setHighest] = useState('');
-  const [together, setTogether] = useState(true);
-  const [accessible, setAccessible] = useState(false);
-  const [hint, setHint] = useState('');
-  const prices = [...new Map(sale.event.prices.map(({ price }) => [nanos(price), price])).values()];
-
-  const find = (event) => {
-    event.preventDefault();
-    const upTo = prices.find((price) => String(nanos(price)) === highest);
-    const seats = findSeats(sale, { count, upTo, together, accessible });
-    const reason = accessible ? w.noWheelchairSpace : w.noneFound(count, together);
-    setHint(seats.length > 0 ? '' : sale.freeCount() === 0 ? w.soldOutHint : reason);
-    if (seats.length > 0) onFound(seats);
-  };
-  return html`
-    <form class="wish" onSubmit=${find}>
-      <div class="stepper" role="group" aria-label=${w.howMany}>
-        <button type="button" aria-label=${w.fewer} disabled=${count <= 1} onClick=${() => setCount(count - 1)}>
-          −
-        </button>
-        <output aria-live="polite">${w.seatCount(count)}</output>
-        <button type="button" aria-label=${w.more} disabled=${count >= limit} onClick=${() => setCount(count + 1)}>
-          +
-        </button>
-      </div>
-      ${
-        prices.length > 1 &&
-        html`
-        <label class="select">
-          <span class="unseen">${w.highestPrice}</span>
-          <select value=${highest} onChange=${(event) => setHighest(event.target.value)}>
-            <option value="">${w.anyPrice}</option>
-            ${prices.slice(1).map(
-              (each) => html`<option value=${String(nanos(each))}>${isFree(each) ? w.free : w.upTo(money(each))}</option>`,
-            )}
-          </select>
-        </label>`
-      }
-      ${
-        count > 1 &&
-        html`
-        <label class="check">
-          <input type="checkbox" checked=${together || accessible} disabled=${accessible}
-            onChange=${(event) => setTogether(event.target.checked)} />
-          ${w.sideBySide}
-        </label>`
-      }
-      ${
-        sale.plan.access.includes(WHEELCHAIR) &&
-        html`
-        <label class="check">
-          <input type="checkbox" checked=${accessible} onChange=${(event) => setAccessible(event.target.checked)} />
-          ${w.withWheelchair}
-        </label>`
-      }
-      <button class=${isQuiet ? 'quiet' : 'primary'}>${w.findBest}</button>
-      <p class="hint" role="status">${hint}</p>
-    </form>`;
+/** Returns the new hold, or the booking if the reservation that it should replace was paid meanwhile. */
+async function createHold(sale, { chosen, standing, replaces, requestId }) {
+  const replaced = replaces && (await releaseHold(replaces));
+  if (replaced?.state === 'STATE_BOOKED') return replaced.booking;
+  const places = Object.entries(standing).map(([areaId, count]) => ({ areaId, count }));
+  return call('booking.BookingService', 'CreateHold', {
+    parent: sale.name,
+    hold: { seats: chosen.map((seat) => sale.seatName(seat)) },
+    ...(places.length > 0 && { standing: places }),
+    requestId,
+  });
 }
 
-function Choice({ sale, chosen, replaces, isReserving, onRemove, onLost }) {
+function Choice({ sale, chosen, standing, count, replaces, isReserving, onRemove, onRemoveArea, onLost }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const requestId = useRef('');
@@ -234,24 +218,16 @@ function Choice({ sale, chosen, replaces, isReserving, onRemove, onLost }) {
     requestId.current = newRequestId();
     setError(null);
   }, [chosen]);
-  if (chosen.length === 0) return null;
+  if (count === 0) return null;
 
-  /** Returns the new hold, or the booking if the reservation that it should replace was paid meanwhile. */
-  const createHold = async () => {
-    isReserving.current = true;
-    const replaced = replaces && (await releaseHold(replaces));
-    if (replaced?.state === 'STATE_BOOKED') return replaced.booking;
-    return call('booking.BookingService', 'CreateHold', {
-      parent: sale.name,
-      hold: { seats: chosen.map((seat) => sale.seatName(seat)) },
-      requestId: requestId.current,
-    });
-  };
   const reserve = async () => {
     setBusy(true);
     setError(null);
     try {
-      const { name } = await withSession(createHold);
+      const { name } = await withSession(() => {
+        isReserving.current = true;
+        return createHold(sale, { chosen, standing, replaces, requestId: requestId.current });
+      });
       setChoice(null);
       navigate(`/${name}`);
     } catch (refusal) {
@@ -264,27 +240,32 @@ function Choice({ sale, chosen, replaces, isReserving, onRemove, onLost }) {
       setBusy(false);
     }
   };
-  const total = sum(chosen.map((seat) => sale.price(seat)));
+  const lines = [
+    ...chosen.map((seat) => ({ seats: [seat], remove: () => onRemove(seat) })),
+    ...sale.plan.areas
+      .filter(({ areaId }) => standing[areaId])
+      .map((area) => ({ seats: area.seats.slice(0, standing[area.areaId]), remove: () => onRemoveArea(area) })),
+  ];
+  const totalOf = (seats) => sum(seats.map((seat) => sale.price(seat)));
+  const total = totalOf(lines.flatMap(({ seats }) => seats));
   return html`
     <div class="choice">
       <h2>${w.yourSeats}</h2>
       <ul>
-        ${chosen.map(
-          (seat) => html`
-          <li key=${seat}>
-            <span>
-              ${describeSeats([sale.plan.seats[seat]])[0]}
-              ${sale.plan.access[seat] > 0 && html` <small>${w.access[sale.plan.access[seat]]}</small>`}
-            </span>
-            <span>${price(sale.price(seat))}</span>
-            <button class="remove" aria-label=${w.remove(describeSeats([sale.plan.seats[seat]])[0])}
-              onClick=${() => onRemove(seat)}>×</button>
-          </li>`,
-        )}
+        ${lines.map(({ seats, remove }) => {
+          const [name] = describeSeats(seats.map((seat) => sale.plan.seats[seat]));
+          const access = sale.plan.access[seats[0]];
+          return html`
+          <li key=${seats[0]}>
+            <span>${name}${access > 0 && html` <small>${w.access[access]}</small>`}</span>
+            <span>${price(totalOf(seats))}</span>
+            <button class="remove" aria-label=${w.remove(name)} onClick=${remove}>×</button>
+          </li>`;
+        })}
       </ul>
       ${error && html`<${Refusal} error=${error} />`}
       <button class="primary" disabled=${isBusy} onClick=${reserve}>
-        ${w.reserve(chosen.length, price(total))}
+        ${(count > chosen.length ? t.reserveTickets : w.reserve)(count, price(total))}
       </button>
       <p class=${replaces ? 'hint replaces' : 'hint'}>${replaces ? w.replacesReservation : !isFree(total) && w.payLater}</p>
     </div>`;

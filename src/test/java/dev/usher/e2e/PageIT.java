@@ -198,6 +198,7 @@ class PageIT {
     var losers = pages.stream().filter(page -> !page.url().contains("/holds/")).toList();
     assertThat(losers).hasSize(1);
     var loser = losers.getFirst();
+    loser.getByText("Still free").waitFor();
     assertThat(loser.getByRole(AriaRole.ALERT).textContent())
         .contains("taken in the meantime", "Still free")
         .containsPattern("Entry [0-9,]+ took the seat. Yours .*came [0-9,]+ \\w+ later");
