@@ -82,6 +82,17 @@ final class AccountService {
     if (!CredentialFormat.isEmail(email)) {
       return CompletableFuture.completedFuture(AuthErrors.emailMalformed());
     }
+    if (CredentialFormat.spellings(request.email()).size() == 1) {
+      return create(request, email, call);
+    }
+    // With the spelling that a release has stored, the log sees that the address is taken.
+    return call.read(view -> CredentialFormat.account(view, request.email()))
+        .thenCompose(existing -> create(request, existing.map(User::email).orElse(email), call))
+        .exceptionally(AuthErrors::of);
+  }
+
+  private CompletionStage<CreateUserReply> create(
+      CreateUser request, String email, DeadlineDirectoryClient call) {
     var roles = names(request.roles().stream());
     var weakness = PasswordPolicy.check(request.password(), email, roles, false);
     if (weakness.isPresent()) {
@@ -180,7 +191,7 @@ final class AccountService {
               guests.subList(0, request.limit()), guests.get(request.limit() - 1).userId());
     }
     if (!request.email().isEmpty()) {
-      var user = view.userByEmail(CredentialFormat.normalize(request.email()));
+      var user = CredentialFormat.account(view, request.email());
       return new UserPage(user.filter(found -> hasRole(found, request)).stream().toList(), "");
     }
     var users = new ArrayList<User>();

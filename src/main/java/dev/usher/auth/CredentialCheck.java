@@ -64,7 +64,7 @@ final class CredentialCheck {
       return CompletableFuture.failedFuture(new RefusedException(AuthErrors.throttled(delay)));
     }
     return directory
-        .read(view -> view.userByEmail(email))
+        .read(view -> CredentialFormat.account(view, credentials.email()))
         .thenCompose(user -> matches(credentials.password(), user))
         .whenComplete(
             (user, failure) -> {
@@ -93,7 +93,9 @@ final class CredentialCheck {
 
   private CompletionStage<Optional<User>> matches(Secret password, Optional<User> user) {
     // Hash an empty password instead of an invalid one, which may be very long.
-    boolean valid = PasswordPolicy.hasValidLength(password);
+    boolean valid =
+        PasswordPolicy.hasValidLength(password)
+            || PasswordPolicy.hasValidLength(CredentialFormat.normalize(password));
     var hash = valid ? user.map(User::passwordHash).orElse(null) : null;
     return hasher
         .matches(valid ? password : new Secret(""), hash)

@@ -1,35 +1,62 @@
 package dev.usher.auth;
 
 import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.raft.Bytes;
+import dev.usher.text.Characters;
+import dev.usher.text.EmailAddresses;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
+import java.text.Normalizer.Form;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Validates email addresses; creates tokens and ids. */
+/** Normalizes email addresses and passwords; creates tokens and ids. */
 final class CredentialFormat {
-  private static final int MAX_EMAIL_LENGTH = 254;
   private static final int TOKEN_BYTES = 32;
   private static final int ID_BYTES = 16;
 
-  /** A plausibility check only: one @, no white space, a dot in the domain. */
-  private static final Pattern EMAIL =
-      Pattern.compile("[^\\s@\\p{Cntrl}]{1,64}@[^\\s@.\\p{Cntrl}]+(\\.[^\\s@.\\p{Cntrl}]+)+");
-
   private CredentialFormat() {}
 
+  /** The form in which an address is stored. What is no address is only trimmed. */
   static String normalize(String email) {
-    return email.strip().toLowerCase(Locale.ROOT);
+    return EmailAddresses.find(email).orElseGet(() -> asReleasesStored(email));
   }
 
   static boolean isEmail(String normalized) {
-    return normalized.length() <= MAX_EMAIL_LENGTH && EMAIL.matcher(normalized).matches();
+    return EmailAddresses.find(normalized).isPresent();
+  }
+
+  /**
+   * The account of an address as somebody typed it. Releases kept brackets, invisible characters
+   * and decomposed accents, so one address can have several accounts; the exact spelling wins.
+   */
+  static Optional<User> account(AccountDirectoryView view, String typed) {
+    return spellings(typed).stream().flatMap(each -> view.userByEmail(each).stream()).findFirst();
+  }
+
+  /** The forms in which the address may be stored. */
+  static List<String> spellings(String typed) {
+    var clean = normalize(typed);
+    return Stream.of(asReleasesStored(typed), clean, Characters.normalize(clean, Form.NFD))
+        .distinct()
+        .toList();
+  }
+
+  private static String asReleasesStored(String email) {
+    return email.strip().toLowerCase(Locale.ROOT);
+  }
+
+  /** The same letters give the same password on every keyboard (RFC 8265). */
+  static Secret normalize(Secret password) {
+    return new Secret(Characters.normalize(password.value(), Form.NFC));
   }
 
   /** 256 random bits in base64url. */

@@ -1,9 +1,11 @@
 package dev.usher.auth;
 
 import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.text.Characters;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.text.Normalizer.Form;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -11,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 import org.jspecify.annotations.Nullable;
@@ -54,9 +57,9 @@ public final class PasswordHasher {
     this.dummyHash = Argon2.dummyHash(random, memoryKib);
   }
 
-  /** Hashes with a new salt. Fails with {@link BusyException}. */
+  /** Hashes the password in NFC with a new salt. Fails with {@link BusyException}. */
   CompletableFuture<String> hash(Secret password) {
-    return run(() -> Argon2.encode(password, random, memoryKib));
+    return run(() -> Argon2.encode(CredentialFormat.normalize(password), random, memoryKib));
   }
 
   /**
@@ -64,8 +67,18 @@ public final class PasswordHasher {
    * response times do not reveal which accounts exist. Fails with {@link BusyException}.
    */
   CompletableFuture<Boolean> matches(Secret password, @Nullable String encoded) {
+    var hash = encoded == null ? dummyHash : encoded;
     return run(
-        () -> Argon2.matches(password, encoded == null ? dummyHash : encoded) && encoded != null);
+        () -> forms(password).anyMatch(form -> Argon2.matches(form, hash)) && encoded != null);
+  }
+
+  /** Releases hashed a password as it arrived. One in ASCII has only one form. */
+  private static Stream<Secret> forms(Secret password) {
+    var typed = password.value();
+    return Stream.of(
+            Characters.normalize(typed, Form.NFC), typed, Characters.normalize(typed, Form.NFD))
+        .distinct()
+        .map(Secret::new);
   }
 
   private <T> CompletableFuture<T> run(Supplier<T> work) {

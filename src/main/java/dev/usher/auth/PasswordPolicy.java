@@ -72,7 +72,8 @@ final class PasswordPolicy {
    * @return why it is refused
    */
   static Optional<Refused> check(
-      Secret password, String email, Collection<String> roles, boolean hasSecondFactor) {
+      Secret typed, String email, Collection<String> roles, boolean hasSecondFactor) {
+    var password = CredentialFormat.normalize(typed);
     if (!hasValidLength(password)) {
       return Optional.of(
           AuthErrors.passwordWeak("must have " + MIN_LENGTH + " to " + MAX_LENGTH + " characters"));

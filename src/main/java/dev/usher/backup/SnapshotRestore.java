@@ -19,6 +19,7 @@ import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.seats.state.SeatStateMachine;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.text.ConfigFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -291,7 +292,7 @@ public final class SnapshotRestore {
       }
       try {
         Config usher =
-            ConfigFactory.parseFile(file.toFile())
+            ConfigFiles.parse(file)
                 .withFallback(ConfigFactory.parseResources("usher.conf"))
                 .resolve()
                 .getConfig("usher");

@@ -16,9 +16,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.SessionStore;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import dev.usher.text.EmailAddresses;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -91,13 +89,15 @@ final class AccountCommands {
                   .setUser(
                       User.newBuilder()
                           .setEmail(email)
-                          .setDisplayName(name.orElse(email))
+                          .setDisplayName(name.orElse(EmailAddresses.find(email).orElse(email)))
                           .addAllRoles(parsedRoles))
-                  .setPassword(credentials.password(cli, "New password: "))
+                  .setPassword(credentials.password(cli, "New password: ").value())
                   .setRequestId(newRequestId())
                   .build());
       return print(
-          user, () -> "Created " + user.getName() + " for " + email + "\n→ Log in: usher login");
+          user,
+          () ->
+              "Created " + user.getName() + " for " + user.getEmail() + "\n→ Log in: usher login");
     }
   }
 
@@ -132,18 +132,20 @@ final class AccountCommands {
     @Override
     protected int run(UsherClient client) {
       String email = credentials.email(cli);
-      String password = credentials.password(cli, "Password: ");
+      var password = credentials.password(cli, "Password: ");
       Session session =
-          credentials.withCode(
-              cli,
-              code ->
-                  client.call(
-                      AuthServiceGrpc.getCreateSessionMethod(),
-                      CreateSessionRequest.newBuilder()
-                          .setEmail(email)
-                          .setPassword(password)
-                          .setTotpCode(code)
-                          .build()));
+          password.tryWith(
+              reading ->
+                  credentials.withCode(
+                      cli,
+                      code ->
+                          client.call(
+                              AuthServiceGrpc.getCreateSessionMethod(),
+                              CreateSessionRequest.newBuilder()
+                                  .setEmail(email)
+                                  .setPassword(reading)
+                                  .setTotpCode(code)
+                                  .build())));
       cli.sessions()
           .save(new SessionStore.SavedSession(session.getName(), email, session.getToken()));
       if (printToken) {
@@ -228,30 +230,8 @@ final class AccountCommands {
           .orElseThrow(() -> CliException.usage("missing email address; set it with --email"));
     }
 
-    String password(CliContext cli, String prompt) {
-      return read(cli, passwordFile, prompt);
-    }
-
-    static String read(CliContext cli, Optional<String> passwordFile, String prompt) {
-      return (passwordFile.isPresent()
-              ? firstLine(cli, passwordFile.get())
-              : cli.terminal().askSecret(prompt))
-          .filter(password -> !password.isEmpty())
-          .orElseThrow(
-              () ->
-                  CliException.usage(
-                      "missing password; run this on a terminal, or use --password-file"));
-    }
-
-    private static Optional<String> firstLine(CliContext cli, String file) {
-      if (file.equals("-")) {
-        return cli.terminal().readLine();
-      }
-      try (var lines = Files.lines(Path.of(file))) {
-        return lines.findFirst();
-      } catch (IOException e) {
-        throw CliException.usage("cannot read the password file " + file);
-      }
+    PasswordInput password(CliContext cli, String prompt) {
+      return PasswordInput.read(cli, passwordFile, prompt);
     }
   }
 }

@@ -26,6 +26,7 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
+import dev.usher.text.TextFiles;
 import dev.usher.ticket.TicketCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -347,7 +348,7 @@ final class TicketCommands {
     private static List<byte[]> publicKeys(Path file) {
       var keys = ListTicketKeysResponse.newBuilder();
       try {
-        JsonFormat.parser().merge(Files.readString(file), keys);
+        JsonFormat.parser().merge(TextFiles.decode(Files.readAllBytes(file)), keys);
       } catch (NoSuchFileException e) {
         throw new CliException(
             ExitCode.FAILED, "no keys in " + file + "; while connected, run: usher ticket keys");

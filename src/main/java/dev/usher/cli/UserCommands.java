@@ -2,6 +2,7 @@ package dev.usher.cli;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.FieldMask;
+import com.google.protobuf.Message;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.ChangePasswordRequest;
 import dev.usher.api.auth.v1.CreateTotpSecretRequest;
@@ -31,6 +32,7 @@ import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -357,16 +359,17 @@ final class UserCommands {
       if (credentials.email.isEmpty()) {
         credentials.email = cli.sessions().load().map(SessionStore.SavedSession::email);
       }
-      var request =
-          ChangePasswordRequest.newBuilder()
-              .setEmail(credentials.email(cli))
-              .setPassword(credentials.password(cli, "Current password: "))
-              .setNewPassword(newPassword());
-      credentials.withCode(
-          cli,
-          code ->
-              client.call(
-                  AuthServiceGrpc.getChangePasswordMethod(), request.setTotpCode(code).build()));
+      var request = ChangePasswordRequest.newBuilder().setEmail(credentials.email(cli));
+      var password = credentials.password(cli, "Current password: ");
+      request.setNewPassword(newPassword());
+      password.tryWith(
+          reading ->
+              credentials.withCode(
+                  cli,
+                  code ->
+                      client.call(
+                          AuthServiceGrpc.getChangePasswordMethod(),
+                          request.setPassword(reading).setTotpCode(code).build())));
       return print(
           Empty.getDefaultInstance(),
           () -> "Password of " + request.getEmail() + " changed. Other sessions have ended.");
@@ -374,9 +377,9 @@ final class UserCommands {
 
     private String newPassword() {
       if (newPasswordFile.isPresent()) {
-        return AccountCommands.CredentialOptions.read(cli, newPasswordFile, "");
+        return PasswordInput.read(cli, newPasswordFile, "").value();
       }
-      var typed = AccountCommands.CredentialOptions.read(cli, newPasswordFile, "New password: ");
+      var typed = PasswordInput.read(cli, newPasswordFile, "New password: ").value();
       if (!cli.terminal().askSecret("New password again: ").equals(Optional.of(typed))) {
         throw CliException.usage("the new passwords differ; nothing was changed");
       }
@@ -521,17 +524,20 @@ final class UserCommands {
       var err = cli.terminal().err();
       err.println("Add this key to your authenticator app: " + secret.getSecret());
       err.println("Or open this address on the device:     " + secret.getUri());
+      var password = PasswordInput.read(cli, passwordFile, "Your password: ");
       var request =
           EnableTotpRequest.newBuilder()
               .setSecret(secret.getSecret())
-              .setPassword(
-                  AccountCommands.CredentialOptions.read(cli, passwordFile, "Your password: "))
               .setTotpCode(
                   cli.terminal()
                       .ask("Code from the app: ")
                       .or(cli.terminal()::readLine)
                       .orElseThrow(() -> CliException.usage("missing code from the app")));
-      var enabled = client.call(AuthServiceGrpc.getEnableTotpMethod(), request.build());
+      var enabled =
+          password.tryWith(
+              reading ->
+                  client.call(
+                      AuthServiceGrpc.getEnableTotpMethod(), request.setPassword(reading).build()));
       return print(
           enabled,
           () ->
@@ -562,11 +568,14 @@ final class UserCommands {
     protected int run(UsherClient client) {
       var request = DisableTotpRequest.newBuilder().setName(name(client));
       var own = cli.sessions().load().map(SessionStore.SavedSession::session).orElse("");
-      if (user.equals(ME) || own.startsWith(request.getName() + "/")) {
-        request.setPassword(
-            AccountCommands.CredentialOptions.read(cli, passwordFile, "Your password: "));
-      }
-      var done = client.call(AuthServiceGrpc.getDisableTotpMethod(), request.build());
+      Function<String, Message> disable =
+          password ->
+              client.call(
+                  AuthServiceGrpc.getDisableTotpMethod(), request.setPassword(password).build());
+      Message done =
+          user.equals(ME) || own.startsWith(request.getName() + "/")
+              ? PasswordInput.read(cli, passwordFile, "Your password: ").tryWith(disable)
+              : disable.apply("");
       return print(done, () -> "Second factor removed. Logins need the password only.");
     }
   }

@@ -22,6 +22,7 @@ import dev.usher.upgrade.OldArguments;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -99,6 +100,11 @@ public final class UsherCli {
     var terminal = context.terminal();
     var out = writer(terminal.out());
     var err = writer(terminal.err());
+    // The JVM puts this character in place of bytes that it cannot decode.
+    if (Arrays.stream(args).anyMatch(argument -> argument.indexOf(0xFFFD) >= 0)) {
+      err.println("usher: an argument is not UTF-8; switch the terminal or script to UTF-8");
+      return ExitCode.USAGE;
+    }
     String[] current = OldArguments.upgrade(args, note -> err.println("usher: " + note));
     int code =
         commandLine(context, neededFor(current, commands(context, tools)))
@@ -159,6 +165,7 @@ public final class UsherCli {
           sections.put(heading, lines);
         });
     root.setCaseInsensitiveEnumValuesAllowed(true)
+        .setExpandAtFiles(false)
         .setUsageHelpWidth(100)
         .setExecutionStrategy(new CommandLine.RunLast())
         .setParameterExceptionHandler((e, arguments) -> reportUsageError(cli, e))
@@ -270,7 +277,7 @@ public final class UsherCli {
     CommandLine command = e.getCommandLine();
     String name = command.getCommandSpec().qualifiedName();
     var err = writer(cli.terminal().err());
-    err.println(name + ": " + describe(e, !command.getSubcommands().isEmpty()));
+    cli.terminal().err().println(name + ": " + describe(e, !command.getSubcommands().isEmpty()));
     CommandLine.UnmatchedArgumentException.printSuggestions(e, err);
     err.println("Try '" + name + " --help'.");
     err.flush();

@@ -1,8 +1,12 @@
 package dev.usher.grpc;
 
 import com.google.rpc.BadRequest.FieldViolation;
+import dev.usher.text.Characters;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Collects all problems of a request, so that the client gets them in one error. */
 public final class Violations {
@@ -50,6 +54,41 @@ public final class Violations {
       add(field, "is required");
     }
     return limited(field, value, maxLength);
+  }
+
+  /** Returns the name as {@link Names#read} cleans it; adds a violation if it cannot. */
+  public String name(String field, String value, int maxLength) {
+    if (Characters.trim(value).isEmpty()) {
+      add(field, "is required");
+    }
+    return optionalName(field, value, maxLength);
+  }
+
+  /** As {@link #name}, but it may be empty. */
+  public String optionalName(String field, String value, int maxLength) {
+    return cleaned(field, value, maxLength, Names::readOptional);
+  }
+
+  /** As {@link #optionalName}, but it may have several lines. */
+  public String lines(String field, String value, int maxLength) {
+    return cleaned(field, value, maxLength, Names::readLines);
+  }
+
+  /** As {@link #lines}, but it must not be empty. */
+  public String requiredLines(String field, String value, int maxLength) {
+    if (Characters.trim(value).isEmpty()) {
+      add(field, "is required");
+    }
+    return lines(field, value, maxLength);
+  }
+
+  private String cleaned(String field, String value, int maxLength, UnaryOperator<String> reader) {
+    try {
+      return limited(field, reader.apply(value), maxLength);
+    } catch (InvalidTextException e) {
+      add(field, String.valueOf(e.getMessage()));
+      return value;
+    }
   }
 
   /** Returns the value; adds a violation if it is too long. */

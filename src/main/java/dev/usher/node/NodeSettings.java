@@ -7,6 +7,9 @@ import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.raft.NodeId;
+import dev.usher.text.ConfigFiles;
+import dev.usher.text.TextFiles;
+import dev.usher.text.TimeReader;
 import dev.usher.upgrade.OldSettings;
 import java.io.IOException;
 import java.net.URI;
@@ -20,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
@@ -253,7 +257,9 @@ public record NodeSettings(
 
   private static ZoneId zone(String text) {
     try {
-      return text.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(text);
+      return text.isEmpty()
+          ? ZoneId.systemDefault()
+          : TimeReader.zone(text).orElseGet(() -> ZoneId.of(text));
     } catch (DateTimeException e) {
       throw new ConfigurationException(
           "usher.chat.zone is not a time zone: " + text + "; use a name such as Europe/Berlin");
@@ -267,20 +273,35 @@ public record NodeSettings(
         throw new ConfigurationException("cannot read the configuration file " + file);
       }
       try {
-        var own = ConfigFactory.parseFile(file.toFile());
+        var own = ConfigFiles.parse(file);
         var defaults = ConfigFactory.parseResources("usher.conf");
         var all =
             ConfigFactory.systemProperties().withFallback(own).withFallback(defaults).resolve();
         var known = defaults.resolve();
-        var ofFile =
-            OldSettings.upgrade(own.withFallback(defaults).resolveWith(all), known, warning -> {});
+        var ofFile = OldSettings.upgrade(withoutProperties(all, known), known, warning -> {});
         UnknownSettingCheck.check(ofFile.getConfig("usher"), known.getConfig("usher"));
         var log = LoggerFactory.getLogger(NodeSettings.class);
-        var current = OldSettings.upgrade(all, known, warning -> log.warn("{}: {}", file, warning));
+        Consumer<String> warn = warning -> log.warn("{}: {}", file, warning);
+        var current = OldSettings.upgrade(all, known, warn);
+        var usual = known.getConfig("usher");
+        MisreadSettingCheck.outside(own, current, UnknownSettingCheck.names(usual), warn);
+        MisreadSettingCheck.values(current.getConfig("usher"), usual, warn);
         return new ConfigReader(file, current.getConfig("usher"));
       } catch (ConfigException | ConfigurationException e) {
         throw new ConfigurationException(file + ": " + e.getMessage());
       }
+    }
+
+    /** System properties such as {@code usher.home} share the prefix, but are no settings. */
+    private static Config withoutProperties(Config all, Config known) {
+      var rest = all;
+      for (var property : ConfigFactory.systemProperties().entrySet()) {
+        var path = property.getKey();
+        if (path.startsWith("usher.") && !known.hasPath(path)) {
+          rest = rest.withoutPath(path);
+        }
+      }
+      return rest;
     }
 
     <T> T read(Function<Config, T> from) {
@@ -298,7 +319,7 @@ public record NodeSettings(
   /** The content of a file with one secret. */
   static String secret(Path file) {
     try {
-      var text = Files.readString(file).strip();
+      var text = TextFiles.readSecret(file);
       if (text.isEmpty()) {
         throw new ConfigurationException(
             file + " is empty; it must contain the secret on one line");

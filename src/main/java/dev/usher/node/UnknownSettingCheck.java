@@ -48,8 +48,7 @@ final class UnknownSettingCheck {
    *     known name
    */
   static void check(Config usher, Config defaults) {
-    var known = new TreeSet<>(REQUIRED);
-    defaults.entrySet().forEach(setting -> known.add(setting.getKey()));
+    var known = names(defaults);
     for (Map.Entry<String, ConfigValue> setting : usher.entrySet()) {
       requireKnown("usher.", setting.getKey(), known);
     }
@@ -63,6 +62,13 @@ final class UnknownSettingCheck {
         });
   }
 
+  /** The paths of all settings, below {@code usher}. */
+  static Set<String> names(Config defaults) {
+    var known = new TreeSet<>(REQUIRED);
+    defaults.entrySet().forEach(setting -> known.add(setting.getKey()));
+    return known;
+  }
+
   private static void requireKnown(String prefix, String name, Set<String> known) {
     if (!known.contains(name)) {
       String nearest =
@@ -72,6 +78,7 @@ final class UnknownSettingCheck {
               + prefix
               + name
               + "; did you mean "
+              + (prefix.endsWith(".") ? prefix : "")
               + nearest
               + "? See conf/usher.conf");
     }

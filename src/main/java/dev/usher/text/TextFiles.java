@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Reads text as editors, shells and spreadsheets save it: UTF-8, UTF-16 or Windows-1252. */
 public final class TextFiles {
-  private static final int MAX_SECRET_BYTES = 64 * 1024;
+  public static final int MAX_SECRET_BYTES = 64 * 1024;
   private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
   private TextFiles() {}
@@ -25,26 +25,36 @@ public final class TextFiles {
    * @throws IOException also if it has more than {@code maxBytes}
    */
   public static String read(Path file, int maxBytes) throws IOException {
+    return decode(readBytes(file, maxBytes));
+  }
+
+  /** As {@link #read}, without decoding. */
+  public static byte[] readBytes(Path file, int maxBytes) throws IOException {
     try (var in = Files.newInputStream(file)) {
       var bytes = in.readNBytes(maxBytes);
       if (in.read() >= 0) {
         throw new IOException("the file is larger than " + maxBytes / 1024 + " KiB");
       }
-      return decode(bytes);
+      return bytes;
     }
   }
 
   /**
-   * A password or key: the file's text without white space at its ends. May be empty.
+   * A password or key: the file's first line that is not blank, trimmed. May be empty.
    *
    * @throws IOException also if the file is not text. The message never has the content.
    */
   public static String readSecret(Path file) throws IOException {
-    var secret = Characters.trim(read(file, MAX_SECRET_BYTES));
+    return secret(readBytes(file, MAX_SECRET_BYTES));
+  }
+
+  /** As {@link #readSecret}, for the content of a file. */
+  public static String secret(byte[] bytes) throws IOException {
+    var secret = Characters.trim(decode(bytes));
     if (secret.indexOf(0) >= 0) {
       throw new IOException("the file is not text; save it as plain text in UTF-8");
     }
-    return secret;
+    return Characters.trim(secret.lines().findFirst().orElse(""));
   }
 
   /** The text without a byte order mark. Line ends stay as they are. */

@@ -1,5 +1,6 @@
 package dev.usher.tls;
 
+import dev.usher.text.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.StringReader;
@@ -49,7 +50,7 @@ final class PemFiles {
     try {
       var certificates =
           CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(content))
+              .generateCertificates(new ByteArrayInputStream(asAscii(content)))
               .stream()
               .map(X509Certificate.class::cast)
               .toList();
@@ -62,10 +63,15 @@ final class PemFiles {
     throw new TlsException(file + " has no certificate in PEM format");
   }
 
+  /** PEM as an editor may have saved it, without a byte order mark. DER stays as it is. */
+  private static byte[] asAscii(byte[] content) {
+    var text = TextFiles.decode(content);
+    return text.contains("-----BEGIN ") ? text.getBytes(StandardCharsets.US_ASCII) : content;
+  }
+
   /** An unencrypted private key, as OpenSSL, cert-manager and {@code usher cert} write it. */
   static PrivateKey privateKey(Path file, byte[] content) {
-    try (var parser =
-        new PEMParser(new StringReader(new String(content, StandardCharsets.US_ASCII)))) {
+    try (var parser = new PEMParser(new StringReader(TextFiles.decode(content)))) {
       for (Object part = parser.readObject(); part != null; part = parser.readObject()) {
         if (part instanceof PEMKeyPair pair) {
           return privateKey(pair.getPrivateKeyInfo());

@@ -11,9 +11,12 @@ import dev.usher.auth.AuthActorMessages.LoginReply;
 import dev.usher.auth.AuthActorMessages.Refused;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.replica.ProposalOutcome;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -42,6 +45,49 @@ class LoginTest {
     assertThat(session.session().expireTimeMs() - session.session().createTimeMs())
         .isEqualTo(AuthActor.AuthSettings.DEFAULT.sessionLifetime().toMillis());
     assertThat(session.token().value()).hasSize(43);
+  }
+
+  @Test
+  void credentialsAreTheSameHoweverTheyArePastedOrComposed() {
+    fixture.create("Zoe <zoe\u0301@example.org>", "Zoe", new Secret("scho\u0308ne Worte"), "first");
+
+    var session = (LoggedIn) fixture.login("zoé@example.org\u00a0", new Secret("schöne Worte"));
+    assertThat(session.user().email()).isEqualTo("zoé@example.org");
+    assertThat(reason(fixture.create("mailto:zoé@example.org", "Zoe", PASSWORD, "second")))
+        .isEqualTo("USER_EXISTS");
+  }
+
+  @Test
+  void credentialsThatAReleaseStoredAsTheyArrivedStillLogIn() {
+    var decomposed = new Secret("scho\u0308ne Worte");
+    storeAsARelease("u1", "zoe\u0301@example.org", decomposed);
+    storeAsARelease("u2", "<ann@example.org>", PASSWORD);
+    fixture.create();
+
+    assertThat(fixture.login("zoe\u0301@example.org", decomposed)).isInstanceOf(LoggedIn.class);
+    assertThat(fixture.login("zoé@example.org", new Secret("schöne Worte")))
+        .isInstanceOf(LoggedIn.class);
+    assertThat(reason(fixture.create("zoé@example.org", "Zoe", PASSWORD, "again")))
+        .isEqualTo("USER_EXISTS");
+    assertThat(((LoggedIn) fixture.login("<ann@example.org>", PASSWORD)).user().userId())
+        .isEqualTo("u2");
+    assertThat(fixture.loggedIn().user().email()).isEqualTo(EMAIL);
+  }
+
+  private void storeAsARelease(String userId, String email, Secret password) {
+    var user =
+        dev.usher.directory.proto.CreateUser.newBuilder()
+            .setUserId(userId)
+            .setEmail(email)
+            .setPasswordHash(PasswordHasher.Argon2.encode(password, new SecureRandom(), 64))
+            .addRoles("CUSTOMER");
+    DeadlineDirectoryClient.begin(fixture.directory, AuthFixture.TIMEOUT)
+        .apply(
+            userId,
+            CredentialFormat.fingerprint(List.of(userId)),
+            DirectoryCommand.newBuilder().setCreateUser(user))
+        .toCompletableFuture()
+        .join();
   }
 
   @Test

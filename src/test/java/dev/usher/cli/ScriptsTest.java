@@ -58,6 +58,17 @@ class ScriptsTest {
   }
 
   @Test
+  void javaGetsAUtf8LocaleWhateverTheCallerHas(@TempDir Path home) throws Exception {
+    var script = Files.createDirectories(home.resolve("bin")).resolve("usher");
+    Files.copy(Path.of("bin/usher"), script);
+    var java = Files.createDirectories(home.resolve("runtime/bin")).resolve("java");
+    Files.writeString(java, "#!/bin/sh\nlocale charmap\n");
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+
+    assertThat(run("env", "LC_ALL=C", "bash", script.toString()).out()).isEqualTo("UTF-8\n");
+  }
+
+  @Test
   void findsTheVersionOfTheRunningJdk() throws Exception {
     var ran =
         run("bash", "-c", ". bin/jdk.sh; jdk_major '" + System.getProperty("java.home") + "'");

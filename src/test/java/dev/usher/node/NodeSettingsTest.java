@@ -71,7 +71,17 @@ class NodeSettingsTest {
         "usher.auth.session-lifetime = 0 s | auth.session-lifetime must be greater than 0",
         "usher.auth.session-lifetime = 91 d | auth.session-lifetime must be at most 90 days",
         "usher.raft.hartbeat = 1 s | unknown setting usher.raft.hartbeat; did you mean"
-            + " raft.heartbeat?",
+            + " usher.raft.heartbeat?",
+        "chat.zone = UTC | chat.zone is outside usher { } and would be ignored; write usher.chat",
+        "Usher.groups.seats = 2 | write usher.groups.seats",
+        "usher.auth.session-lifetime = 12 | is 12, which means milliseconds; add a unit",
+        "usher.auth.session-lifetime = 86400 | which means milliseconds",
+        "usher.log.hang-limit = 10 | disk-timeout is 10, which means milliseconds",
+        "usher.limits.request-bytes = 64 | which means bytes",
+        "usher.log.disk-timeout = 10.000 ms | without a thousands separator",
+        "usher.limits.requests-per-address.burst = 1.000 | without a thousands separator",
+        "usher.groups.seats = 1.5 | whole number",
+        "usher.node.data-dir = “data” | typographic quotes",
         "usher.cluster.nodes = [{ id = node-1, hots = a }] | unknown setting usher.cluster.nodes:"
             + " hots; did you mean host?",
         "usher.listen.peer = 0.0.0.0 | the peer port would listen on 0.0.0.0:2 without TLS",
@@ -146,6 +156,34 @@ class NodeSettingsTest {
     assertThat(settings.own().client()).hasToString("b.example:1");
     assertThat(settings.own().cluster()).hasToString("a.example:4");
     assertThat(settings.ports().listen().cluster()).hasToString("localhost:14");
+  }
+
+  @Test
+  void whatAReleaseReadCorrectlyStillLoads() throws IOException {
+    var settings =
+        load(
+            minimal()
+                + """
+                usher.raft.heartbeat = 40
+                usher.log { disk-timeout = 5000, segment-size = 1048576 }
+                usher.raft.time-scale = 1.000
+                chat.zone = "Asia/Tokyo"
+                usher.chat.zone = ${chat.zone}
+                pekko.loglevel = DEBUG
+                """);
+
+    assertThat(settings.raft().heartbeat()).isEqualTo(Duration.ofMillis(40));
+    assertThat(settings.diskTimeout()).isEqualTo(Duration.ofSeconds(5));
+    assertThat(settings.chatZone()).hasToString("Asia/Tokyo");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "windows-1252"})
+  void theFileMayBeSavedInAnyUsualEncoding(String charset) throws IOException {
+    var text = minimal() + "usher.auth.operator-email = \"zoé@example.org\"";
+    var file = Files.write(dir.resolve("saved.conf"), text.getBytes(charset));
+
+    assertThat(NodeSettings.load(file).operator().email()).isEqualTo("zoé@example.org");
   }
 
   @Test

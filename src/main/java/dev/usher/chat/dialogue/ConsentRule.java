@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  */
 final class ConsentRule {
   /** Characters allowed between words. Anything else, such as "?" or "…", signals doubt. */
-  private static final Pattern PUNCTUATION = Pattern.compile("[\\s,;!'\"()-]*\\.?[\\s,;!'\"()-]*");
+  private static final Pattern PUNCTUATION = Pattern.compile("[\\s,;!'\"()-]*+\\.?[\\s,;!'\"()-]*");
 
   private static final Pattern APPROVING_SIGNS =
       Pattern.compile(

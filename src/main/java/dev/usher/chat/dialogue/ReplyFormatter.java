@@ -6,6 +6,7 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.text.Characters;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -115,7 +116,9 @@ final class ReplyFormatter {
   private static Map<String, String> map(String... variables) {
     var values = new HashMap<String, String>();
     for (int i = 0; i + 1 < variables.length; i += 2) {
-      values.put(variables[i], variables[i + 1]);
+      // Releases stored names with line breaks, which would pass for lines of the reply.
+      boolean isName = variables[i].matches("event|venue|city|section|category|row");
+      values.put(variables[i], isName ? Characters.printable(variables[i + 1]) : variables[i + 1]);
     }
     return values;
   }

@@ -3,10 +3,11 @@ package dev.usher.cli.local;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigParseOptions;
 import dev.usher.cli.client.ClientTls;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.local.ProcessSpec.Port;
+import dev.usher.text.ConfigFiles;
+import dev.usher.text.TextFiles;
 import dev.usher.tls.CertificateAuthority;
 import dev.usher.tls.TlsCredentials.TlsFiles;
 import java.io.IOException;
@@ -101,10 +102,7 @@ public record ClusterLayout(
       throw new LocalCluster.LocalClusterException("cannot read " + file);
     }
     try {
-      return ConfigFactory.parseFile(
-              file.toFile(), ConfigParseOptions.defaults().setAllowMissing(false))
-          .withFallback(ConfigFactory.parseResources(DEFAULTS))
-          .resolve();
+      return ConfigFiles.parse(file).withFallback(ConfigFactory.parseResources(DEFAULTS)).resolve();
     } catch (ConfigException e) {
       throw new LocalCluster.LocalClusterException("invalid configuration: " + e.getMessage(), e);
     }
@@ -289,7 +287,7 @@ public record ClusterLayout(
 
     static String read(Path file) {
       try {
-        return Files.readString(file).strip();
+        return TextFiles.readSecret(file);
       } catch (IOException e) {
         throw new LocalCluster.LocalClusterException("cannot read the secret file " + file, e);
       }

@@ -69,7 +69,7 @@ final class ClusterWatchScreen {
   private void draw(String table) {
     var frame = new StringBuilder();
     if (linesDrawn > 0) {
-      frame.append("\u001b[").append(linesDrawn).append("A\u001b[J");
+      frame.append(Terminal.escape(linesDrawn + "A")).append(Terminal.escape("J"));
     }
     var lines = table.lines().toList();
     frame.append(terminal.styled(Style.STRONG, lines.getFirst())).append('\n');

@@ -8,9 +8,9 @@ import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.SandboxClient;
+import dev.usher.text.TextFiles;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -233,7 +233,7 @@ public final class SandboxCommands {
 
     private String key() {
       try {
-        return Files.readString(keyFile).strip();
+        return TextFiles.readSecret(keyFile);
       } catch (IOException e) {
         throw CliException.usage(
             "cannot read the sandbox's secret key from "

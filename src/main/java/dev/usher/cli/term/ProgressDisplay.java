@@ -8,7 +8,7 @@ import java.io.PrintStream;
  * place. Otherwise each finished step is one line. Thread-safe.
  */
 public final class ProgressDisplay {
-  private static final String CLEAR_LINE = "\r\u001b[2K";
+  private static final String CLEAR_LINE = ControlFilter.RETURN + Terminal.escape("2K");
 
   private final Terminal terminal;
   private final PrintStream out;
@@ -17,7 +17,7 @@ public final class ProgressDisplay {
 
   public ProgressDisplay(Terminal terminal, PrintStream out) {
     this.terminal = terminal;
-    this.out = out;
+    this.out = ControlFilter.around(out);
     this.live = terminal.outputInteractive() && terminal.color();
   }
 

@@ -3,6 +3,7 @@ package dev.usher.cli.term;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import dev.usher.text.Characters;
 import dev.usher.upgrade.OldJsonKeys;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,7 +17,7 @@ public final class ProtoJson {
 
   public static String of(Message message) {
     try {
-      return OldJsonKeys.ofMessage(message.getDescriptorForType(), PRINTER.print(message));
+      return escaped(OldJsonKeys.ofMessage(message.getDescriptorForType(), PRINTER.print(message)));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("unexpected google.protobuf.Any in an API message", e);
     }
@@ -25,11 +26,27 @@ public final class ProtoJson {
   /** On one line. */
   public static String line(Message message) {
     try {
-      return OldJsonKeys.ofMessage(
-          message.getDescriptorForType(), PRINTER.omittingInsignificantWhitespace().print(message));
+      return escaped(
+          OldJsonKeys.ofMessage(
+              message.getDescriptorForType(),
+              PRINTER.omittingInsignificantWhitespace().print(message)));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("unexpected google.protobuf.Any in an API message", e);
     }
+  }
+
+  /** JSON allows these controls in a string. Escaped, they reach a program but no terminal. */
+  private static String escaped(String json) {
+    var result = new StringBuilder(json.length());
+    for (int i = 0; i < json.length(); i++) {
+      char c = json.charAt(i);
+      if (c > '~' && Characters.isControl(c)) {
+        result.append("\\u%04x".formatted((int) c));
+      } else {
+        result.append(c);
+      }
+    }
+    return result.toString();
   }
 
   /** A JSON array. */

@@ -1,5 +1,6 @@
 package dev.usher.cli.term;
 
+import dev.usher.text.Characters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -30,10 +31,7 @@ public final class Table {
 
   /** Replaces control characters, so that text from a server cannot send escape sequences. */
   public static String oneLine(String text) {
-    return text.codePoints()
-        .map(c -> Character.isISOControl(c) ? ' ' : c)
-        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-        .toString();
+    return Characters.printable(text);
   }
 
   /** The whole table. Every line ends with a line feed. */

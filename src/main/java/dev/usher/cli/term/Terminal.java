@@ -12,7 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Standard input and output in UTF-8. Files and pipes get plain text without colors.
+ * Standard input and output in UTF-8. Files and pipes get plain text without colors. Control
+ * characters in what is printed become spaces; {@link #escape} makes the sequences that pass.
  *
  * @param out results
  * @param err errors, prompts and progress
@@ -27,6 +28,11 @@ public record Terminal(
     boolean inputInteractive,
     boolean outputInteractive,
     boolean color) {
+
+  public Terminal {
+    out = ControlFilter.around(out);
+    err = ControlFilter.around(err);
+  }
 
   /**
    * The terminal of this process. {@code bin/usher} sets the system properties {@code usher.tty.in}
@@ -83,7 +89,12 @@ public record Terminal(
 
   /** The text in a style, or unchanged if colors are off. */
   public String styled(Style style, String text) {
-    return color ? "\u001b[" + style.code + "m" + text + "\u001b[0m" : text;
+    return color ? escape(style.code + "m") + text + escape("0m") : text;
+  }
+
+  /** A control sequence such as {@code 2K}, to be printed on {@link #out} or {@link #err}. */
+  public static String escape(String sequence) {
+    return ControlFilter.ESCAPE + "[" + sequence;
   }
 
   public enum Style {

@@ -195,7 +195,7 @@ public final class BookingRpcHandler {
     var violations = new Violations();
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.limited("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    violations.lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getReason().isBlank() && !call.has(Role.CUSTOMER)) {
       violations.add("reason", "required to cancel the booking of a customer");
     }

@@ -60,7 +60,7 @@ public final class CreditRpcHandler {
             .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), violations))
             .setKeepFee(in.getKeepFee());
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    var reason = violations.limited("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH).strip();
+    var reason = violations.lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (reason.isEmpty() && !call.has(Role.CUSTOMER)) {
       violations.add("reason", "required to return the tickets of a customer");
     } else if (reason.isEmpty() && in.getKeepFee()) {
@@ -93,7 +93,7 @@ public final class CreditRpcHandler {
   CompletionStage<CreditTicketsResponse> creditTickets(CreditTicketsRequest in, CallContext call) {
     var violations = new Violations();
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var reason = violations.required("reason", in.getReason().strip(), SeatLimits.MAX_TEXT_LENGTH);
+    var reason = violations.requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     var command =
         CreditTickets.newBuilder()
             .setEventId(name.eventId())

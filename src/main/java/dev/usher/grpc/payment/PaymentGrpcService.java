@@ -198,9 +198,18 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
         metadata,
         call ->
             reconciliation
-                .run(in.getRepair(), Timestamps.toMillis(in.getStartTime()), call::isExpired)
+                .run(in.getRepair(), startMs(in), call::isExpired)
                 .thenApply(PaymentGrpcService::response)
                 .exceptionally(PaymentGrpcService::toError));
+  }
+
+  private static long startMs(ReconcilePaymentsRequest in) {
+    var violations = new Violations();
+    if (!Timestamps.isValid(in.getStartTime())) {
+      violations.add("start_time", "must be in the years 1 to 9999");
+    }
+    violations.check();
+    return Timestamps.toMillis(in.getStartTime());
   }
 
   @Override

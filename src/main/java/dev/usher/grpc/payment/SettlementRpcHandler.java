@@ -126,7 +126,7 @@ public final class SettlementRpcHandler {
   CompletionStage<Empty> writeOff(WriteOffSettlementRequest in, CallContext call) {
     var violations = new Violations();
     var name = ResourceNames.parseEventResource(in.getBooking(), "bookings", "booking", violations);
-    var reason = violations.required("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    var reason = violations.requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getRefundNumber() < 0) {
       violations.add("refund_number", "must not be negative");
     }

@@ -99,7 +99,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
     var violations = new Violations();
     var email = violations.required("user.email", in.getUser().getEmail(), MAX_EMAIL_LENGTH);
     var name =
-        violations.limited("user.display_name", in.getUser().getDisplayName(), MAX_NAME_LENGTH);
+        violations.optionalName(
+            "user.display_name", in.getUser().getDisplayName(), MAX_NAME_LENGTH);
     violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     var roles = roles(in.getUser().getRolesList(), "user.roles", violations);
     var key =

@@ -43,7 +43,7 @@ final class CancelEventRpcHandler {
             .setEventId(eventId)
             .setStaffUserId(call.userId())
             .setReason(
-                violations.required("reason", in.getReason().strip(), SeatLimits.MAX_TEXT_LENGTH))
+                violations.requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
             .setRevision(Etags.parse("etag", in.getEtag(), violations))
             .build();
     var requestId = requestIds.orRandom(in.getRequestId(), violations);

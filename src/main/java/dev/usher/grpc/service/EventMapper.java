@@ -35,11 +35,10 @@ public final class EventMapper {
       var field = new Field("event." + path, violations);
       switch (path) {
         case "display_name" ->
-            row.setDisplayName(
-                violations.required(field.path(), in.getDisplayName(), MAX_NAME_LENGTH));
+            row.setDisplayName(violations.name(field.path(), in.getDisplayName(), MAX_NAME_LENGTH));
         case "description" ->
             row.setDescription(
-                violations.limited(
+                violations.lines(
                     field.path(), in.getDescription(), SeatLimits.MAX_DESCRIPTION_LENGTH));
         case "time_zone" ->
             row.setTimeZone(VenueMapper.parseZone(field.path(), in.getTimeZone(), violations));
@@ -150,7 +149,10 @@ public final class EventMapper {
 
     int minutes(Event in) {
       long seconds = in.getDuration().getSeconds();
-      if (seconds <= 0 || seconds > MAX_DURATION.toSeconds() || seconds % 60 != 0) {
+      if (seconds <= 0
+          || seconds > MAX_DURATION.toSeconds()
+          || seconds % 60 != 0
+          || in.getDuration().getNanos() != 0) {
         violations.add(path, "must be whole minutes, at most a day");
         return 0;
       }

@@ -17,12 +17,16 @@ import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PriceUpdate;
+import dev.usher.text.AmountReader;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Converts between the public Event and a price list: prices, kinds of ticket, fee and VAT. Each
@@ -68,6 +72,23 @@ record EventPrices(PriceUpdate update) {
             .setValues(list)
             .setCurrency(parser.currency)
             .build());
+  }
+
+  /** With each category as the venue spells it. */
+  EventPrices spelledAs(SeatGroupView.Venue venue) {
+    var spelled = update.toBuilder();
+    var prices = new ArrayList<>(spelled.getValuesBuilder().getPricesBuilderList());
+    for (var kind : spelled.getValuesBuilder().getKindsBuilderList()) {
+      prices.addAll(kind.getPricesBuilderList());
+    }
+    var byKey = venue.categories().stream().collect(Collectors.groupingBy(Names::key));
+    for (var price : prices) {
+      var same = byKey.getOrDefault(Names.key(price.getCategory()), List.of());
+      if (same.size() == 1) {
+        price.setCategory(same.getFirst());
+      }
+    }
+    return new EventPrices(spelled.build());
   }
 
   /** Adds violations unless the prices match the categories of the venue. */
@@ -189,7 +210,7 @@ record EventPrices(PriceUpdate update) {
             KindRecord.newBuilder()
                 .setKindId(ResourceNames.validateId(kind.getKindId(), item + "kind_id", violations))
                 .setDisplayName(
-                    violations.required(
+                    violations.name(
                         item + "display_name", kind.getDisplayName(), MAX_KIND_NAME_LENGTH))
                 .addAllPrices(prices(item + "prices", kind.getPricesList()))
                 .setStaffOnly(kind.getStaffOnly())
@@ -207,10 +228,14 @@ record EventPrices(PriceUpdate update) {
           return OptionalInt.of(rate);
         }
       }
-      if (!percent.isEmpty()) {
+      try {
+        return percent.isEmpty()
+            ? OptionalInt.empty()
+            : OptionalInt.of(AmountReader.percent(percent).movePointRight(2).intValueExact());
+      } catch (InvalidTextException e) {
         violations.add(field, "must be 0 to 100 with at most two decimals, such as 7 or 8.1");
+        return OptionalInt.empty();
       }
-      return OptionalInt.empty();
     }
   }
 }

@@ -92,7 +92,11 @@ final class EventRpcHandler {
             venue ->
                 proposer
                     .propose(
-                        call, "CreateEvent", requestId, eventId, createCommand(row, prices, venue))
+                        call,
+                        "CreateEvent",
+                        requestId,
+                        eventId,
+                        createCommand(row, prices.spelledAs(venue.venue()), venue))
                     .thenCompose(done -> attach(eventId, venue.venue(), requestId, call)))
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
   }

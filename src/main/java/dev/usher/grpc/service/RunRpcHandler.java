@@ -11,9 +11,8 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import java.time.DateTimeException;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.TimeReader;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -50,15 +49,14 @@ final class RunRpcHandler {
     if (!event.hasStartTime()) {
       paths.remove("start_time");
     }
-    EventMapper.parse(event, paths, violations);
+    var ownZone = EventMapper.parse(event, paths, violations).getTimeZone();
     if (in.getLocalStartTimesCount() == 0 || in.getLocalStartTimesCount() > MAX_EVENTS) {
       violations.add("local_start_times", "must be 1 to " + MAX_EVENTS);
     }
     violations.check();
     return venues
         .read(venueId, call)
-        .thenApply(
-            venue -> event.getTimeZone().isEmpty() ? venue.getTimeZone() : event.getTimeZone())
+        .thenApply(venue -> ownZone.isEmpty() ? venue.getTimeZone() : ownZone)
         .thenCompose(zone -> createEach(expand(in, ZoneId.of(zone)), call));
   }
 
@@ -104,27 +102,11 @@ final class RunRpcHandler {
   private static Optional<ZonedDateTime> parse(
       String field, String text, ZoneId zone, Violations violations) {
     try {
-      var parsed =
-          DateTimeFormatter.ISO_DATE_TIME.parseBest(
-              text, OffsetDateTime::from, LocalDateTime::from);
-      var local = LocalDateTime.from(parsed);
-      int offsets = zone.getRules().getValidOffsets(local).size();
-      if (local.getYear() < 1970 || local.getYear() > 9998) {
-        violations.add(field, "must be in the years 1970 to 9998");
-      } else if (parsed instanceof OffsetDateTime withOffset) {
-        return Optional.of(withOffset.atZoneSameInstant(zone));
-      } else if (offsets == 1) {
-        return Optional.of(local.atZone(zone));
-      } else {
-        violations.add(
-            field,
-            "%s in %s, because the clocks change; add an offset"
-                .formatted(offsets == 0 ? "does not exist" : "occurs twice", zone));
-      }
-    } catch (DateTimeException e) {
-      violations.add(field, "must be a date and time such as 2030-03-01T20:00");
+      return Optional.of(TimeReader.read(text, zone));
+    } catch (InvalidTextException e) {
+      violations.add(field, "cannot be read: " + e.getMessage());
+      return Optional.empty();
     }
-    return Optional.empty();
   }
 
   private CompletionStage<CreateRunResponse> createEach(

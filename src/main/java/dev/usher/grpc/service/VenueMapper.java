@@ -12,6 +12,7 @@ import dev.usher.seats.plan.CompanionSeats;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.VenueDetails;
+import dev.usher.text.TimeReader;
 import java.time.ZoneId;
 import java.util.List;
 
@@ -31,13 +32,14 @@ final class VenueMapper {
     for (var path : paths) {
       var field = "venue." + path;
       var text = (String) in.getField(Venue.getDescriptor().findFieldByName(path));
-      switch (path) {
-        case "display_name" -> violations.required(field, text, MAX_NAME_LENGTH);
-        case "city" -> violations.limited(field, text, MAX_NAME_LENGTH);
-        case "time_zone" -> parseZone(field, text, violations);
-        default -> violations.limited(field, text, SeatLimits.MAX_TEXT_LENGTH);
-      }
-      details.setField(VenueDetails.getDescriptor().findFieldByName(path), text);
+      var clean =
+          switch (path) {
+            case "display_name" -> violations.name(field, text, MAX_NAME_LENGTH);
+            case "city" -> violations.optionalName(field, text, MAX_NAME_LENGTH);
+            case "time_zone" -> parseZone(field, text, violations);
+            default -> violations.lines(field, text, SeatLimits.MAX_TEXT_LENGTH);
+          };
+      details.setField(VenueDetails.getDescriptor().findFieldByName(path), clean);
     }
     return details.build();
   }
@@ -116,9 +118,10 @@ final class VenueMapper {
 
   /** Accepts the empty name. An offset is refused, because it knows no daylight saving time. */
   static String parseZone(String field, String name, Violations violations) {
-    if (!name.isEmpty() && !ZoneId.getAvailableZoneIds().contains(name)) {
+    var zone = TimeReader.zone(name);
+    if (!name.isEmpty() && zone.isEmpty()) {
       violations.add(field, "must be the IANA name of a time zone, such as Europe/Berlin");
     }
-    return name;
+    return zone.map(ZoneId::getId).orElse(name);
   }
 }

@@ -18,6 +18,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
+import dev.usher.text.TextFiles;
 import grpc.reflection.v1alpha.reflection.ServerReflection;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -250,9 +251,14 @@ final class ConnectProtocol {
 
   private static byte[] decode(ByteString body, MethodDescriptor method, Encoding encoding) {
     var message = encoding.isStream() ? onlyMessage(body) : body;
-    return encoding.isJson()
-        ? parse(message.utf8String(), method).toByteArray()
-        : message.toArrayUnsafe();
+    return encoding.isJson() ? parse(text(message), method).toByteArray() : message.toArrayUnsafe();
+  }
+
+  /** JSON is UTF-8 (RFC 8259). Guessing another encoding could store garbled names for good. */
+  private static String text(ByteString json) {
+    return TextFiles.strictUtf8(json.toArrayUnsafe())
+        .filter(text -> text.indexOf(0) < 0)
+        .orElseThrow(() -> invalidRequest("is not UTF-8; save or send the JSON in UTF-8"));
   }
 
   private static ByteString onlyMessage(ByteString body) {
@@ -272,6 +278,7 @@ final class ConnectProtocol {
 
   /** Refuses unknown fields: dropping a misspelt {@code expectedTotal} would drop its check. */
   private static Message parse(String json, MethodDescriptor method) {
+    JsonValueCheck.check(json, method.getInputType());
     var message = DynamicMessage.newBuilder(method.getInputType());
     try {
       JsonFormat.parser().merge(json.isBlank() ? "{}" : json, message);

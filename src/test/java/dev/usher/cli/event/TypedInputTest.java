@@ -66,6 +66,37 @@ class TypedInputTest {
   }
 
   @Test
+  void aNameIsCleanedOrRefusedAndNeverReadFromAFile() throws IOException {
+    var update = "event|update|flute|--dry-run|--name|";
+    var file = Files.writeString(home.resolve("word"), "content");
+
+    assertThat(ok(update + "@" + file)).contains("@" + file);
+    assertThat(ok(update + "\u00a0Flo\u0308te |-o|json")).contains("\"Flöte\"");
+    assertThat(run(update + "\u00a0").err()).contains("display_name", "is required");
+    assertThat(run(update + "a\u001b[2J").err()).contains("U+001B");
+    assertThat(run(update + "Fl\ufffdte").err()).contains("not UTF-8");
+    assertThat(run("venue|update|playhouse|--city|a\nb").err()).contains("one line");
+  }
+
+  @Test
+  void aRunTakesDaysAndZonesInAnySpelling() {
+    assertThat(
+            ok(
+                create("week")
+                    + "|--name|Week|--price|9|--until|4. März 2040|--on|Fr-So|--zone|asia/tokyo"))
+        .contains("week-20400302-2000", "week-20400304-2000", "Asia/Tokyo")
+        .doesNotContain("20400301");
+  }
+
+  @Test
+  void aPriceThatCannotBeChargedIsRefusedWhereverItIsSet() {
+    assertThat(run("event|update|flute|--price|0,30").err()).contains("at least 0.50 EUR");
+    assertThat(run("event|update|flute|--kind|child=0,30").err()).contains("at least 0.50 EUR");
+    assertThat(run(create("old") + "|--name|Old|--price|45 DEM|--until|2040-04-01").err())
+        .contains("takes no payments in DEM");
+  }
+
+  @Test
   void aPriceWithTwoMeaningsOrAnUnknownCategoryCreatesNothing() {
     assertThat(run(create("no") + "|--name|No|--price|1.200").err())
         .contains("1200 EUR or 1.20 EUR");

@@ -90,8 +90,9 @@ class SeatMapRendererTest {
   void coloursAreForTerminalsOnly() {
     var seat = seat("Stalls", "A", 1, 0, Seat.State.STATE_FREE);
     assertThat(render(seat)).doesNotContain("\u001b");
-    assertThat(new SeatMapRenderer(TestTerminal.watched().terminal()).render(List.of(seat)))
-        .contains("\u001b[32m○");
+    var watched = TestTerminal.watched();
+    watched.terminal().out().print(new SeatMapRenderer(watched.terminal()).render(List.of(seat)));
+    assertThat(watched.out()).contains("\u001b[32m○");
   }
 
   @Test

@@ -16,7 +16,9 @@ import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.testing.EdgeFixture;
 import grpc.reflection.v1alpha.reflection.ServerReflectionRequest;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
@@ -90,6 +92,45 @@ class ConnectProtocolTest {
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(json(response).get("code").asText()).isEqualTo("invalid_argument");
     assertThat(json(response).get("message").asText()).contains(problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "startTime | 2040-02-30T20:00:00Z | event.start_time: is 2040-02-30T20:00:00Z, which does",
+        "sale_end_time | 2040-25-03T20:00:00Z | event.sale_end_time: is 2040-25-03",
+        "doorsOpenTime | 01-03-2040T20:00:00Z | event.doors_open_time: must be a time",
+        "startTime | 2040-03-01T20:61:00Z | does not exist",
+        "startTime | 2040-03-01T20:00:00+99:00 | does not exist",
+        "startTime | 2040-03-01T20:00:00 | with an offset",
+        "duration | 90m | event.duration: must be a number of seconds",
+        "seatCount | 1e999999999 | event.seat_count: has too many digits",
+      })
+  void anImpossibleValueIsRefusedWithItsField(String field, String value, String problem)
+      throws Exception {
+    var request = "{\"event\":{\"%s\":\"%s\"}}".formatted(field, value);
+    var response = browser.call(CatalogService.name + "/CreateEvent", request);
+
+    assertThat(response.statusCode()).isEqualTo(400);
+    assertThat(json(response).get("message").asText()).contains(problem);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"windows-1252, 400", "UTF-16, 400", "UTF-16LE, 400", "UTF-8, 200"})
+  void jsonMustBeUtf8(String charset, int status) throws Exception {
+    var body = "{\"run\":\"flöte\"}".getBytes(charset);
+    var response =
+        browser.send(
+            browser
+                .request(
+                    "/" + CatalogService.name + "/ListEvents", "content-type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofByteArray(body))
+                .build());
+
+    assertThat(response.statusCode()).isEqualTo(status);
+    assertThat(new String(response.body(), StandardCharsets.UTF_8).contains("is not UTF-8"))
+        .isEqualTo(status == 400);
   }
 
   @Test
