@@ -58,6 +58,13 @@ final class EventOptions {
   Optional<Integer> minutes = Optional.empty();
 
   @Option(
+      names = "--age",
+      paramLabel = "YEARS",
+      description = "Youngest age that it is for, shown to buyers; 0 for none.",
+      order = 23)
+  Optional<Integer> age = Optional.empty();
+
+  @Option(
       names = "--sale-start",
       paramLabel = "TIME",
       description = "Start of the sale, or none for the publication.",
@@ -127,6 +134,7 @@ final class EventOptions {
     var start = Times.instant(event.getStartTime()).atZone(timeZone);
     var fields = new LinkedHashMap<String, Optional<?>>();
     fields.put("description", description.map(event::setDescription));
+    fields.put("minimum_age", age.map(event::setMinimumAge));
     fields.put("seat_limit_per_booking", seatLimit.map(event::setSeatLimitPerBooking));
     fields.put("seat_limit_per_user", seatsPerPerson.map(event::setSeatLimitPerUser));
     fields.put("keep_fee_on_return", keepFee.map(event::setKeepFeeOnReturn));

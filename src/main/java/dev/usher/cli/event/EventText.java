@@ -30,6 +30,7 @@ public final class EventText {
     details.line("Reason", event.getCancellation().getReason());
     details.line("Run", event.getRun());
     details.times();
+    details.line("Age", event.getMinimumAge() == 0 ? "" : event.getMinimumAge() + " and over");
     details.line("Seats", event.getFreeSeatCount() + " free of " + event.getSeatCount());
     details.line("Per booking", "at most " + event.getSeatLimitPerBooking() + " seats");
     details.prices();

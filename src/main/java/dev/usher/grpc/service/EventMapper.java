@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 /** Converts between the public Event and an event's row, for creating, updating and reading. */
 public final class EventMapper {
   private static final int MAX_NAME_LENGTH = 200;
+  private static final int MAX_AGE = 99;
   private static final Duration MAX_DURATION = Duration.ofDays(1);
 
   private EventMapper() {}
@@ -42,6 +43,7 @@ public final class EventMapper {
                     field.path(), in.getDescription(), SeatLimits.MAX_DESCRIPTION_LENGTH));
         case "time_zone" ->
             row.setTimeZone(VenueMapper.parseZone(field.path(), in.getTimeZone(), violations));
+        case "minimum_age" -> row.setMinimumAge(field.upTo(in.getMinimumAge(), MAX_AGE));
         case "run" -> row.setRun(field.optionalId(in.getRun()));
         case "start_time" -> row.setStartTimeMillis(field.requiredTime(in.getStartTime()));
         case "duration" -> row.setDurationMinutes(in.hasDuration() ? field.minutes(in) : 0);
@@ -76,6 +78,7 @@ public final class EventMapper {
             .setName(ResourceNames.event(row.getEventId()))
             .setDisplayName(row.getDisplayName())
             .setDescription(row.getDescription())
+            .setMinimumAge(row.getMinimumAge())
             .setRun(row.getRun())
             .setVenue(ResourceNames.venue(row.getVenueId()))
             .setVenueDisplayName(row.getVenue().getDisplayName())
