@@ -217,7 +217,8 @@ function You({ you, plan, event }) {
           ${busy ? 'Buying…' : `Buy for ${amount}`}</button>
         <button type="button" disabled=${busy} onClick=${() => mine('you/release')}>Give it back</button>`
       : html`<button type="button" disabled=${busy} onClick=${() => mine('you/hold')}>Take the best free seat</button>`}
-    <a href=${buyersPage(event)} target="_blank" rel="noopener noreferrer">Buy on the real page</a>`;
+    <a href=${shopPage(event.name)} target="_blank" rel="noopener noreferrer">Buy on the real page</a>
+    <a href=${shopPage('')} target="_blank" rel="noopener noreferrer">Visit the theatre’s shop</a>`;
 }
 
 let busy = false;
@@ -233,9 +234,9 @@ function mine(path) {
 }
 
 /** The buyer's page, as a node that is up serves it. */
-function buyersPage(event) {
+function shopPage(path) {
   const node = state.nodes.find((each) => each.state === 'UP') ?? state.nodes[0];
-  return `${node.address}/${event.name}`;
+  return `${node.address}/${path}`;
 }
 
 // ---- The books

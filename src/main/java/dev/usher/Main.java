@@ -10,6 +10,7 @@ import dev.usher.tools.bench.BenchCommand;
 import dev.usher.tools.bench.FailoverBenchCommand;
 import dev.usher.tools.chateval.ChatEvalCommand;
 import dev.usher.tools.demo.DemoCommand;
+import dev.usher.tools.demo.DemoProgrammeCommand;
 import dev.usher.tools.load.LoadCommand;
 import dev.usher.tools.raftbench.RaftBenchCommand;
 import dev.usher.tools.raftbench.RaftBenchNode;
@@ -50,6 +51,7 @@ public final class Main {
         new ArrayList<Function<CliContext, Object>>(
             List.of(
                 DemoCommand::new,
+                DemoProgrammeCommand::new,
                 LoadCommand::new,
                 BenchCommand::new,
                 FailoverBenchCommand::new,

@@ -14,10 +14,8 @@ import dev.usher.tools.scenario.CheckList;
 import dev.usher.tools.scenario.LocalClusterOptions;
 import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.upgrade.OldJsonKeys;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -78,7 +76,9 @@ public final class DemoCommand implements Callable<Integer> {
   public Integer call() {
     var to = common.json() ? cli.terminal().err() : cli.terminal().out();
     var progress = new ProgressDisplay(cli.terminal(), to);
-    byte[] seatingPlan = seatingPlan(web ? "theatre.json" : "playhouse.json");
+    byte[] seatingPlan =
+        DemoProgramme.resource(web ? "/venues/theatre.json" : "/venues/playhouse.json")
+            .toByteArray();
     Money seatPrice;
     try {
       seatPrice = Amounts.parse(price, "EUR");
@@ -116,12 +116,17 @@ public final class DemoCommand implements Callable<Integer> {
       ProgressDisplay progress) {
     var network = PartitionProxy.between(temporary.cluster());
     temporary.start();
-    progress.begin("Putting an event on sale");
+    progress.begin("Putting a season on sale");
     try (var sale =
             SaleClusterFixture.open(temporary.cluster(), "theatre", seatingPlan, seatPrice);
-        var demo = WebDemo.start(sale, network, port)) {
+        var demo = WebDemo.start(withProgramme(sale), network, port)) {
       progress.done("Buyers are coming in. Watch them, and kill nodes:");
-      cli.terminal().out().println("\n  " + demo.address() + "\n\nCtrl-C ends the demo.");
+      cli.terminal()
+          .out()
+          .println(
+              "\n  "
+                  + demo.address()
+                  + "\n\nThe page links to the theatre's shop. Ctrl-C ends the demo.");
       new CountDownLatch(1).await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -130,12 +135,11 @@ public final class DemoCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static byte[] seatingPlan(String name) {
-    try (var plan = DemoCommand.class.getResourceAsStream("/venues/" + name)) {
-      return Objects.requireNonNull(plan, name).readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  private static SaleClusterFixture withProgramme(SaleClusterFixture sale) {
+    var programme = new DemoProgramme(sale.operator(), Instant.now());
+    programme.fill();
+    programme.describeOpeningNight(sale.event());
+    return sale;
   }
 
   private static String json(List<CheckList.Check> checks, boolean passed) {
