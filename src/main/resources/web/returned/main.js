@@ -2,6 +2,7 @@
  * The page to which a bank sends the buyer after 3-D Secure. Its address says nothing reliable about the payment, so
  * it leads to the purchase, which does. In the checkout's frame it only waits to be replaced.
  */
+import { siteName } from '../shared/site.js';
 import { w } from '../shared/words.js';
 import { listPurchases } from '../shop/holds.js';
 
@@ -10,7 +11,7 @@ const isFramed = window.top !== window;
 for (const element of document.querySelectorAll('[data-word]')) {
   element.textContent = Reflect.get(w, element.getAttribute('data-word') ?? '');
 }
-document.title = `${w.returned} · ${w.siteName}`;
+document.title = `${w.returned} · ${siteName()}`;
 document.body.classList.toggle('framed', isFramed);
 
 const payment = `payments/${new URLSearchParams(location.search).get('payment_intent')}`;

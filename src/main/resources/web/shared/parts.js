@@ -1,6 +1,7 @@
 /** Small parts that several pages use: notes, waiting, icons. */
 import { html, useEffect, useState } from './preact.js';
 import { explain } from './refusals.js';
+import { siteName } from './site.js';
 import { Store, useStore } from './store.js';
 import { number, timeSpan, w } from './words.js';
 
@@ -56,7 +57,7 @@ export function Waiting({ lines = 3 }) {
 export function Title({ children }) {
   const text = [children].flat(Infinity).join('');
   useEffect(() => {
-    document.title = `${text} · ${w.siteName}`;
+    document.title = `${text} · ${siteName()}`;
   }, [text]);
-  return html`<h1>${text}</h1>`;
+  return html`<h1><bdi>${text}</bdi></h1>`;
 }

@@ -1,6 +1,20 @@
 /** What the node sends with the HTML of the shop, so that the first frame needs no call. */
+import { w } from './words.js';
 
-/** @typedef {{ path: string, module?: string, component?: string }} PageRow */
+/** @import { HouseJson } from '@api/house/v1/house_service_pb.js' */
 
-/** @type {{ pages: PageRow[] }} */
-export const site = { pages: [], ...JSON.parse(document.getElementById('site')?.textContent ?? '{}') };
+/** @typedef {{ path: string, module?: string, component?: string, title?: Record<string, string> }} PageRow */
+
+/**
+ * The house is without its long texts. The logo is the house's, or a ticket in its colour.
+ *
+ * @type {{ house: HouseJson, logo: string, pages: PageRow[] }}
+ */
+export const site = {
+  house: {},
+  logo: '',
+  pages: [],
+  ...JSON.parse(document.getElementById('site')?.textContent ?? '{}'),
+};
+
+export const siteName = () => site.house.displayName || w.siteName;

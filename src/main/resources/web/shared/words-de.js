@@ -4,7 +4,7 @@ const count = (n, one, other) => `${n} ${rules.select(n) === 'one' ? one : other
 
 export const de = {
   languageName: 'Deutsch',
-  siteName: 'Usher',
+  siteName: 'Kartenverkauf',
   menu: 'Menü',
   skip: 'Zum Inhalt',
   help: 'Hilfe',

@@ -4,7 +4,7 @@ const count = (n, one, other) => `${n} ${rules.select(n) === 'one' ? one : other
 
 export const en = {
   languageName: 'English',
-  siteName: 'Usher',
+  siteName: 'Box office',
   menu: 'Menu',
   skip: 'Skip to the page',
   help: 'Assistant',

@@ -23,7 +23,7 @@ export function setLanguage(code) {
 }
 
 setLanguage(
-  [localStorage.getItem(KEY), ...navigator.languages.map((tag) => tag.split('-')[0]), 'en'].find((code) =>
+  [localStorage.getItem(KEY), ...navigator.languages.map((tag) => tag.split('-')[0]), document.documentElement.lang, 'en'].find((code) =>
     Object.hasOwn(LANGUAGES, code ?? ''),
   ),
 );
@@ -73,18 +73,29 @@ export function setTimeZone(name) {
 }
 
 /** Events are announced in the time of their venue, wherever the reader is. */
-const date = (options) => (time, zone) => {
+function dateFormat(options, zone) {
   try {
-    return formatter('DateTimeFormat', { timeZone: zone || timeZone, ...options }).format(new Date(time));
+    return formatter('DateTimeFormat', { timeZone: zone || timeZone, ...options });
   } catch {
     // This browser does not know the time zone and keeps its own.
-    return formatter('DateTimeFormat', options).format(new Date(time));
+    return formatter('DateTimeFormat', options);
   }
-};
+}
+
+const date = (options) => (time, zone) => dateFormat(options, zone).format(new Date(time));
 
 export const longDate = date({ weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' });
 export const shortDate = date({ weekday: 'short', day: 'numeric', month: 'short' });
 export const clock = date({ hour: '2-digit', minute: '2-digit' });
+export const monthAndYear = date({ month: 'long', year: 'numeric' });
+/** For example "2030-03", in every language. */
+export const monthKey = (time, zone) => {
+  const parts = dateFormat({ year: 'numeric', month: '2-digit', calendar: 'gregory', numberingSystem: 'latn' }, zone)
+    .formatToParts(new Date(time));
+  return ['year', 'month'].map((wanted) => parts.find(({ type }) => type === wanted).value).join('-');
+};
+export const dateRange = (from, to, zone) =>
+  dateFormat({ day: 'numeric', month: 'short', year: 'numeric' }, zone).formatRange(new Date(from), new Date(to));
 export const dayOfMonth = date({ day: 'numeric' });
 /** With the year, unless it is this one. */
 export const monthName = (time, zone) =>

@@ -1,7 +1,7 @@
 /** The buyer's own bookings and unfinished payments, the next event first. */
 import { html } from '../shared/preact.js';
 import { isCancelled } from './event-status.js';
-import { loadEvents } from './events-page.js';
+import { loadEvents } from './programme.js';
 import { eventOf, hasSeats, isUnfinished, listPurchases, reservations } from './holds.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { SessionDeclined, withSession } from '../shared/session.js';

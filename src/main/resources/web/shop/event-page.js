@@ -5,7 +5,9 @@
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { BestSeats, findOffers } from './best-seats.js';
 import { setChoice, useChoice } from './choice.js';
-import { ClosedSale, EventAbout, isCancelled, isOnSale } from './event-status.js';
+import { EventFrame } from './event-intro.js';
+import { ClosedSale, isOnSale } from './event-status.js';
+import { NotFound } from './pages.js';
 import { refreshReservations, releaseHold } from './holds.js';
 import { StandingAreas } from './standing.js';
 import { WheelchairQuestion } from './wheelchair-question.js';
@@ -13,14 +15,14 @@ import { HallView, Legend } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
 import { t } from '../shared/map-words.js';
 import { WHEELCHAIR } from '../shared/plan.js';
-import { Note, Receipt, Refusal, Title, Waiting } from '../shared/parts.js';
+import { Note, Receipt, Refusal, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { Sale } from '../shared/sale.js';
 import { SeatList } from '../shared/seat-list.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, isFree, money, nanos, price, sum, w } from '../shared/words.js';
+import { dateAndTime, describeSeats, isFree, price, sum, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 
@@ -37,18 +39,14 @@ export function useSale(name) {
 
 export function EventPage({ id }) {
   const { value: sale, error, reload } = useSale(`events/${id}`);
+  if (['not_found', 'invalid_argument'].includes(error?.code)) return html`<${NotFound} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
   if (sale && !isOnSale(sale.event)) return html`<${NotOnSale} event=${sale.event} onChange=${reload} />`;
-  return sale ? html`<${Choosing} sale=${sale} />` : html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  return sale ? html`<${EventFrame} event=${sale.event}><${Choosing} sale=${sale} /><//>` : html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
 }
 
 const NotOnSale = ({ event, onChange }) => html`
-  <div class="narrow closed">
-    <${Title}>${event.displayName}<//>
-    <${EventFacts} event=${event}>${!isCancelled(event) && html`<b>${priceRange(event)}</b>`}<//>
-    <${ClosedSale} event=${event} onChange=${onChange} />
-    <${EventAbout} event=${event} />
-  </div>`;
+  <${EventFrame} event=${event}><div class="wide closed-sale"><${ClosedSale} event=${event} onChange=${onChange} /></div><//>`;
 
 /** The date follows the first frame: a browser's first date takes as long to format as the hall to paint. */
 export function EventFacts({ event, children }) {
@@ -63,12 +61,6 @@ export function EventFacts({ event, children }) {
       <span>${[event.venueDisplayName, event.city].filter(Boolean).join(', ')}</span>
       ${children}
     </p>`;
-}
-
-/** Leaves out seats that cost nothing, which are usually those of companions. */
-function priceRange({ prices }) {
-  const paid = prices.map(({ price }) => price).filter((price) => nanos(price) > 0);
-  return paid.length > 0 ? w.priceRange([...new Set([paid.at(-1), paid[0]].map(money))]) : w.free;
 }
 
 function Choosing({ sale }) {
@@ -141,8 +133,6 @@ function Choosing({ sale }) {
   return html`
     <div class=${hasSeats ? 'choosing' : 'choosing no-hall'}>
       <section class="panel">
-        <${Title}>${sale.event.displayName}<//>
-        <${EventFacts} event=${sale.event}><b>${priceRange(sale.event)}</b><//>
         ${
           hasSeats &&
           html`<${BestSeats} sale=${sale} limit=${Math.max(1, limit - count + chosen.length)} chosen=${chosen}
@@ -152,7 +142,6 @@ function Choosing({ sale }) {
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
         <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} replaces=${replaces}
           isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
-        <${EventAbout} event=${sale.event} />
       </section>
       ${
         hasSeats &&

@@ -85,13 +85,3 @@ export function MovedNote({ event: { movedFromTime, moveReturnEndTime = '', time
       ${canReturn && html`<p class="no-print">${w.eventMovedReturn(dateAndTime(moveReturnEndTime, timeZone))}</p>`}
     <//>`;
 }
-
-/** @param {{ event: EventJson }} props */
-export function EventAbout({ event: { pictureUri, description } }) {
-  if (!pictureUri && !description) return null;
-  return html`
-    <div class="about">
-      ${pictureUri && html`<img src=${pictureUri} alt="" loading="lazy" />`}
-      ${description && html`<p>${description}</p>`}
-    </div>`;
-}

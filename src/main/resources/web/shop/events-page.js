@@ -1,55 +1,130 @@
-/** What is on: all events that can be booked, the next one first. */
-import { html } from '../shared/preact.js';
-import { isOnSale, saleStatus } from './event-status.js';
-import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { call, serverNow } from '../shared/rpc.js';
-import { useLoaded } from '../shared/store.js';
-import { dayOfMonth, isFree, money, monthName, nanos, w, weekday, zonedClock } from '../shared/words.js';
+/** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
+import { html, useMemo, useState } from '../shared/preact.js';
+import { Refusal, Title } from '../shared/parts.js';
+import { dateRange, monthKey, monthName, shortDate, w, zonedClock } from '../shared/words.js';
+import { addressOf, byStart, canBook, groupBy, matching, useProgramme } from './programme.js';
+import { DateList, Offer, Poster, splitDescription, useFirst } from './programme-parts.js';
+import { t } from './programme-words.js';
 
-export async function loadEvents() {
-  const events = [];
-  let pageToken = '';
-  do {
-    const page = await call('catalog.CatalogService', 'ListEvents', { pageSize: 500, pageToken });
-    events.push(...(page.events ?? []));
-    pageToken = page.nextPageToken;
-  } while (pageToken);
-  return events;
+/** With fewer dates there is nothing to search for. */
+const MIN_DATES_FOR_FILTERS = 5;
+const EAGER_POSTERS = 4;
+
+const monthOf = (event) => monthKey(event.startTime, event.timeZone);
+
+/** Kept in the address, so that Back and a shared link show the same list. */
+function useFilter() {
+  const [filter, setFilter] = useState(() => Object.fromEntries(new URLSearchParams(location.search)));
+  const change = (changes) => {
+    const next = { ...filter, ...changes };
+    const query = String(new URLSearchParams(Object.entries(next).filter(([, value]) => value)));
+    setFilter(next);
+    history.replaceState(null, '', query ? `/?${query}` : '/');
+  };
+  return [filter, change];
 }
 
 export function EventsPage() {
-  const { value, error, reload } = useLoaded(loadEvents, []);
-  const events = value
-    ?.filter((event) => Date.parse(event.startTime) > serverNow())
-    .sort((a, b) => Date.parse(a.startTime) - Date.parse(b.startTime));
+  const { productions, error, reload } = useProgramme();
   return html`
-    <div class="narrow">
+    <div class="wide season">
       <${Title}>${w.onSale}<//>
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
-      ${!error && !events && html`<${Waiting} lines=${4} />`}
-      ${events?.length === 0 && html`<p class="empty">${w.nothingOnSale}</p>`}
-      <ul class="programme">${events?.map((event) => html`<li key=${event.name}><${EventLink} event=${event} /></li>`)}</ul>
+      ${!error && !productions && html`<${Loading} />`}
+      ${productions?.length === 0 && html`<${Nothing} title=${t.comingSoon} text=${w.nothingOnSale} />`}
+      ${productions?.length > 0 && html`<${Programme} productions=${productions} />`}
     </div>`;
 }
 
-function EventLink({ event }) {
-  const { displayName, startTime, venueDisplayName, city, freeSeatCount = 0, seatCount = 0, prices = [] } = event;
-  const sorted = prices.map(({ price }) => price).sort((a, b) => nanos(a) - nanos(b));
-  // Companions of wheelchair users often pay nothing. That is not what others pay.
-  const cheapest = sorted.find((price) => nanos(price) > 0) ?? sorted[0];
-  const isFewLeft = isOnSale(event) && freeSeatCount > 0 && freeSeatCount < seatCount / 10;
+const Loading = () => html`
+  <div class="bills" aria-busy="true">
+    ${Array.from({ length: 6 }, () => html`<div><div class="poster"></div><div class="bill-line"></div><div class="bill-line"></div></div>`)}
+    <p class="unseen" role="status">${w.loading}</p>
+  </div>`;
+
+const Nothing = ({ title, text, children }) => html`
+  <div class="nothing"><${Poster} /><h2>${title}</h2><p>${text}</p>${children}</div>`;
+
+function Programme({ productions }) {
+  const [{ q = '', month = '', view = '' }, change] = useFilter();
+  const events = useMemo(() => productions.flatMap(({ dates }) => dates).sort(byStart), [productions]);
+  const months = useMemo(() => groupBy(events, monthOf), [events]);
+  const found = (month ? (months.get(month) ?? []) : events).filter(matching(q));
+  const isFound = new Set(found);
+  const bills = productions
+    .map((production) => ({ production, dates: production.dates.filter((event) => isFound.has(event)) }))
+    .filter(({ dates }) => dates.length > 0)
+    .sort((a, b) => byStart(a.dates[0], b.dates[0]));
+  const isFiltered = Boolean(q || month);
+  const isCalendar = view === 'calendar';
+  const choice = (label, isChosen, changes) =>
+    html`<button aria-pressed=${isChosen} onClick=${() => change(changes)}>${label}</button>`;
+  const filters = html`
+    <input class="season-search" type="search" aria-label=${t.search} placeholder=${t.search} value=${q}
+      onInput=${(event) => change({ q: event.target.value })} />
+    <div class="season-filters">
+      <div class="pills" role="group" aria-label=${t.month}>
+        ${choice(t.allMonths, !month, { month: '' })}
+        ${[...months].map(([key, [first]]) => choice(monthName(first.startTime, first.timeZone), key === month, { month: key }))}
+      </div>
+      <div class="switch" role="group" aria-label=${t.showAs}>
+        ${choice(t.productions, !isCalendar, { view: '' })} ${choice(t.calendar, isCalendar, { view: 'calendar' })}
+      </div>
+    </div>`;
   return html`
-    <a href="/${event.name}">
-      <time datetime=${startTime}>
-        <b>${dayOfMonth(startTime, event.timeZone)}</b><span>${monthName(startTime, event.timeZone)}</span>
-      </time>
-      <span class="what">
-        <strong>${displayName}</strong>
-        <span>${weekday(startTime, event.timeZone)} ${zonedClock(startTime, event.timeZone)} · ${[venueDisplayName, city].filter(Boolean).join(', ')}</span>
-      </span>
-      <span class="price">
-        ${saleStatus(event) || (freeSeatCount === 0 ? w.soldOut : cheapest && (isFree(cheapest) ? w.free : w.from(money(cheapest))))}
-        ${isFewLeft && html`<small>${w.fewLeft(freeSeatCount)}</small>`}
-      </span>
-    </a>`;
+    ${(events.length >= MIN_DATES_FOR_FILTERS || isFiltered || isCalendar) && filters}
+    <p class="unseen" role="status">${isFiltered ? t.found(isCalendar ? found.length : bills.length) : ''}</p>
+    ${
+      found.length === 0
+        ? html`
+          <${Nothing} title=${t.nothingFound} text=${t.nothingFoundText}>
+            <button class="quiet" onClick=${() => change({ q: '', month: '' })}>${t.showAll}</button>
+          <//>`
+        : isCalendar
+          ? html`<div><${DateList} events=${found} /></div>`
+          : html`<${Bills} bills=${bills} mayFeature=${!isFiltered} />`
+    }`;
+}
+
+function Bills({ bills, mayFeature }) {
+  const { shown, more } = useFirst(bills);
+  const [{ production, dates }] = bills;
+  const hasFeature = mayFeature && Boolean(production.pictureUri) && dates.some(canBook);
+  return html`
+    <ul class="bills">
+      ${shown.map(
+        (bill, index) => html`
+          <${Bill} key=${bill.production.name} ...${bill} isFeature=${hasFeature && index === 0}
+            isEager=${index < EAGER_POSTERS} />`,
+      )}
+    </ul>
+    ${more}`;
+}
+
+/** @param props `dates`: those of the production that fit the filter */
+function Bill({ production, dates, isFeature, isEager }) {
+  const { name, pictureUri, description } = production;
+  const [{ startTime, timeZone }] = dates;
+  const when =
+    dates.length === 1
+      ? `${shortDate(startTime, timeZone)}, ${zonedClock(startTime, timeZone)}`
+      : `${dateRange(startTime, dates.at(-1).startTime, timeZone)} · ${t.dateCount(dates.length)}`;
+  const { lead, rest } = splitDescription(description);
+  const teaser = lead || rest[0];
+  return html`
+    <li class=${isFeature ? 'bill feature' : 'bill'}>
+      <a href=${addressOf(production)}>
+        <${Poster} uri=${pictureUri} name=${name} isEager=${isEager} />
+        <div class="bill-text">
+          <p class="bill-when">${when}</p>
+          <h2><bdi>${name}</bdi></h2>
+          ${teaser && html`<p class="bill-teaser" dir="auto">${teaser}</p>`}
+          <p class="bill-foot">
+            <bdi>${[...new Set(dates.map(({ venueDisplayName }) => venueDisplayName))].join(', ')}</bdi>
+            <${Offer} dates=${dates} />
+          </p>
+          ${isFeature && html`<span class="primary">${dates.length === 1 ? t.book : t.dates}</span>`}
+        </div>
+      </a>
+    </li>`;
 }

@@ -1,6 +1,7 @@
 /** The frame around the buyer's pages. Start here, and with `pages.json`, which says which address shows what. */
 import { html, render, useEffect, useState } from '../shared/preact.js';
 import { loadConfig } from '../shared/config.js';
+import { Footer } from './footer.js';
 import { LoginDialog } from '../shared/login-dialog.js';
 import { Lazy, Page, loadAhead, loadPage } from './pages.js';
 import { Announcer } from '../shared/parts.js';
@@ -8,6 +9,7 @@ import { ReservationsBar } from './reservations-bar.js';
 import { navigate, path } from '../shared/router.js';
 import { onConnection, setNodes } from '../shared/rpc.js';
 import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
+import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
 
@@ -28,6 +30,7 @@ function App() {
     <${Connection} />
     <${ReservationsBar} />
     <main id="main" tabindex="-1"><${Page} key=${address} address=${address} /></main>
+    <${Footer} />
     ${isAssistantOpen && html`<${Lazy} module=${ASSISTANT} component="Assistant" props=${{ onClose: () => setAssistantOpen(false) }} />`}
     <${LoginDialog} />
     <${Announcer} />`;
@@ -37,13 +40,15 @@ function Header({ onAssistant, isAssistantOpen }) {
   const person = useStore(user);
   // Tickets must not stay on the screen of a shared device.
   const leave = () => logOut().then(() => navigate('/'));
+  const current = (address) => (path.value === address ? 'page' : undefined);
   const other = Object.keys(LANGUAGES).find((code) => code !== language.value);
   return html`
-    <header class="site">
-      <a class="brand" href="/">${w.siteName}</a>
+    <header class="site house">
+      <a class="brand" href="/"><img src=${site.logo} alt="" /><bdi>${siteName()}</bdi></a>
       <nav aria-label=${w.menu}>
+        <a href="/" aria-current=${current('/')}>${w.onSale}</a>
         <button class="link" aria-expanded=${isAssistantOpen} onClick=${onAssistant}>${w.help}</button>
-        <a href="/bookings">${w.myTickets}</a>
+        <a href="/bookings" aria-current=${current('/bookings')}>${w.myTickets}</a>
         ${
           person
             ? html`<button class="link" title=${person.email} onClick=${leave}>${w.logOut}</button>`
@@ -85,6 +90,8 @@ loadConfig().then(
 );
 loadUser();
 loadPage(path.value).then(() => {
-  render(html`<${App} />`, document.getElementById('app'));
+  const root = document.getElementById('app');
+  root.replaceChildren();
+  render(html`<${App} />`, root);
   setTimeout(() => loadAhead([ASSISTANT]), LOAD_AHEAD_MS);
 });

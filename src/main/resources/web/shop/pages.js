@@ -49,7 +49,7 @@ function find(address) {
 }
 
 export const NotFound = () => html`
-  <div class="narrow missing">
+  <div class="narrow notice">
     <${Title}>${w.notFound}<//>
     <p>${w.notFoundText}</p>
     <p class="actions"><a class="button primary" href="/">${w.seeWhatIsOn}</a></p>

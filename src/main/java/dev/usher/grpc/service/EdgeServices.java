@@ -230,6 +230,7 @@ public final class EdgeServices {
                 pictureId ->
                     HouseGrpcService.findPicture(
                         deps.payments().directory(), deps.seats(), pictureId)),
+            new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock()),
             new RequestRouter(
                 edge.handlers(watchSettings),
                 edge.drainControl,

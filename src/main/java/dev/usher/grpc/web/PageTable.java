@@ -17,8 +17,14 @@ final class PageTable {
    * @param path such as {@code /events/:id}
    * @param isPublic whether search engines may list it
    * @param modules all that its first view needs
+   * @param titles by language; missing where the title is not fixed
    */
-  record PageRow(String path, Pattern pattern, boolean isPublic, List<String> modules) {}
+  record PageRow(
+      String path, Pattern pattern, boolean isPublic, List<String> modules, JsonNode titles) {
+    String title(String language) {
+      return titles.path(language).asText(titles.path("en").asText());
+    }
+  }
 
   private final JsonNode json;
   private final List<PageRow> rows = new ArrayList<>();
@@ -42,7 +48,8 @@ final class PageTable {
               path,
               Pattern.compile(path.replaceAll(":\\w+", "[\\\\w-]+")),
               row.path("public").asBoolean(),
-              List.copyOf(modules)));
+              List.copyOf(modules),
+              row.path("title")));
     }
   }
 

@@ -47,6 +47,8 @@ public final class WebFiles {
 
   private static final String ROOT = "web/";
   static final String INDEX = "index.html";
+  static final String RETURNED = "returned.html";
+  private static final Set<String> TEMPLATES = Set.of(INDEX, RETURNED);
   private static final String SHOP_STYLES = "shop/all.css";
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^(?:import|export)\\b(?:[^;'\"]*?from)? ?['\"](\\.[^'\"]+)['\"]");
@@ -76,7 +78,7 @@ public final class WebFiles {
   /** The file at the path of a URL. {@link ShopPages} has the addresses of the shop. */
   public Optional<WebFile> find(String path) {
     var name = path.substring(1);
-    if (name.equals(INDEX)) {
+    if (TEMPLATES.contains(name)) {
       return Optional.empty();
     }
     if (!name.contains("/")) {
@@ -86,7 +88,12 @@ public final class WebFiles {
       return Optional.empty();
     }
     var file = path.substring(assets().length() + 1);
-    return directory.isPresent() ? uncached(file) : Optional.ofNullable(Packaged.ASSETS.get(file));
+    return AccentFiles.find(file)
+        .or(
+            () ->
+                directory.isPresent()
+                    ? uncached(file)
+                    : Optional.ofNullable(Packaged.ASSETS.get(file)));
   }
 
   /** A file by its name, such as {@code shared/hall.js}, for an address without the hash. */

@@ -58,6 +58,7 @@ public final class WebRouter {
   public WebRouter(
       PaymentHttpRoutes paymentRoutes,
       PictureRoute pictures,
+      ShopCatalog catalog,
       RequestRouter grpc,
       List<ServiceDescription> services,
       ExceptionMapper exceptionMapper,
@@ -72,7 +73,7 @@ public final class WebRouter {
     this.guestCheckout = guestCheckout;
     this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
-    this.shop = new ShopPages(files);
+    this.shop = new ShopPages(files, catalog, system.executionContext());
     this.system = system;
   }
 
@@ -94,8 +95,15 @@ public final class WebRouter {
           .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
           .orElseGet(() -> pictures.get(request.getUri().path()));
     }
+    var path = request.getUri().path();
+    if (isRead(request) && ShopPages.serves(path) && !METHOD_PATH.matcher(path).matches()) {
+      request.discardEntityBytes(system);
+      return overLimit(request)
+          .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
+          .orElseGet(() -> shopPage(request));
+    }
     var response =
-        METHOD_PATH.matcher(request.getUri().path()).matches()
+        METHOD_PATH.matcher(path).matches()
             ? connect.handle(request).thenApply(WebRouter::withCallHeaders)
             : CompletableFuture.completedFuture(page(request));
     return response.thenApply(r -> cors.share(request, compress(request, r)));
@@ -110,6 +118,12 @@ public final class WebRouter {
             RawHeader.create("X-Content-Type-Options", "nosniff")));
   }
 
+  private CompletionStage<HttpResponse> shopPage(HttpRequest request) {
+    boolean mayBeFramed = request.getUri().path().equals(RETURN_PATH);
+    return shop.get(request)
+        .thenApply(page -> page.addHeaders(policy.headers(nodes(request), mayBeFramed)));
+  }
+
   private HttpResponse page(HttpRequest request) {
     request.discardEntityBytes(system);
     if (!isRead(request)) {
@@ -118,10 +132,7 @@ public final class WebRouter {
           "Pages can only be read. Calls have the path /package.Service/Method.\n");
     }
     var path = request.getUri().path();
-    var file =
-        !path.equals(RETURN_PATH) && ShopPages.isAddress(path)
-            ? Optional.of(shop.page(path))
-            : files.find(path.equals(RETURN_PATH) ? "/returned.html" : path);
+    var file = files.find(path);
     // A page has dozens of immutable files, and sending one costs no more than refusing it.
     if (file.filter(WebFiles.WebFile::isImmutable).isPresent()) {
       return asset(request, file.get());
@@ -160,11 +171,10 @@ public final class WebRouter {
 
   private HttpResponse response(HttpRequest request, WebFiles.WebFile file) {
     var caching = file.isImmutable() ? "public, max-age=31536000, immutable" : "no-cache";
-    boolean mayBeFramed = request.getUri().path().equals(RETURN_PATH);
     return HttpResponse.create()
         .withEntity(ContentTypes.parse(file.contentType()), file.content())
         .addHeader(RawHeader.create("Cache-Control", caching))
-        .addHeaders(policy.headers(nodes(request), mayBeFramed));
+        .addHeaders(policy.headers(nodes(request), false));
   }
 
   private ObjectNode config(List<String> nodes) {
@@ -207,7 +217,7 @@ public final class WebRouter {
         : response;
   }
 
-  private static boolean acceptsGzip(HttpRequest request) {
+  static boolean acceptsGzip(HttpRequest request) {
     return request.getHeader("accept-encoding").filter(h -> h.value().contains("gzip")).isPresent();
   }
 

@@ -53,7 +53,7 @@ class WebRouterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/", "/events/hamlet", "/bookings"})
+  @ValueSource(strings = {"/", "/contact", "/bookings"})
   void everyAddressOfThePageServesThePage(String path) throws Exception {
     var page = browser.get(path);
 

@@ -1,0 +1,44 @@
+package dev.usher.grpc.web;
+
+import dev.usher.grpc.RequestIds;
+import java.util.HexFormat;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCode;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * A text that is compressed once and sent many times. Browsers and proxies may keep it, and ask
+ * each time whether it has changed.
+ */
+record EncodedText(ContentType type, ByteString plain, ByteString gzipped, String tag) {
+  static EncodedText of(ContentType type, String text) {
+    var plain = ByteString.fromString(text);
+    return new EncodedText(
+        type,
+        plain,
+        ByteString.fromArray(WebFiles.gzip(plain)),
+        '"' + HexFormat.of().formatHex(RequestIds.sha256(text), 0, 12) + '"');
+  }
+
+  HttpResponse respond(HttpRequest request, StatusCode status) {
+    var response =
+        HttpResponse.create()
+            .withStatus(status)
+            .addHeader(RawHeader.create("Cache-Control", "no-cache"))
+            .addHeader(RawHeader.create("Vary", "Accept-Encoding"));
+    if (status.isSuccess()) {
+      // Weak, because both encodings have it.
+      response = response.addHeader(RawHeader.create("ETag", "W/" + tag));
+      if (request.getHeader("if-none-match").filter(h -> h.value().contains(tag)).isPresent()) {
+        return response.withStatus(StatusCodes.NOT_MODIFIED);
+      }
+    }
+    return WebRouter.acceptsGzip(request)
+        ? response.withEntity(type, gzipped).addHeader(RawHeader.create("Content-Encoding", "gzip"))
+        : response.withEntity(type, plain);
+  }
+}

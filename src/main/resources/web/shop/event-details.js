@@ -1,0 +1,105 @@
+/** The sections about an event that a buyer reads when in doubt: description, prices, returns and the venue. */
+import { html } from '../shared/preact.js';
+import { call, serverNow } from '../shared/rpc.js';
+import { useLoaded } from '../shared/store.js';
+import { dateAndTime, isFree, list, money, nanos, number, price, w } from '../shared/words.js';
+import { paidPrices } from './programme.js';
+import { t } from './programme-words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+/** @param {{ paragraphs: string[] }} props */
+export function Description({ paragraphs }) {
+  if (paragraphs.length === 0) return null;
+  return html`
+    <section><h2>${t.about}</h2>${paragraphs.map((text) => html`<p class="lines" dir="auto">${text}</p>`)}</section>`;
+}
+
+/** @param {EventJson} event */
+function feeAndVat(event) {
+  if (paidPrices([event]).length === 0) return [];
+  const { fee, vatPercent, feeVatPercent = vatPercent } = event;
+  const hasTwoRates = !isFree(fee) && Number(feeVatPercent) !== Number(vatPercent);
+  const rate = number(vatPercent ?? 0);
+  return [
+    isFree(fee) ? t.noFee : t.fee(money(fee)),
+    vatPercent && (hasTwoRates ? t.vats(rate, number(feeVatPercent ?? 0)) : t.vat(rate)),
+  ];
+}
+
+/** @param {{ event: EventJson }} props */
+export function Prices({ event }) {
+  const { prices = [], ticketKinds = [], saleEndTime = '', startTime, timeZone } = event;
+  const kinds = ticketKinds.filter(({ staffOnly }) => !staffOnly);
+  const withProof = kinds.flatMap(({ needsProof, displayName = '' }) => (needsProof ? [displayName] : []));
+  const rows = [...prices]
+    .sort((a, b) => nanos(b.price) - nanos(a.price))
+    .map(({ category, price: full }) => {
+      const others = kinds.map((kind) => kind.prices?.find((each) => each.category === category)?.price);
+      return html`
+        <tr>
+          <th scope="row"><bdi>${category}</bdi></th>
+          ${[full, ...others].map((amount) => html`<td>${amount ? price(amount) : '–'}</td>`)}
+        </tr>`;
+    });
+  const notes = [
+    ...feeAndVat(event),
+    kinds.length > 0 && t.chooseKind,
+    withProof.length > 0 && t.proof(list(withProof)),
+    saleEndTime !== startTime &&
+      Date.parse(saleEndTime) > serverNow() &&
+      t.saleEnds(dateAndTime(saleEndTime, timeZone)),
+  ];
+  return html`
+    <section>
+      <h2>${t.prices}</h2>
+      <div class="price-table" tabindex="0" role="region" aria-label=${t.prices}>
+        <table>
+          <thead>
+            <tr>
+              ${[t.category, w.fullPrice, ...kinds.map(({ displayName }) => displayName)].map(
+                (name) => html`<th scope="col"><bdi>${name}</bdi></th>`,
+              )}
+            </tr>
+          </thead>
+          <tbody>${rows}</tbody>
+        </table>
+      </div>
+      <p class="hint">${notes.filter(Boolean).join(' ')}</p>
+    </section>`;
+}
+
+/** @param {{ event: EventJson }} props */
+export function Returns({ event }) {
+  const { startTime = '', refundEndTime = startTime, timeZone, keepFeeOnReturn, fee } = event;
+  if (event.saleState === 'SALE_STATE_ENDED') return null;
+  const isOpen = Date.parse(refundEndTime) > serverNow();
+  const rule = [
+    isOpen ? t.returnUntil(dateAndTime(refundEndTime, timeZone)) : t.noReturns,
+    isOpen && keepFeeOnReturn && !isFree(fee) && t.feeStays,
+    paidPrices([event]).length > 0 && t.ifCancelled,
+  ];
+  return html`<section><h2>${t.returns}</h2><p>${rule.filter(Boolean).join(' ')}</p></section>`;
+}
+
+/** @param {{ name: string }} props the venue's */
+export function Visit({ name }) {
+  const { value: venue } = useLoaded(() => call('catalog.CatalogService', 'GetVenue', { name }), [name]);
+  const { displayName, address = '', city = '', parking, accessibility } = venue ?? {};
+  if (!address && !parking && !accessibility) return null;
+  const place = address.includes(city) ? address : [address, city].filter(Boolean).join(', ');
+  const map = `https://www.openstreetmap.org/search?${new URLSearchParams({ query: place })}`;
+  const entry = (/** @type {string} */ term, /** @type {string | undefined} */ text) =>
+    text && html`<dt>${term}</dt><dd class="lines" dir="auto">${text}</dd>`;
+  return html`
+    <section>
+      <h2>${t.visit}</h2>
+      <dl>
+        <dt><bdi>${displayName}</bdi></dt>
+        <dd class="lines">
+          <bdi>${place}</bdi>${address && html` · <a href=${map} target="_blank" rel="noopener noreferrer">${t.onMap}</a>`}
+        </dd>
+        ${entry(t.gettingThere, parking)} ${entry(t.access, accessibility)}
+      </dl>
+    </section>`;
+}

@@ -1,0 +1,155 @@
+/** The coming events, grouped into productions: a run, with all other events and runs of its name. */
+import { useMemo } from '../shared/preact.js';
+import { call, serverNow } from '../shared/rpc.js';
+import { useLoaded } from '../shared/store.js';
+import { isFree, money, nanos, w } from '../shared/words.js';
+import { isCancelled, isOnSale, saleStatus } from './event-status.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+/**
+ * @typedef {object} Production
+ * @property {string} id that of its run, or of its first event
+ * @property {string} name
+ * @property {EventJson[]} dates the earliest first; never empty
+ * @property {string} description
+ * @property {string} pictureUri
+ */
+
+const FILE_TIMEOUT_MS = 5_000;
+const FEW_LEFT_SHARE = 0.1;
+
+/** Past events too. */
+export async function loadEvents() {
+  const events = [];
+  let pageToken = '';
+  do {
+    const page = await call('catalog.CatalogService', 'ListEvents', { pageSize: 500, pageToken });
+    events.push(...(page.events ?? []));
+    pageToken = page.nextPageToken ?? '';
+  } while (pageToken);
+  return events;
+}
+
+/**
+ * The node encodes this file once for all visitors. If it does not answer, the API moves on to another node.
+ *
+ * @returns {Promise<EventJson[]>}
+ */
+async function loadComing() {
+  try {
+    const response = await fetch('/page/programme.json', { signal: AbortSignal.timeout(FILE_TIMEOUT_MS) });
+    if (response.ok) return (await response.json()).events ?? [];
+  } catch {}
+  const isComing = (/** @type {EventJson} */ { startTime = '', saleEndTime = '' }) =>
+    [startTime, saleEndTime].some((time) => Date.parse(time) > serverNow());
+  return (await loadEvents()).filter((event) => event.state !== 'STATE_DRAFT' && isComing(event));
+}
+
+/** @type {EventJson[] | undefined} */
+let lastLoaded;
+
+/** Has the last programme at once while it loads the current one, so that Back finds its place in the list. */
+export function useProgramme() {
+  const { value, error, reload } = useLoaded(loadComing, []);
+  lastLoaded = value ?? lastLoaded;
+  const events = error ? undefined : lastLoaded;
+  const productions = useMemo(() => events && groupProductions(events), [events]);
+  return { productions, isCurrent: Boolean(value), error, reload };
+}
+
+/** @type {(a: EventJson, b: EventJson) => number} */
+export const byStart = (a, b) => Date.parse(a.startTime ?? '') - Date.parse(b.startTime ?? '');
+
+/** @type {(events: EventJson[], keyOf: (event: EventJson) => string) => Map<string, EventJson[]>} */
+export function groupBy(events, keyOf) {
+  const groups = new Map();
+  for (const event of events) {
+    const key = keyOf(event);
+    if (!groups.has(key)) groups.set(key, []);
+    groups.get(key).push(event);
+  }
+  return groups;
+}
+
+/** One date of a run may have its own name, such as "Hamlet (first night)". */
+function commonestName(/** @type {EventJson[]} */ events) {
+  const names = [...groupBy(events, ({ displayName = '' }) => displayName)];
+  return names.sort(([a, ofA], [b, ofB]) => ofB.length - ofA.length || a.length - b.length)[0][0];
+}
+
+/** @type {(events: EventJson[]) => Production[]} */
+function groupProductions(events) {
+  const runs = groupBy(events, ({ run = '' }) => run);
+  const runNames = new Map([...runs].map(([run, dates]) => [run, commonestName(dates)]));
+  const named = groupBy(
+    [...events].sort(byStart),
+    ({ run, displayName = '' }) => (run && runNames.get(run)) || displayName,
+  );
+  return [...named].map(([name, dates]) => ({
+    id: dates.find(({ run }) => run)?.run ?? dates[0].name?.split('/')[1] ?? '',
+    name,
+    dates,
+    description: dates.find(({ description }) => description)?.description ?? '',
+    pictureUri: dates.find(({ pictureUri }) => pictureUri)?.pictureUri ?? '',
+  }));
+}
+
+/** A production with a single date needs no page of its own. */
+export const addressOf = (/** @type {Production} */ { id, dates }) =>
+  dates.length === 1 ? `/${dates[0].name}` : `/productions/${id}`;
+
+export const canBook = (/** @type {EventJson} */ event) => isOnSale(event) && Boolean(event.freeSeatCount);
+
+/** The lowest first. Leaves out seats that cost nothing, which are usually those of companions. */
+export const paidPrices = (/** @type {EventJson[]} */ events) =>
+  events
+    .flatMap(({ prices = [] }) => prices.flatMap(({ price }) => (price && !isFree(price) ? [price] : [])))
+    .sort((a, b) => nanos(a) - nanos(b));
+
+/**
+ * What a list says about the sale of these dates: a price if any can be booked, else why not.
+ *
+ * @param {EventJson[]} dates
+ * @returns {{ price?: string, status?: string }}
+ */
+export function offerOf(dates) {
+  const open = dates.filter(canBook);
+  if (open.length === 0) {
+    const telling =
+      dates.find(({ saleState }) => saleState === 'SALE_STATE_NOT_STARTED') ??
+      dates.find(({ saleState }) => saleState !== 'SALE_STATE_ENDED') ??
+      dates.find((event) => !isCancelled(event)) ??
+      dates[0];
+    return { status: saleStatus(telling) || w.soldOut };
+  }
+  const [lowest] = paidPrices(open);
+  const areFewLeft = open.every(({ freeSeatCount = 0, seatCount = 0 }) => freeSeatCount < seatCount * FEW_LEFT_SHARE);
+  const free = open.reduce((all, { freeSeatCount = 0 }) => all + freeSeatCount, 0);
+  return { price: lowest ? w.from(money(lowest)) : w.free, status: areFewLeft ? w.fewLeft(free) : undefined };
+}
+
+/** Without case and accents, so that "zauberflote" finds "Zauberflöte". */
+const fold = (/** @type {string} */ text) =>
+  text
+    .normalize('NFKD')
+    .replace(/[\u0300-\u036f'’]/g, '')
+    .toLowerCase()
+    .replaceAll('ß', 'ss');
+
+/** @type {WeakMap<EventJson, string>} */
+const searchTexts = new WeakMap();
+
+/** @type {(query: string) => (event: EventJson) => boolean} */
+export function matching(query) {
+  const words = fold(query).split(/\s+/).filter(Boolean);
+  return (event) =>
+    words.every((word) => {
+      if (!searchTexts.has(event)) {
+        const text = [event.displayName, event.venueDisplayName, event.city, event.description].join(' ');
+        const spelledOut = text.replace(/[äöü]/gi, '$&e');
+        searchTexts.set(event, fold(spelledOut === text ? text : `${text} ${spelledOut}`));
+      }
+      return searchTexts.get(event)?.includes(word);
+    });
+}
