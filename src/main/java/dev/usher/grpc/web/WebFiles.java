@@ -52,11 +52,12 @@ public final class WebFiles {
   private static final String SHOP_STYLES = "shop/all.css";
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^(?:import|export)\\b(?:[^;'\"]*?from)? ?['\"](\\.[^'\"]+)['\"]");
+  private static final Pattern JS_DOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
   private static final int HASH_LENGTH = 16;
 
   /** Read and compressed once for the process. */
   private static final class Packaged {
-    static final Map<String, byte[]> FILES = withStyles(withLibraries(read()));
+    static final Map<String, byte[]> FILES = withStyles(withLibraries(withoutJsDoc(read())));
     static final String HASH = hash(FILES);
     static final Map<String, WebFile> ASSETS =
         FILES.entrySet().stream()
@@ -198,6 +199,19 @@ public final class WebFiles {
       case "txt" -> "text/plain; charset=UTF-8";
       default -> "application/octet-stream";
     };
+  }
+
+  /** Browsers need no types. The line breaks stay, so that line numbers are those of the source. */
+  private static Map<String, byte[]> withoutJsDoc(Map<String, byte[]> files) {
+    files.replaceAll(
+        (name, content) ->
+            name.endsWith(".js")
+                ? JS_DOC
+                    .matcher(new String(content, StandardCharsets.UTF_8))
+                    .replaceAll(comment -> comment.group().replaceAll("[^\n]", ""))
+                    .getBytes(StandardCharsets.UTF_8)
+                : content);
+    return files;
   }
 
   private static Map<String, byte[]> withLibraries(Map<String, byte[]> files) {
