@@ -109,7 +109,7 @@ final class LiveSeats {
 
   /** A free seat, more likely a good one; empty if there is none. */
   OptionalInt anyFree(RandomGenerator random) {
-    var taken = seats.taken();
+    var taken = notForOneBuyer();
     int free = size() - taken.cardinality();
     return free == 0
         ? OptionalInt.empty()
@@ -143,8 +143,17 @@ final class LiveSeats {
   }
 
   private IntStream free() {
-    var taken = seats.taken();
+    var taken = notForOneBuyer();
     return IntStream.range(0, size()).filter(seat -> !taken.get(seat));
+  }
+
+  /** Buyers take one seat each, and a companion seat is not sold alone. */
+  private BitSet notForOneBuyer() {
+    var taken = (BitSet) seats.taken().clone();
+    IntStream.range(0, size())
+        .filter(seat -> !plan.getSeats(seat).getCompanionOf().isEmpty())
+        .forEach(taken::set);
+    return taken;
   }
 
   /** Distance from the middle of the plan's upper edge. */
