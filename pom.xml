@@ -235,6 +235,23 @@
       <scope>runtime</scope>
     </dependency>
 
+    <!-- lists of seats as CSV and xlsx -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <version>1.14.1</version>
+    </dependency>
+    <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel-reader</artifactId>
+      <version>0.20.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>1.28.0</version>
+    </dependency>
+
     <!-- the tickets' QR codes -->
     <dependency>
       <groupId>com.google.zxing</groupId>

@@ -89,7 +89,6 @@ class ArchitectureTest {
         "seats",
         "seats.plan",
         "seats.storage");
-    allow("seats.pretix", "seats", "seats.state");
     allow("directory", "raft", "replica..");
     allow("journal", "raft", "replica..", "directory");
     allow(
@@ -108,6 +107,8 @@ class ArchitectureTest {
     allow("auth", "raft", "replica..", "directory", "auth.link");
     allow("ticket");
     allow("picture");
+    allow("planfile", "planfile.sheet", "seats", "seats.plan");
+    allow("planfile.sheet");
     allow("document", "ticket", "picture");
     allow("mail.transport");
     allow("mail.letter", "document", "picture", "mail.transport");
@@ -224,6 +225,8 @@ class ArchitectureTest {
     allow(
         "grpc.service",
         "auth.link",
+        "planfile",
+        "upgrade",
         "mail..",
         "document",
         "picture",
@@ -260,6 +263,14 @@ class ArchitectureTest {
     allow("cli.local", "cli.client", "tls");
     allow("cli.command", "cli.client", "cli.term", "tls");
     allow("cli.event", "cli.client", "cli.command", "cli.term", "picture");
+    allow(
+        "cli.venue",
+        "cli.client",
+        "cli.command",
+        "cli.term",
+        "planfile",
+        "seats.plan",
+        "seats.proto");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");

@@ -12,6 +12,7 @@ import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TicketKey;
+import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
@@ -26,6 +27,7 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
+import dev.usher.text.Characters;
 import dev.usher.text.TextFiles;
 import dev.usher.ticket.TicketCode;
 import java.io.IOException;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,7 +84,10 @@ final class TicketCommands {
       var found =
           client.call(
               BookingServiceGrpc.getGetBookingMethod(),
-              GetBookingRequest.newBuilder().setName(booking.validated()).build());
+              GetBookingRequest.newBuilder()
+                  .setName(booking.validated())
+                  .setIncludeSeats(true)
+                  .build());
       if (prices) {
         return print(found.toBuilder().clearTickets().build(), () -> BookingText.account(found));
       }
@@ -97,13 +103,29 @@ final class TicketCommands {
           : booking.getTicketsList().stream()
               .map(
                   ticket ->
-                      "%s: %s%n%s"
+                      "%s: %s%s%n%s"
                           .formatted(
                               seats.text(List.of(ticket.getName())),
                               state(ticket, clock),
+                              ticket.hasSeat() ? " · " + place(ticket.getSeat()) : "",
                               ticket.getCode()))
               .collect(Collectors.joining("\n"));
     }
+  }
+
+  /** For example {@code Stalls, row A, seat 1}, or {@code Hall, Table 7, Chair 1}. */
+  private static String place(SeatingPlan.Seat seat) {
+    return Characters.printable(
+        Stream.of(
+                seat.getSection(),
+                part(seat.getRowLabel(), "row", seat.getRow()),
+                part(seat.getSeatLabel(), "seat", seat.getNumber()))
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(", ")));
+  }
+
+  private static String part(String label, String word, String name) {
+    return label.isEmpty() && !name.isEmpty() ? word + " " + name : label;
   }
 
   private static String state(Ticket ticket, EventClock clock) {

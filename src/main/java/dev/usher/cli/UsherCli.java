@@ -17,6 +17,7 @@ import dev.usher.cli.operations.NodesCommands;
 import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
 import dev.usher.cli.term.Terminal;
+import dev.usher.cli.venue.ImportVenueCommand;
 import dev.usher.tls.TlsException;
 import dev.usher.upgrade.OldArguments;
 import java.io.PrintStream;

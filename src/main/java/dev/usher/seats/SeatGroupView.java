@@ -255,6 +255,8 @@ public interface SeatGroupView {
    * @param access whom the seat is for
    * @param standingAreaId empty for a numbered seat
    * @param block the label if the seat is blocked, and so HELD; otherwise empty. Only for staff.
+   * @param rowLabel what a ticket says in place of "Row" and the row; usually empty
+   * @param seatLabel the same for the seat
    */
   record Seat(
       int position,
@@ -269,8 +271,10 @@ public interface SeatGroupView {
       double y,
       SeatAccess access,
       String standingAreaId,
-      String block) {
-    /** A numbered seat that is not blocked. */
+      String block,
+      String rowLabel,
+      String seatLabel) {
+    /** A numbered seat without labels that is not blocked. */
     public Seat(
         int position,
         String seatId,
@@ -295,6 +299,8 @@ public interface SeatGroupView {
           x,
           y,
           access,
+          "",
+          "",
           "",
           "");
     }

@@ -14,6 +14,12 @@ public final class SeatLimits {
   /** Of all shapes of a plan and its stage. */
   public static final int MAX_CORNERS_PER_PLAN = 20_000;
 
+  /** Encoded. Leaves room for the rest of an event in a log entry of 4 MiB. */
+  public static final int MAX_PLAN_BYTES = 3840 << 10;
+
+  /** Characters in what a ticket says for a row or seat, and in the text of a shape. */
+  public static final int MAX_TICKET_LABEL_LENGTH = 120;
+
   public static final int MAX_REPAIRS_PER_VENUE = 100;
   public static final int MAX_VENUES_PER_GROUP = 10_000;
   public static final int MAX_EVENTS_PER_GROUP = 10_000;

@@ -3,7 +3,6 @@ package dev.usher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.cli.term.Times;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.junit.jupiter.api.Test;
@@ -15,12 +14,5 @@ class EventCommandsTest {
         .isEqualTo(Instant.parse("2027-03-01T19:00:00Z"));
     assertThat(Times.instant(Times.parse("2027-03-01T20:00Z", ZoneOffset.ofHours(3))))
         .isEqualTo(Instant.parse("2027-03-01T20:00:00Z"));
-  }
-
-  @Test
-  void derivesTheVenueIdFromTheFileName() {
-    assertThat(ImportVenueCommand.idOf(Path.of("plans/The Old Playhouse.json")))
-        .isEqualTo("the-old-playhouse");
-    assertThat(ImportVenueCommand.idOf(Path.of("1-hall.json"))).isEqualTo("hall");
   }
 }

@@ -50,6 +50,8 @@ final class BookingProtoMapper {
         .setSection(seat.section())
         .setRow(seat.row())
         .setNumber(seat.number())
+        .setRowLabel(seat.rowLabel())
+        .setSeatLabel(seat.seatLabel())
         .setCategory(seat.category())
         .setPrice(MoneyCodec.toProto(seat.priceMinor(), currency))
         .setX(seat.x())
@@ -326,6 +328,29 @@ final class BookingProtoMapper {
                   : ticket(name, redemption);
             })
         .toList();
+  }
+
+  static Booking withSeats(Booking booking, String eventId, SeatGroupView view) {
+    var described = booking.toBuilder();
+    for (var ticket : described.getTicketsBuilderList()) {
+      var seatId = ticket.getName().substring(ticket.getName().lastIndexOf('/') + 1);
+      view.seat(eventId, seatId)
+          .ifPresent(
+              seat ->
+                  ticket
+                      .getSeatBuilder()
+                      .setSeatId(seatId)
+                      .setSection(seat.section())
+                      .setRow(seat.row())
+                      .setNumber(seat.number())
+                      .setCategory(seat.category())
+                      .setX(seat.x())
+                      .setY(seat.y())
+                      .setAccessValue(seat.access().getNumber())
+                      .setRowLabel(seat.rowLabel())
+                      .setSeatLabel(seat.seatLabel()));
+    }
+    return described.build();
   }
 
   static Ticket ticket(String name, TicketRedemption redemption) {

@@ -252,6 +252,11 @@ public final class BookingRpcHandler {
             view ->
                 view.booking(name.eventId(), name.id())
                     .flatMap(BookingProtoMapper::booking)
+                    .map(
+                        found ->
+                            in.getIncludeSeats()
+                                ? BookingProtoMapper.withSeats(found, name.eventId(), view)
+                                : found)
                     .or(
                         () ->
                             view.attempt(name.eventId(), name.id())

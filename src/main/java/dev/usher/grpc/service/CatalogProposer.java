@@ -10,6 +10,7 @@ import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.upgrade.Version4Plans;
 import java.util.concurrent.CompletionStage;
 
 /** Proposes the commands of CatalogService, unless some node is too old to apply them. */
@@ -79,6 +80,12 @@ final class CatalogProposer {
         ClusterVersion.V5,
         venue.getPlan().getStandingAreasCount() + event.getPlan().getStandingAreasCount() > 0,
         "has no standing areas");
+    requireVersion(
+        clusterVersion,
+        ClusterVersion.V5,
+        clusterVersion < ClusterVersion.V5
+            && !Version4Plans.downgrade(event.getPlan()).equals(event.getPlan()),
+        "has no stages, shapes or labels in seating plans");
     requireVersion(
         clusterVersion,
         ClusterVersion.V5,

@@ -14,6 +14,7 @@ import dev.usher.seats.price.PriceLists;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.KindRecord;
+import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PriceUpdate;
@@ -91,11 +92,18 @@ record EventPrices(PriceUpdate update) {
     return new EventPrices(spelled.build());
   }
 
-  /** Adds violations unless the prices match the categories of the venue. */
-  void checkCategories(SeatGroupView.Venue venue, Violations violations) {
+  /**
+   * Adds violations unless the prices match the categories of the venue.
+   *
+   * @return the plan without the categories that have neither seats nor a price
+   */
+  Plan checkCategories(SeatGroupView.Venue venue, Plan plan, Violations violations) {
     var priced = update.getValues().getPricesList().stream().map(PriceRecord::getCategory).toList();
     var unpriced = new ArrayList<>(venue.categories());
     unpriced.removeAll(priced);
+    var unused = new HashSet<>(unpriced);
+    plan.getSeatsList().forEach(seat -> unused.remove(seat.getCategory()));
+    unpriced.removeAll(unused);
     if (!unpriced.isEmpty()) {
       violations.add(
           "event.prices", "must have a price for the categories " + String.join(", ", unpriced));
@@ -110,6 +118,10 @@ record EventPrices(PriceUpdate update) {
               + " does not have: "
               + String.join(", ", unknown));
     }
+    var kept = plan.getCategoriesList().stream().filter(name -> !unused.contains(name)).toList();
+    return unused.isEmpty()
+        ? plan
+        : plan.toBuilder().clearCategories().addAllCategories(kept).build();
   }
 
   /** Uses the fields that older nodes know as far as they go. */

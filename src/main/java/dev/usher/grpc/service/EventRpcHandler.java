@@ -147,11 +147,10 @@ final class EventRpcHandler {
 
   private static SeatCommand createCommand(EventRecord row, EventPrices prices, VenueWithPlan at) {
     var violations = new Violations();
-    prices.checkCategories(at.venue(), violations);
+    var plan = prices.checkCategories(at.venue(), at.plan(), violations);
     violations.check();
     var command =
-        EventRows.definition(row.toBuilder().setVenue(at.venue().details()).build())
-            .setPlan(at.plan());
+        EventRows.definition(row.toBuilder().setVenue(at.venue().details()).build()).setPlan(plan);
     prices.addTo(command);
     return SeatCommand.newBuilder().setCreateEvent(command).build();
   }

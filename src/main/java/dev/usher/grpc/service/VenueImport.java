@@ -1,21 +1,59 @@
 package dev.usher.grpc.service;
 
 import dev.usher.api.catalog.v1.CreateVenueRequest;
+import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.planfile.PlanImport;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.pretix.PretixImport;
 import dev.usher.seats.proto.CreateVenue;
-import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.VisitorInfo;
+import dev.usher.upgrade.Version4Plans;
+import java.util.ArrayList;
+import java.util.List;
 
-/** Parses CreateVenue requests; each fault of the seating plan becomes a violation. */
-final class VenueImport {
+/**
+ * A parsed CreateVenue request.
+ *
+ * @param findings what the import has found in the seating plan
+ */
+record VenueImport(CreateVenue venue, List<String> findings) {
   private static final int MAX_NAME_LENGTH = 200;
 
-  private VenueImport() {}
+  /**
+   * Each fault of the seating plan becomes a violation.
+   *
+   * @param hasOldNodes the cluster is below version 5
+   */
+  static VenueImport parse(CreateVenueRequest in, boolean hasOldNodes, Violations violations) {
+    var venue = details(in, violations);
+    var options = in.getPlanOptions().toBuilder();
+    if (in.getSeatingPlan().isEmpty() && options.getStandingCount() == 0) {
+      violations.add("seating_plan", "is required, unless plan_options has a standing area");
+      return new VenueImport(venue.build(), List.of());
+    }
+    // A file that older nodes have imported must not be refused because of an area's text.
+    options.setNoStanding(options.getNoStanding() || hasOldNodes);
+    return switch (PlanImport.read(in.getSeatingPlan().toByteArray(), options.build())) {
+      case PlanImport.Imported imported -> {
+        venue.setPlan(imported.plan()).addAllRepairs(imported.repairs());
+        if (venue.getDisplayName().isEmpty()) {
+          venue.setDisplayName(PlanImport.displayName(imported, options.build(), in.getVenueId()));
+        }
+        var parsed = new VenueImport(venue.build(), imported.findings());
+        yield hasOldNodes ? parsed.forOldNodes() : parsed;
+      }
+      case PlanImport.Faulty faulty -> {
+        faulty.faults().forEach(fault -> violations.add(path(fault), fault.problem()));
+        yield new VenueImport(venue.build(), List.of());
+      }
+    };
+  }
 
-  static SeatCommand command(CreateVenueRequest in, Violations violations) {
+  private static CreateVenue.Builder details(CreateVenueRequest in, Violations violations) {
     var id = ResourceNames.validateId(in.getVenueId(), "venue_id", violations);
     var name = in.getVenue().getDisplayName();
     violations.limited("venue.display_name", name, MAX_NAME_LENGTH);
@@ -31,35 +69,46 @@ final class VenueImport {
     if (!info.equals(VisitorInfo.getDefaultInstance())) {
       venue.setInfo(info);
     }
-    venue.setTimeZone(
+    return venue.setTimeZone(
         VenueMapper.parseZone("venue.time_zone", in.getVenue().getTimeZone(), violations));
-    if (in.getSeatingPlan().isEmpty()) {
-      violations.add("seating_plan", "is required");
-    } else {
-      readPlan(in.getSeatingPlan().toByteArray(), venue, violations);
-    }
-    return SeatCommand.newBuilder().setCreateVenue(venue).build();
   }
 
   private static String limited(String field, String text, Violations violations) {
     return violations.limited("venue." + field, text, SeatLimits.MAX_TEXT_LENGTH);
   }
 
-  private static void readPlan(byte[] file, CreateVenue.Builder venue, Violations violations) {
-    switch (PretixImport.read(file)) {
-      case PretixImport.Imported imported -> {
-        venue.setPlan(imported.plan()).addAllRepairs(imported.repairs());
-        if (venue.getDisplayName().isEmpty()) {
-          venue.setDisplayName(
-              violations.limited("seating_plan.name", imported.name(), MAX_NAME_LENGTH));
-        }
-      }
-      case PretixImport.Faulty faulty ->
-          faulty.faults().forEach(fault -> violations.add(path(fault), fault.problem()));
-    }
+  private static String path(PlanImport.Fault fault) {
+    return fault.path().isEmpty() ? "seating_plan" : "seating_plan." + fault.path();
   }
 
-  private static String path(PretixImport.Fault fault) {
-    return fault.path().isEmpty() ? "seating_plan" : "seating_plan." + fault.path();
+  private VenueImport forOldNodes() {
+    var plan = Version4Plans.downgrade(venue.getPlan());
+    var said = new ArrayList<>(findings);
+    said.add(
+        "Some nodes run an older version, so the file's stage, shapes, labels and standing areas"
+            + " are left out. To get them, import it after the upgrade.");
+    return new VenueImport(venue.toBuilder().setPlan(plan).build(), said);
+  }
+
+  /**
+   * Takes the plan of a venue that a release has made of the same file, so that the log sees a
+   * repeated request. Such a venue has no time zone.
+   */
+  VenueImport repeating(SeatGroupView.Venue stored, Plan plan, PlanOptions options) {
+    if (!stored.details().getTimeZone().isEmpty()
+        || options.toBuilder().clearFileName().build().getSerializedSize() > 0
+        || !Version4Plans.isOfTheSameFile(plan, venue.getPlan())) {
+      return this;
+    }
+    return new VenueImport(
+        venue.toBuilder().setPlan(plan).clearRepairs().addAllRepairs(stored.repairs()).build(),
+        List.of(
+            "An earlier version has imported this file, and the venue stays as it is. For a stage,"
+                + " shapes and labels, import it under a new id."));
+  }
+
+  /** The venue as it would be created. */
+  Venue preview(String defaultZone) {
+    return VenueMapper.preview(venue, defaultZone).addAllFindings(findings).build();
   }
 }

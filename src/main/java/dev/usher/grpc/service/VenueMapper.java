@@ -9,6 +9,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.plan.CompanionSeats;
+import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.VenueDetails;
@@ -61,6 +62,20 @@ final class VenueMapper {
         .setRevision(venue.revision())
         .setEtag(Etags.of(venue.revision()))
         .build();
+  }
+
+  static Venue.Builder preview(CreateVenue venue, String defaultZone) {
+    return Venue.newBuilder()
+        .setName(ResourceNames.venue(venue.getVenueId()))
+        .setDisplayName(venue.getDisplayName())
+        .setCity(venue.getCity())
+        .setAddress(venue.getInfo().getAddress())
+        .setAccessibility(venue.getInfo().getAccessibility())
+        .setParking(venue.getInfo().getParking())
+        .setTimeZone(venue.getTimeZone().isEmpty() ? defaultZone : venue.getTimeZone())
+        .addAllCategories(venue.getPlan().getCategoriesList())
+        .setSeatCount(venue.getPlan().getSeatsCount())
+        .addAllRepairs(venue.getRepairsList());
   }
 
   static SeatingPlan seatingPlan(String name, Plan plan) {

@@ -68,20 +68,49 @@ final class VenueRpcHandler {
 
   CompletionStage<Venue> create(CreateVenueRequest in, CallContext call) {
     var violations = new Violations();
-    var command = VenueImport.command(in, violations).toBuilder();
+    var parsed = VenueImport.parse(in, !canChange(), violations);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    return directory
-        .read(AccountDirectoryView::house, call.timeout())
-        .thenCompose(
-            house -> {
-              if (in.getVenue().getTimeZone().isEmpty() && canChange()) {
-                command.getCreateVenueBuilder().setDefaultTimeZone(house.zone(clusterZone).getId());
-              }
-              return proposer.propose(
-                  call, "CreateVenue", requestId, in.getVenueId(), command.build());
-            })
-        .thenCompose(done -> ApiErrors.readBack(read(in.getVenueId(), call)));
+    var defaultZone =
+        directory
+            .read(AccountDirectoryView::house, call.timeout())
+            .thenApply(house -> house.zone(clusterZone).getId());
+    if (in.getValidateOnly()) {
+      return defaultZone.thenApply(parsed::preview);
+    }
+    return defaultZone.thenCompose(
+        zone ->
+            orRepeated(parsed, in, call)
+                .thenCompose(imported -> store(imported, zone, requestId, call)));
+  }
+
+  private CompletionStage<VenueImport> orRepeated(
+      VenueImport parsed, CreateVenueRequest in, CallContext call) {
+    var id = in.getVenueId();
+    return seats
+        .groupOf(id)
+        .read(
+            view ->
+                view.venue(id).flatMap(venue -> view.plan(id).map(plan -> Map.entry(venue, plan))),
+            call.timeout())
+        .thenApply(
+            stored ->
+                stored
+                    .map(old -> parsed.repeating(old.getKey(), old.getValue(), in.getPlanOptions()))
+                    .orElse(parsed));
+  }
+
+  private CompletionStage<Venue> store(
+      VenueImport imported, String defaultZone, String requestId, CallContext call) {
+    var venue = imported.venue().toBuilder();
+    if (venue.getTimeZone().isEmpty() && canChange()) {
+      venue.setDefaultTimeZone(defaultZone);
+    }
+    var command = SeatCommand.newBuilder().setCreateVenue(venue).build();
+    return proposer
+        .propose(call, "CreateVenue", requestId, venue.getVenueId(), command)
+        .thenCompose(done -> ApiErrors.readBack(read(venue.getVenueId(), call)))
+        .thenApply(created -> created.toBuilder().addAllFindings(imported.findings()).build());
   }
 
   CompletionStage<Venue> get(GetVenueRequest in, CallContext call) {

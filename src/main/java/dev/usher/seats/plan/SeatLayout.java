@@ -46,7 +46,7 @@ public final class SeatLayout {
   private final DoubleSummaryStatistics down;
   private final double size;
 
-  SeatLayout(Plan plan) {
+  public SeatLayout(Plan plan) {
     numbered = StandingAreas.numberedSeats(plan);
     var seats = plan.getSeatsList().subList(0, numbered);
     var listed = rowsAsListed(seats);
@@ -157,6 +157,11 @@ public final class SeatLayout {
    */
   List<int[]> blocks() {
     return blocks;
+  }
+
+  /** The point that the best seats are nearest to. */
+  public PlanPoint stage() {
+    return stage;
   }
 
   public boolean isStanding(int seat) {

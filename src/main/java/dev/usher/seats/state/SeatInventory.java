@@ -149,7 +149,9 @@ final class SeatInventory {
         seat.getY(),
         seat.getAccess(),
         StandingAreas.at(plan.definition(), position).map(PlanStandingArea::getAreaId).orElse(""),
-        block);
+        block,
+        seat.getRowLabel(),
+        seat.getSeatLabel());
   }
 
   SeatMap map() {

@@ -67,7 +67,8 @@ class CatalogServiceTest {
     assertThat(venue.getSeatCount()).isEqualTo(2);
     assertThat(venue.getCategoriesList()).containsExactly("front");
     var get = GetVenueRequest.newBuilder().setName("venues/studio").build();
-    assertThat(call("GetVenue", get, Venue.getDefaultInstance())).isEqualTo(venue);
+    assertThat(call("GetVenue", get, Venue.getDefaultInstance()))
+        .isEqualTo(venue.toBuilder().clearFindings().build());
     var names = new ArrayList<String>();
     var list = ListVenuesRequest.newBuilder().setPageSize(1);
     do {

@@ -1,10 +1,11 @@
-package dev.usher.seats.pretix;
+package dev.usher.planfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.usher.seats.pretix.PretixImport.Imported;
+import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.planfile.PlanImport.Imported;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.state.SeatCommandChecks;
@@ -44,20 +45,37 @@ class RealVenuesTest {
         .hasSize(72);
     assertThat(hall.plan().getSeatsList())
         .extracting(PlanSeat::getSeatId)
-        .contains("ground-floor-a-1", "ground-floor-a-2nd-1", "first-floor-l-7");
+        .contains(
+            "ground-floor-block-1-a-1", "ground-floor-block-3-a-1", "first-floor-block-2-l-7");
     assertValid(hall.plan());
   }
 
   @Test
-  void theRepairsOfTheHallAreThreeSentences() {
+  void copiedBlocksBecomeSectionsAndRowsKeepTheirNames() {
     var hall = hall();
 
+    assertThat(hall.plan().getSeatsList())
+        .allMatch(seat -> seat.getRow().matches("[A-L]"))
+        .allMatch(
+            seat -> seat.getSection().endsWith(", Block " + (1 + (int) (seat.getX() - 100) / 300)));
     assertThat(hall.repairs()).hasSize(3);
-    assertThat(hall.repairs().getFirst()).startsWith("480 of 720 seats with a duplicate seat_guid");
-    assertThat(hall.repairs().get(1))
-        .startsWith("24 rows of zone Ground floor with a duplicate name (A ×2");
-    assertThat(hall.repairs().get(2))
-        .startsWith("24 rows of zone First Floor with a duplicate name");
+    assertThat(hall.repairs().getFirst()).startsWith("480 seats with a duplicate seat_guid");
+    assertThat(hall.repairs().get(1)).contains("'Ground floor'", "Block 1 to Block 3", "--rename");
+  }
+
+  @Test
+  void blocksCanBeRenamedButNotIntoOne() {
+    var options = PlanOptions.newBuilder().putSectionNames("ground floor, block 1", "West");
+
+    assertThat(PlanFiles.imported(hallFile(), options).plan().getSeats(0).getSeatId())
+        .isEqualTo("west-a-1");
+    assertThat(
+            PlanFiles.faults(hallFile(), options.putSectionNames("Ground floor, Block 2", "West")))
+        .contains("the same section, row and number");
+  }
+
+  private static Imported hall() {
+    return read(hallFile());
   }
 
   @Test
@@ -86,7 +104,7 @@ class RealVenuesTest {
    * Two floors of three blocks. Copying a block in the editor repeats its row names and its {@code
    * seat_guid}s. Positions are fractions, relative to the row, and some fields are in no schema.
    */
-  private static Imported hall() {
+  private static byte[] hallFile() {
     var hall = new ObjectMapper().createObjectNode().put("name", "Hall");
     var categories = hall.putArray("categories");
     var zones = hall.putArray("zones");
@@ -112,7 +130,7 @@ class RealVenuesTest {
         }
       }
     }
-    return read(hall.toString().getBytes(StandardCharsets.UTF_8));
+    return hall.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private static ObjectNode at(ObjectNode node, double x, double y) {
@@ -121,7 +139,7 @@ class RealVenuesTest {
   }
 
   private static Imported read(byte[] file) {
-    var result = PretixImport.read(file);
+    var result = PlanImport.read(file, PlanOptions.getDefaultInstance());
     assertThat(result).isInstanceOf(Imported.class);
     return (Imported) result;
   }

@@ -1,20 +1,23 @@
-package dev.usher.seats.pretix;
+package dev.usher.planfile;
 
+import static dev.usher.planfile.PlanFiles.names;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
-import dev.usher.seats.pretix.PretixImport.Fault;
-import dev.usher.seats.pretix.PretixImport.Faulty;
-import dev.usher.seats.pretix.PretixImport.Imported;
+import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.planfile.PlanImport.Fault;
+import dev.usher.planfile.PlanImport.Faulty;
+import dev.usher.planfile.PlanImport.Imported;
 import dev.usher.seats.proto.PlanSeat;
-import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.state.SeatCommandChecks;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Timeout;
 
 class PretixImportTest {
   private static final String SEAT = seat("1", "Stalls");
@@ -32,20 +35,6 @@ class PretixImportTest {
     assertThat(seat.getRow()).isEqualTo("A");
     assertThat(seat.getNumber()).isEqualTo("1");
     assertThat(seat.getCategory()).isEqualTo("Stalls");
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "Stalls, SEAT_ACCESS_UNSPECIFIED",
-    "Wheelchair, SEAT_ACCESS_WHEELCHAIR",
-    "Wheelchair companion, SEAT_ACCESS_COMPANION",
-    "Wheelchair and companion, SEAT_ACCESS_WHEELCHAIR",
-    "Rollstuhlplatz, SEAT_ACCESS_WHEELCHAIR",
-    "Begleitperson, SEAT_ACCESS_COMPANION"
-  })
-  void namesSayWhichSeatsAreForWheelchairUsersAndCompanions(String zone, SeatAccess access) {
-    var plan = imported(file(zone(zone, row("A", SEAT))));
-    assertThat(plan.plan().getSeats(0).getAccess()).isEqualTo(access);
   }
 
   @Test
@@ -69,58 +58,110 @@ class PretixImportTest {
   }
 
   @Test
-  void rowsThatRepeatANameAreNumberedAndOneSentenceSaysSo() {
+  void aRowDrawnInTwoPartsIsOneRow() {
     var plan =
-        imported(file(zone("Z", row("A", SEAT), row("B", SEAT), row("a", SEAT), row("A", SEAT))));
+        imported(file(zone("Z", row("A", SEAT), row("B", SEAT)), zone("Z", row("A", SEAT2))));
 
-    assertThat(ids(plan)).containsExactly("z-a-1", "z-b-1", "z-a-2nd-1", "z-a-3rd-1");
-    assertThat(plan.plan().getSeats(3).getRow()).isEqualTo("A (3rd)");
-    assertThat(plan.repairs())
-        .contains(
-            "2 rows of zone Z with a duplicate name (a, A): renamed to a (2nd) and so on, in file"
-                + " order.");
+    assertThat(ids(plan)).containsExactly("z-a-1", "z-b-1", "z-a-2");
+    assertThat(names(plan)).containsExactly("Z/A/1", "Z/B/1", "Z/A/2");
   }
 
   @Test
-  void seatGuidsThatRepeatAreCountedInOneSentence() {
-    var plan = imported(file(zone("Z", row("A", SEAT, SEAT2, SEAT2))));
+  void namesThatGiveTheSameLettersStayAndOnlyIdsGetASuffix() {
+    var plan =
+        imported(
+            file(
+                zone("Z", row("A", SEAT), row("Å", SEAT), row("a", SEAT)),
+                zone("Балкон 1", row("Б", SEAT)),
+                zone("Партер 1", row("Б", SEAT))));
 
-    assertThat(plan.repairs().getFirst())
-        .isEqualTo(
-            "1 of 3 seats with a duplicate seat_guid: seat ids are made of zone, row and number"
-                + " instead, for example z-a-2-2nd.");
+    assertThat(names(plan))
+        .containsExactly("Z/A/1", "Z/Å/1", "Z/a/1", "Балкон 1/Б/1", "Партер 1/Б/1");
+    assertThat(ids(plan))
+        .containsExactly("z-a-1", "z-a-2nd-1", "z-a-3rd-1", "zone-2-row-1-1", "zone-3-row-1-1");
   }
 
   @Test
-  void numbersThatRepeatInARowAndSeatsWithoutOneAreRepaired() {
+  void numbersThatRepeatInARowStayAndAreReported() {
     var numberless = "{\"category\": \"Stalls\", \"position\": {\"x\": 0, \"y\": 0}}";
     var plan =
         imported(file(zone("Z", row("A", seat("7", "Stalls"), seat("7", "Stalls"), numberless))));
 
     assertThat(ids(plan)).containsExactly("z-a-7", "z-a-7-2nd", "z-a-3");
-    assertThat(plan.plan().getSeats(1).getNumber()).isEqualTo("7 (2nd)");
+    assertThat(names(plan)).containsExactly("Z/A/7", "Z/A/7", "Z/A/3");
     assertThat(plan.repairs())
-        .contains(
-            "1 seat without a number: numbered by position.",
-            "1 seat with a duplicate number in the row: renamed to 1 (2nd) and so on.");
+        .contains("1 seat without a number: numbered by position.")
+        .anyMatch(repair -> repair.startsWith("1 seat with a duplicate seat_guid"))
+        .anyMatch(repair -> repair.startsWith("1 seat with the number of another"));
+  }
+
+  /** Took minutes when each seat tried every suffix. */
+  @Test
+  @Timeout(60)
+  void twentyThousandSeatsOrRowsWithOneNameGetIdsOfTheirOwn() {
+    var seats = Collections.nCopies(20_000, seat("GA", "Stalls")).toArray(String[]::new);
+    var rows = Collections.nCopies(20_000, row("A", SEAT)).toArray(String[]::new);
+
+    assertThat(ids(imported(file(zone("Z", row("A", seats)))))).endsWith("z-a-ga-20000th");
+    assertThat(ids(imported(file(zone("Z", rows))))).endsWith("z-block-20000-a-1");
   }
 
   @Test
   void zonesAndRowsWithoutANameAndEmptyRowsAreRepaired() {
+    var plan = imported(file(zone("", row("", SEAT), row("B"))));
+
+    assertThat(ids(plan)).containsExactly("zone-1-row-1-1");
+    assertThat(plan.repairs())
+        .containsExactlyInAnyOrder(
+            "A zone without a name: named Zone 1.",
+            "1 row without a name: named by position.",
+            "1 row without seats: skipped.");
+  }
+
+  @Test
+  void optionalFieldsMayBeMissingAndNumbersMayStandForNames() {
     var plan =
         imported(
-            file(
-                zone("", row("", SEAT), row("B")),
-                zone("Box", row("А", SEAT)),
-                zone("Box", row("A", SEAT))));
+            """
+            {"categories": [], "zones": [{"name": "Z", "rows": [{"row_number": 7, "seats": [
+              {"seat_number": 1, "category": "", "position": {"x": "2.5", "y": 3}},
+              {"seat_number": 2.0, "category": "Royal", "position": {"x": 25, "y": 3}}]}]}]}\
+            """);
 
-    assertThat(ids(plan)).containsExactly("zone-1-row-1-1", "box-row-1-1", "box-2nd-a-1");
-    assertThat(plan.repairs())
-        .contains(
-            "A zone without a name: named Zone 1.",
-            "1 row of zone Zone 1 without a name: named by position.",
-            "A zone with the duplicate name Box: renamed to Box (2nd).",
-            "1 row without seats: skipped.");
+    assertThat(names(plan)).containsExactly("Z/7/1", "Z/7/2");
+    assertThat(plan.plan().getSeatsList())
+        .extracting(PlanSeat::getCategory, PlanSeat::getX)
+        .containsExactly(tuple("Standard", 2.5), tuple("Royal", 25.0));
+    assertThat(plan.repairs()).contains("1 seat without a category: put into 'Standard'.");
+    var named = PlanOptions.newBuilder().setFileName("Théâtre.json").build();
+    assertThat(PlanImport.displayName(plan, named, "id")).isEqualTo("Théâtre");
+  }
+
+  @Test
+  void labelsSayWhatTicketsPrint() {
+    var labels = "{\"row_label\": \"Table %s\", \"seat_label\": \"Chair %s\", ";
+    var seat = imported(file(zone("Z", labels + row("7", SEAT).substring(1)))).plan().getSeats(0);
+
+    assertThat(seat.getRowLabel()).isEqualTo("Table 7");
+    assertThat(seat.getSeatLabel()).isEqualTo("Chair 1");
+  }
+
+  @Test
+  void controlCharactersBecomeSpacesAndAccentsAreComposed() {
+    var plan = imported(file(zone("Cafe\\u0301\\u001b[31m", row("B\\nC", SEAT))));
+
+    assertThat(names(plan)).containsExactly("Café/B C/1");
+    assertThat(plan.repairs()).anyMatch(repair -> repair.startsWith("2 names with a line break"));
+  }
+
+  @Test
+  void aFileInWindows1252IsReadAndThatIsSaid() {
+    var file = file(zone("Étoile", row("A", SEAT))).getBytes(Charset.forName("windows-1252"));
+
+    var plan = PlanFiles.imported(file, PlanOptions.newBuilder());
+
+    assertThat(names(plan)).containsExactly("Étoile/A/1");
+    assertThat(plan.findings().getFirst()).contains("Windows-1252", "--encoding");
   }
 
   @Test
@@ -128,8 +169,6 @@ class PretixImportTest {
     var plan = imported(file(zone("a", row("b-1", SEAT)), zone("a-b", row("1", SEAT))));
 
     assertThat(ids(plan)).containsExactly("a-b-1-1", "a-b-1-1-2nd");
-    assertThat(plan.repairs())
-        .contains("1 seat with a duplicate id: the id ends with -2nd and so on.");
   }
 
   @Test
@@ -160,37 +199,35 @@ class PretixImportTest {
     var faults =
         faults(
             """
-            {"categories": [{"name": "Stalls"}, {"colour": "red"}, "Loge", {"name": "Stalls"}],
-             "zones": [{"position": {"x": 0, "y": "0"}, "rows": [
-               {"row_number": 7, "seats": [
-                 {"seat_number": "1", "position": {"x": 0, "y": 0}},
+            {"categories": [{"name": "Stalls"}, {"name": []}],
+             "zones": [{"position": {"x": 0, "y": "top"}, "rows": [
+               {"row_number": true, "seats": [
+                 {"seat_number": "1"},
                  {"seat_number": "2", "category": "Royal", "position": {"x": 1e999, "y": null}},
-                 "three"]}]},
+                 {"seat_number": "3", "position": {"x": 0}}, "four"]}]},
                {"name": "Z", "position": {"x": 0, "y": 0}, "rows": {}}]}\
             """);
 
     assertThat(faults)
         .extracting(Fault::toString)
         .containsExactly(
-            "name: missing",
-            "categories[1].name: missing",
-            "categories[2]: must be an object, not a string",
-            "categories[3].name: duplicate category 'Stalls'",
+            "categories[1].name: must be a string, not an array",
             "zones[0].position.y: must be a number, not a string",
-            "zones[0].rows[0].row_number: must be a string, not a number",
-            "zones[0].rows[0].position: missing",
-            "zones[0].rows[0].seats[0].category: missing",
+            "zones[0].rows[0].row_number: must be a string, not a boolean",
             "zones[0].rows[0].seats[1].position.x: the number is too large",
             "zones[0].rows[0].seats[1].position.y: must be a number, not null",
-            "zones[0].rows[0].seats[1].category: 'Royal' is not in categories",
-            "zones[0].rows[0].seats[2]: must be an object, not a string",
-            "zones[1].rows: must be an array, not an object");
+            "zones[0].rows[0].seats[2].position.y: missing",
+            "zones[0].rows[0].seats[3]: must be an object, not a string",
+            "zones[1].rows: must be an array, not an object",
+            "zones[0].rows[0].seats[0].position: missing");
   }
 
   @Test
   void aFileWithoutSeatsIsRefused() {
     assertThat(faults(file(zone("Z", row("A")))))
-        .containsExactly(new Fault("zones", "the plan has no seats"));
+        .singleElement()
+        .asString()
+        .contains("has no seats", "--standing");
   }
 
   @Test
@@ -199,12 +236,12 @@ class PretixImportTest {
         .startsWith("invalid JSON at line 3, column ");
     assertThat(faults("").getFirst().problem()).isNotBlank();
     assertThat(faults("{} {}").getFirst().problem()).startsWith("invalid JSON");
-    assertThat(faults("[]").getFirst().problem()).isEqualTo("must be an object, not an array");
+    assertThat(faults("[]").getFirst().problem()).contains("not a pretix plan");
   }
 
   @Test
   void aHundredFaultsAreNamedAndTheRestIsCounted() {
-    var seats = IntStream.range(0, 250).mapToObj(i -> seat("" + i, "Royal")).toArray(String[]::new);
+    var seats = IntStream.range(0, 250).mapToObj(i -> "7").toArray(String[]::new);
 
     var faults = faults(file(zone("Z", row("A", seats))));
 
@@ -214,9 +251,10 @@ class PretixImportTest {
 
   @Test
   void aFileThatIsTooBigIsNotEvenRead() {
-    var result = PretixImport.read(new byte[PretixImport.MAX_FILE_BYTES + 1]);
+    var result =
+        PlanImport.read(new byte[PlanImport.MAX_FILE_BYTES + 1], PlanOptions.getDefaultInstance());
 
-    assertThat(((Faulty) result).faults().getFirst().problem()).contains("the maximum is 4194304");
+    assertThat(((Faulty) result).faults().getFirst().problem()).contains("larger than 32 MiB");
   }
 
   @Test
@@ -237,9 +275,9 @@ class PretixImportTest {
 
   @Test
   void namesThatAreTooLongAreRefused() {
-    assertThat(faults(file(zone("Z", row("r".repeat(51), SEAT)))))
+    assertThat(faults(file(zone("Z", row("r".repeat(61), SEAT)))))
         .containsExactly(
-            new Fault("zones[0].rows[0].row_number", "at most 50 characters are allowed"));
+            new Fault("zones[0].rows[0].row_number", "at most 60 characters are allowed"));
   }
 
   private static final String SEAT2 = seat("2", "Loge");
@@ -277,13 +315,15 @@ class PretixImportTest {
   }
 
   private static Imported imported(String json) {
-    var result = PretixImport.read(json.getBytes(StandardCharsets.UTF_8));
+    var result =
+        PlanImport.read(json.getBytes(StandardCharsets.UTF_8), PlanOptions.getDefaultInstance());
     assertThat(result).isInstanceOf(Imported.class);
     return (Imported) result;
   }
 
   private static List<Fault> faults(String json) {
-    var result = PretixImport.read(json.getBytes(StandardCharsets.UTF_8));
+    var result =
+        PlanImport.read(json.getBytes(StandardCharsets.UTF_8), PlanOptions.getDefaultInstance());
     assertThat(result).isInstanceOf(Faulty.class);
     return ((Faulty) result).faults();
   }
