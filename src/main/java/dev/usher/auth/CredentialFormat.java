@@ -54,9 +54,9 @@ final class CredentialFormat {
     return email.strip().toLowerCase(Locale.ROOT);
   }
 
-  /** The same letters give the same password on every keyboard (RFC 8265). */
+  /** The same letters and spaces give the same password on every keyboard (RFC 8265). */
   static Secret normalize(Secret password) {
-    return new Secret(Characters.normalize(password.value(), Form.NFC));
+    return new Secret(Characters.normalize(password.value().replaceAll("\\p{Zs}", " "), Form.NFC));
   }
 
   /** 256 random bits in base64url. */

@@ -57,7 +57,7 @@ public final class PasswordHasher {
     this.dummyHash = Argon2.dummyHash(random, memoryKib);
   }
 
-  /** Hashes the password in NFC with a new salt. Fails with {@link BusyException}. */
+  /** Hashes the normalized password with a new salt. Fails with {@link BusyException}. */
   CompletableFuture<String> hash(Secret password) {
     return run(() -> Argon2.encode(CredentialFormat.normalize(password), random, memoryKib));
   }
@@ -74,9 +74,8 @@ public final class PasswordHasher {
 
   /** Releases hashed a password as it arrived. One in ASCII has only one form. */
   private static Stream<Secret> forms(Secret password) {
-    var typed = password.value();
-    return Stream.of(
-            Characters.normalize(typed, Form.NFC), typed, Characters.normalize(typed, Form.NFD))
+    var usual = CredentialFormat.normalize(password).value();
+    return Stream.of(usual, password.value(), Characters.normalize(usual, Form.NFD))
         .distinct()
         .map(Secret::new);
   }

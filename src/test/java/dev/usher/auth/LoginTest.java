@@ -49,7 +49,8 @@ class LoginTest {
 
   @Test
   void credentialsAreTheSameHoweverTheyArePastedOrComposed() {
-    fixture.create("Zoe <zoe\u0301@example.org>", "Zoe", new Secret("scho\u0308ne Worte"), "first");
+    fixture.create(
+        "Zoe <zoe\u0301@example.org>", "Zoe", new Secret("scho\u0308ne\u00a0Worte"), "first");
 
     var session = (LoggedIn) fixture.login("zoé@example.org\u00a0", new Secret("schöne Worte"));
     assertThat(session.user().email()).isEqualTo("zoé@example.org");

@@ -67,7 +67,7 @@ public final class BuyerRpcHandler {
   public CompletionStage<Session> signUp(SignUpRequest in, CallContext call) {
     var violations = new Violations();
     violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
-    var name = violations.limited("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
+    var name = violations.optionalName("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
     var language = language(in.getLanguage(), violations);
     violations.check();
     var email = email(in.getEmail());
