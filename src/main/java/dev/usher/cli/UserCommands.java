@@ -75,7 +75,11 @@ final class UserCommands {
             ListUsersRequest.newBuilder().setEmail(user).build());
     if (found.getUsersCount() == 0) {
       throw new CliException(
-          ExitCode.REFUSED, "no account has the address " + user + "; to see all: usher user list");
+          ExitCode.REFUSED,
+          "no account has the address "
+              + user
+              + "; to see all: usher user list; for guests add --guests "
+              + user);
     }
     return found.getUsers(0).getName();
   }

@@ -25,21 +25,22 @@ class CallLimiterTest {
   private static LimitSettings settings() {
     return LimitSettings.from(
         ConfigFactory.parseString(
-            """
-            trusted-networks = []
-            requests-per-address = { per-minute = 60, burst = 10 }
-            requests-per-account = { per-minute = 60, burst = 5 }
-            logins-per-address = { per-minute = 6, burst = 2 }
-            payments-per-account = { per-minute = 6, burst = 3 }
-            messages-per-account = { per-minute = 6, burst = 3 }
-            conversations-per-account = { per-minute = 1, burst = 2 }
-            points-per-address = { per-minute = 60, burst = 100 }
-            calls-per-address = 1
-            streams-per-address = 3
-            streams-per-account = 2
-            connections-per-address = 1
-            request-bytes = 100
-            """));
+                """
+                trusted-networks = []
+                requests-per-address = { per-minute = 60, burst = 10 }
+                requests-per-account = { per-minute = 60, burst = 5 }
+                logins-per-address = { per-minute = 6, burst = 2 }
+                payments-per-account = { per-minute = 6, burst = 3 }
+                messages-per-account = { per-minute = 6, burst = 3 }
+                conversations-per-account = { per-minute = 1, burst = 2 }
+                points-per-address = { per-minute = 60, burst = 100 }
+                calls-per-address = 1
+                streams-per-address = 3
+                streams-per-account = 2
+                connections-per-address = 1
+                request-bytes = 100
+                """)
+            .withFallback(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits")));
   }
 
   @Test
