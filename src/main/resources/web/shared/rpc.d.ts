@@ -5,6 +5,7 @@ import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
 import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
 import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
 import type { HouseService } from '@api/house/v1/house_service_pb.js';
+import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
 
@@ -15,6 +16,7 @@ interface Services {
   'chatbot.ChatbotService': typeof ChatbotService;
   'cluster.ClusterService': typeof ClusterService;
   'house.HouseService': typeof HouseService;
+  'ledger.LedgerService': typeof LedgerService;
   'payment.PaymentService': typeof PaymentService;
 }
 

@@ -209,6 +209,19 @@ class ArchitectureTest {
         "ticket",
         "grpc",
         "grpc.limit");
+    allow(
+        "grpc.ledger",
+        "raft",
+        "replica",
+        "seats",
+        "seats.ledger",
+        "seats.price",
+        "directory",
+        "auth",
+        "receipt",
+        "ticket",
+        "grpc",
+        "grpc.booking");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -271,6 +284,7 @@ class ArchitectureTest {
         "planfile",
         "seats.plan",
         "seats.proto");
+    allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");

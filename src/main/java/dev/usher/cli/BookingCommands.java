@@ -23,6 +23,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
@@ -305,7 +306,16 @@ final class BookingCommands {
     }
   }
 
-  @Command(name = "bookings", header = "List your bookings and unfinished payments.")
+  @Command(
+      name = "bookings",
+      header = "List your bookings and unfinished payments; for staff, all of an event.",
+      footer = {
+        "",
+        "Examples:",
+        "  usher bookings",
+        "  usher bookings hamlet --all --csv > hamlet.csv",
+        "  usher bookings --number 7KQ2-M9XD"
+      })
   static final class ListBookings extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only bookings of this event.")
     Optional<String> event = Optional.empty();
@@ -316,12 +326,22 @@ final class BookingCommands {
             "Only payments that have no outcome yet. JSON lists them only with this option.")
     boolean unfinishedOnly;
 
+    @Mixin final AllBookingsOptions all = new AllBookingsOptions();
+
+    @Mixin final CsvOptions csv = new CsvOptions();
+
     ListBookings(CliContext cli) {
       super(cli);
     }
 
     @Override
     protected int run(UsherClient client) {
+      if (all.isGiven()) {
+        return listAll(client);
+      }
+      if (csv.isWanted(common)) {
+        throw CliException.usage("CSV needs --all or --number");
+      }
       // In this order, a payment that is booked between the two calls is not missed.
       var unfinished = new ArrayList<>(list(client, true));
       // Nodes of an older version ignore the filter.
@@ -343,6 +363,19 @@ final class BookingCommands {
             .println("Some payments have no outcome yet: usher bookings --unfinished");
       }
       return print(bookings, () -> text(bookings, unfinished, new EventClock(client)));
+    }
+
+    private int listAll(UsherClient client) {
+      if (unfinishedOnly) {
+        throw CliException.usage("--unfinished lists only your own payments; leave it out");
+      }
+      boolean isCsv = csv.isWanted(common);
+      var bookings = all.list(client, event);
+      if (!isCsv) {
+        return print(bookings, () -> all.text(bookings));
+      }
+      AllBookingsOptions.printCsv(bookings, new EventClock(client), csv, cli.terminal().out());
+      return ExitCode.OK;
     }
 
     private List<Booking> list(UsherClient client, boolean unfinished) {

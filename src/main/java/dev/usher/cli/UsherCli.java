@@ -1,5 +1,8 @@
 package dev.usher.cli;
 
+import dev.usher.cli.books.HouseCommands;
+import dev.usher.cli.books.LedgerCommand;
+import dev.usher.cli.books.ReceiptCommand;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
@@ -202,12 +205,14 @@ public final class UsherCli {
             new TicketCommands.ListTickets(cli),
             new BookingCommands.Cancel(cli),
             new CreditCommands.ReturnTickets(cli),
+            new ReceiptCommand(cli),
             new PaymentCommands.ListMethods(cli),
             PaymentCommands.methodGroup(cli),
             new ChatCommand(cli)));
     sections.put(
         "Organizers, ticket gates and finance",
         List.of(
+            HouseCommands.group(cli),
             CatalogCommands.venues(cli),
             CatalogCommands.venueGroup(cli, new ImportVenueCommand(cli)),
             CatalogCommands.eventGroup(cli),
@@ -218,6 +223,7 @@ public final class UsherCli {
             new PaymentCommands.ListPayments(cli),
             PaymentCommands.paymentGroup(cli),
             new CreditCommands.CreditTickets(cli),
+            new LedgerCommand(cli),
             PaymentCommands.settlementGroup(cli),
             new PaymentCommands.Reconcile(cli)));
     sections.put(

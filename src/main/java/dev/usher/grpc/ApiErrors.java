@@ -165,7 +165,7 @@ public final class ApiErrors {
             + " nothing is done twice.");
   }
 
-  static CallException deadlineExceeded() {
+  public static CallException deadlineExceeded() {
     return of(
         ErrorReason.DEADLINE_PASSED,
         "The deadline passed before the response was ready. Nothing was changed.");

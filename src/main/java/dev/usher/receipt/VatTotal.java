@@ -28,7 +28,7 @@ public record VatTotal(OptionalInt rate, long grossMinor, long vatMinor) {
     return List.copyOf(totals.values());
   }
 
-  private static VatTotal of(TaxedAmount amount) {
+  public static VatTotal of(TaxedAmount amount) {
     var rate = amount.hasVatRate() ? OptionalInt.of(amount.getVatRate()) : OptionalInt.empty();
     return new VatTotal(rate, amount.getGrossMinor(), amount.getVatMinor());
   }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Read access to the live state of one seat group. Use it only inside a query of a {@code Replica};
@@ -114,6 +115,12 @@ public interface SeatGroupView {
   /** A page of a user's bookings in this group. */
   List<BookingRecord> bookingsOf(UserBookingsQuery query);
 
+  /**
+   * The bookings of an event that ever had seats, in no order, and some of them repeatedly. The
+   * stream reads the archive lazily, under the terms of {@link LedgerView#range}.
+   */
+  Stream<SoldBooking> soldBookings(String eventId);
+
   /** Bookings with a pending capture, void or refund, oldest first. */
   default List<BookingRecord> pendingSettlements(int limit) {
     return pendingSettlements(Set.of(), limit);
@@ -165,6 +172,11 @@ public interface SeatGroupView {
    * @return empty when there is no such event
    */
   Optional<Subscription> watch(String eventId, long afterRevision, Consumer<SeatChanges> consumer);
+
+  /**
+   * @param revision at which its seats were booked
+   */
+  record SoldBooking(long revision, String bookingId) {}
 
   /** Ends a watch. Safe for any thread. */
   interface Subscription {

@@ -65,7 +65,11 @@ class CrashMatrixCoverageTest {
           Row.at(23, SagaStep.StepKind.REFUSE),
           Row.in(23, CrashMatrixTest.class, "row23ARefusalAtAnotherNodeStopsTheAttemptThatWaits"),
           Row.at(24, SagaStep.StepKind.FIND_REFUSED),
-          Row.in(25, EventCancellationRaceTest.class, "row25TheBuyerPaysNothingWhicheverIsFirst"));
+          Row.in(25, EventCancellationRaceTest.class, "row25TheBuyerPaysNothingWhicheverIsFirst"),
+          Row.in(
+              26,
+              NumberedRefundsTest.class,
+              "row26ARefundThatAnOldLeaderMadeButCouldNotRecordIsNotMadeAgain"));
 
   /**
    * Row 18 is about the log: {@code ReplicationTest.logTimeNeverDecreases}. Row 20 is about the
@@ -75,7 +79,7 @@ class CrashMatrixCoverageTest {
 
   @Test
   void everyRowIsTestedSomewhere() {
-    assertThat(IntStream.rangeClosed(1, 25).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
+    assertThat(IntStream.rangeClosed(1, 26).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
         .allMatch(number -> ROWS.stream().anyMatch(row -> row.number() == number));
     assertThat(ROWS.stream().flatMap(row -> row.elsewhere().stream()))
         .allSatisfy(

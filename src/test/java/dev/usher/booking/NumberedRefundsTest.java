@@ -107,7 +107,7 @@ class NumberedRefundsTest {
   }
 
   @Test
-  void aRefundThatAnOldLeaderMadeButCouldNotRecordIsNotMadeAgain() throws Exception {
+  void row26ARefundThatAnOldLeaderMadeButCouldNotRecordIsNotMadeAgain() throws Exception {
     fixture.lossySeatLog.failNext(
         SeatCommand.CommandCase.RECORD_REVERSALS, LossyReplica.ReplicaFault.LOST);
     var atOldLeader = giveBack("a-1");

@@ -87,12 +87,17 @@ final class EndToEndFixture implements AutoCloseable {
     }
   }
 
-  private static EndToEndFixture open() {
-    var cluster =
-        new LocalCluster(
-            ClusterLayoutWriter.write(newDirectory(), TIME_SCALE),
-            ProcessLauncher.ofRunningJar(),
-            START_LIMIT);
+  /** A cluster of its own, for settings that cannot change after the first start. */
+  static EndToEndFixture open(String... settings) {
+    var layout = ClusterLayoutWriter.write(newDirectory(), TIME_SCALE);
+    for (ProcessSpec node : layout.nodes()) {
+      try {
+        Files.write(node.config(), List.of(settings), StandardOpenOption.APPEND);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    var cluster = new LocalCluster(layout, ProcessLauncher.ofRunningJar(), START_LIMIT);
     var onExit = new Thread(cluster::close, "stop-nodes");
     Runtime.getRuntime().addShutdownHook(onExit);
     try {

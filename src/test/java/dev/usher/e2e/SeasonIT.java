@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Timestamp;
@@ -29,6 +30,12 @@ import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.TicketKind;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.ledger.v1.LedgerServiceGrpc;
+import dev.usher.api.ledger.v1.LedgerSummary;
+import dev.usher.api.ledger.v1.ListEventBookingsRequest;
+import dev.usher.api.ledger.v1.MoneyMovement;
+import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
+import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.cli.client.PageFetcher;
@@ -37,6 +44,7 @@ import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.tools.scenario.Buyer;
+import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.Parallel;
 import dev.usher.tools.scenario.Poll;
@@ -46,23 +54,28 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.TestMethodOrder;
 
-/** A house sells, takes back, moves and cancels through the public API. Sums are in cents. */
-@ExtendWith(EndToEndFixture.FixtureResolver.class)
+/**
+ * A house sells, takes back, moves and cancels through the public API. Sums are in cents. Its
+ * cluster has two seat groups: hamlet-3 is in the second, with the series B.
+ */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SeasonIT {
   private static final int CONCURRENT_CALLS = 4;
   private static final long START_SECONDS =
       Instant.now().plus(Duration.ofDays(90)).getEpochSecond();
 
-  private static EndToEndFixture fixture;
+  @AutoClose private static EndToEndFixture fixture;
   private static UsherClient staff;
   private static List<Buyer> buyers;
 
@@ -87,8 +100,8 @@ class SeasonIT {
   }
 
   @BeforeAll
-  static void hire(EndToEndFixture shared) {
-    fixture = shared;
+  static void hire() {
+    fixture = EndToEndFixture.open("usher.groups.seats = 2");
     var password = newId();
     var user =
         User.newBuilder()
@@ -105,12 +118,15 @@ class SeasonIT {
   }
 
   @BeforeEach
-  void settle(EndToEndFixture running) {
-    running.assertSeatsAndMoneyAgree();
-    before = running.sale().ledgerTotals();
+  void settle() {
+    fixture.cluster().start(progress -> {});
+    fixture.assertSeatsAndMoneyAgree();
+    before = fixture.sale().ledgerTotals();
   }
 
+  /** First, so that its receipts are the first of their series. */
   @Test
+  @Order(1)
   void aSeasonAddsUp() throws Exception {
     var first = soldOutWithReturns();
     var second = repricedAndMoved();
@@ -127,17 +143,47 @@ class SeasonIT {
         .containsExactly(100L, 70L, 0L);
     var all = bookings.stream().flatMap(List::stream).toList();
     assertThat(receipts(all)).filteredOn(ReceiptSummary::getCreditNote).hasSize(59);
-    var numbers =
-        receipts(all).stream()
-            .map(receipt -> Long.valueOf(receipt.getNumber().substring("A-".length())))
-            .sorted()
-            .toList();
-    assertThat(numbers)
-        .isEqualTo(LongStream.range(0, 142 + 59).mapToObj(i -> numbers.getFirst() + i).toList());
+    // A has 92 receipts and 8 credit notes, B 50 and 51.
+    assertThat(receipts(all).stream().map(ReceiptSummary::getNumber).sorted())
+        .containsExactlyElementsOf(Stream.concat(series("A", 100), series("B", 101)).toList());
     // 3,813.00 were sent, and a bank has returned 67.00.
     assertThat(all.stream().map(Booking::getRefunded).mapToLong(Amounts::minor).sum())
         .isEqualTo(3746_00);
     assertAtProvider(142, 9454_00, 59, 3746_00);
+    assertLedgerTotals();
+    var listed = ListEventBookingsRequest.newBuilder().setParent("events/hamlet-3").build();
+    assertThat(staff.call(LedgerServiceGrpc.getListEventBookingsMethod(), listed).getBookingsList())
+        .hasSize(50)
+        .allMatch(each -> each.getBuyerEmail().contains("@"));
+  }
+
+  private static Stream<String> series(String letter, int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(n -> "%s-%06d".formatted(letter, n));
+  }
+
+  /**
+   * The tickets that are left, less their fees: 138 of 32.00 with 2.09 of VAT, 12 of 22.00 with
+   * 1.44 and 20 of 35.00 with 2.29. Their 170 fees and 4 that were kept have 0.24 each.
+   */
+  private static void assertLedgerTotals() {
+    var summary = summarize(staff);
+    var totals = summary.getTotals(0);
+    assertThat(totals.getVatTotalsList())
+        .extracting(TaxedAmount::getVatPercent, TaxedAmount::getVat, TaxedAmount::getGross)
+        .containsExactly(
+            tuple("7", eur("351.50"), eur("5380")), tuple("19", eur("41.76"), eur("261")));
+    assertThat(totals.getSales()).isEqualTo(eur("5641"));
+    assertThat(totals.getMoneyList())
+        .extracting(MoneyMovement::getMethod, each -> Amounts.minor(each.getAmount()))
+        .containsExactly(tuple("card", 9454_00L - 3746_00), tuple("other", -67_00L));
+    for (int node = 0; node < 3; node++) {
+      assertThat(summarize(staff.startingAt(node))).isEqualTo(summary);
+    }
+  }
+
+  private static LedgerSummary summarize(UsherClient client) {
+    return client.call(
+        LedgerServiceGrpc.getSummarizeLedgerMethod(), SummarizeLedgerRequest.getDefaultInstance());
   }
 
   /** 3,364.00 are sold and 128.00 go back: buyers who return a ticket lose its fee. */
@@ -190,7 +236,7 @@ class SeasonIT {
     assertThat(sales.getFirst().giveBack(seats.getFirst())).isEqualTo(32_00);
     assertThat(cancel(event, true).getRefund()).isEqualTo(eur("3318"));
 
-    cancelAndKillLeader(event, () -> {});
+    cancelAndKillLeader(event, "groups/seats-1", () -> {});
 
     var unlucky = sales.getLast();
     var payment = ShortNames.id(unlucky.read().getPayment());
@@ -218,7 +264,7 @@ class SeasonIT {
     var sales = sell(open("arena-show", show, "Seat"), 100);
     var others = openHamlet("hamlet-4").subList(0, 20);
 
-    cancelAndKillLeader("events/arena-show", () -> sell(others, 2));
+    cancelAndKillLeader("events/arena-show", "groups/seats-0", () -> sell(others, 2));
 
     var result = cancel("events/arena-show", false);
     assertThat(result.getTicketCount()).isEqualTo(20_000);
@@ -236,8 +282,10 @@ class SeasonIT {
   }
 
   /** Returns when all refunds are made and the node is back. */
-  private static void cancelAndKillLeader(String event, Runnable meanwhile) {
-    var leader = fixture.node(fixture.leaderExcept(Set.of()).id());
+  private static void cancelAndKillLeader(String event, String group, Runnable meanwhile) {
+    var found =
+        Poll.until(EndToEndFixture.TIMEOUT, () -> LeaderLookup.find(fixture.status(), group));
+    var leader = fixture.node(found.orElseThrow().id());
     var cancellation = cancel(event, false).getEvent().getCancellation();
     fixture.cluster().kill(leader);
     assertThat(cancellation.getComplete()).isFalse();

@@ -9,6 +9,7 @@ import dev.usher.cli.term.Times;
 import dev.usher.text.TimeReader;
 import java.time.DateTimeException;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.HashMap;
 import java.util.Locale;
@@ -51,6 +52,11 @@ public final class EventClock {
    */
   public String text(Timestamp time, String resource) {
     return event(resource).map(event -> text(time, event)).orElseGet(() -> Times.text(time));
+  }
+
+  /** As {@link #text(Timestamp, String)}, but not formatted. */
+  public ZonedDateTime inZone(Timestamp time, String resource) {
+    return Times.instant(time).atZone(zone(event(resource).map(Event::getTimeZone).orElse("")));
   }
 
   /** Empty if the event cannot be read. */

@@ -20,7 +20,8 @@ public final class Amounts {
     return decimal(money).toPlainString() + " " + money.getCurrencyCode();
   }
 
-  private static BigDecimal decimal(Money money) {
+  /** With as many decimals as the currency has. */
+  public static BigDecimal decimal(Money money) {
     var value =
         BigDecimal.valueOf(money.getUnits())
             .add(BigDecimal.valueOf(money.getNanos(), NANOS_DIGITS));

@@ -35,7 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Converts seats, holds and bookings to messages of the public API. */
-final class BookingProtoMapper {
+public final class BookingProtoMapper {
   private BookingProtoMapper() {}
 
   static Seat seat(String eventId, String currency, SeatGroupView.Seat seat) {
@@ -170,7 +170,7 @@ final class BookingProtoMapper {
   /**
    * Empty for records of bookings that were refused or fenced before their buyer could see them.
    */
-  static Optional<Booking> booking(BookingRecord record) {
+  public static Optional<Booking> booking(BookingRecord record) {
     var state =
         switch (record.getAttemptEnd()) {
           case ATTEMPT_END_FAILED -> Optional.of(Booking.State.STATE_PAYMENT_FAILED);

@@ -22,6 +22,8 @@ import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthPowerApiHandlerFactory;
 import dev.usher.api.house.v1.HouseService;
 import dev.usher.api.house.v1.HouseServicePowerApiHandlerFactory;
+import dev.usher.api.ledger.v1.LedgerService;
+import dev.usher.api.ledger.v1.LedgerServicePowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
@@ -53,6 +55,7 @@ import dev.usher.grpc.cluster.ClusterGrpcService;
 import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
+import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
@@ -172,6 +175,7 @@ public final class EdgeServices {
           CatalogService.description,
           HouseService.description,
           BookingService.description,
+          LedgerService.description,
           PaymentService.description,
           ChatbotService.description,
           ClusterService.description,
@@ -306,6 +310,9 @@ public final class EdgeServices {
     handlers.put(
         HouseService.name,
         HouseServicePowerApiHandlerFactory.create(house(), exceptionMapper, system)::apply);
+    handlers.put(
+        LedgerService.name,
+        LedgerServicePowerApiHandlerFactory.create(ledger(), exceptionMapper, system)::apply);
     return handlers;
   }
 
@@ -329,6 +336,11 @@ public final class EdgeServices {
         FutureConverters.asJava(
                 handler.apply((org.apache.pekko.http.scaladsl.model.HttpRequest) request))
             .thenApply(response -> response);
+  }
+
+  private LedgerGrpcService ledger() {
+    return new LedgerGrpcService(
+        authorizer(), deps.seats(), deps.payments().directory(), deps.runtime().clock().getZone());
   }
 
   private HouseGrpcService house() {

@@ -5,6 +5,9 @@ import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.HouseRecord;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
+import dev.usher.text.EmailAddresses;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
 import java.net.IDN;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -18,16 +21,11 @@ import java.util.regex.Pattern;
 final class HouseMapper {
   private static final int MAX_LINE_LENGTH = 200;
 
-  /** Nothing that has a meaning of its own in a mail's header. */
-  private static final Pattern EMAIL =
-      Pattern.compile("[\\w.!#$%&'*+/=?^`{|}~-]{1,64}@[\\p{L}\\p{N}-]+(\\.[\\p{L}\\p{N}-]+)+");
-
   private static final Pattern WEB_ADDRESS =
       Pattern.compile("(?i)(?:(https?)://)?([^/?#:@\\[\\s]+|\\[[0-9a-f:]+])(:\\d+)?([/?#]\\S*)?");
 
   private static final Pattern COLOR = Pattern.compile("#?([0-9a-f]{6}|[0-9a-f]{3})");
   private static final Pattern LANGUAGE = Pattern.compile("(en|de)([-_][a-z]{2})?");
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\n\\t]]");
 
   private HouseMapper() {}
 
@@ -48,71 +46,42 @@ final class HouseMapper {
 
   private static String parse(String path, String typed, Violations violations) {
     var field = "house." + path;
-    boolean hasLines = path.equals("postal_address") || path.equals("box_office_hours");
-    var text = withPlainLineEnds(typed);
-    if (CONTROL.matcher(text).find()) {
-      violations.add(field, "must be plain text, but has control characters");
+    try {
+      if (HouseSettings.isLongText(path)) {
+        return violations.limited(field, Names.readLines(typed), HouseSettings.MAX_TEXT_LENGTH);
+      }
+      if (path.equals("postal_address") || path.equals("box_office_hours")) {
+        return violations.limited(field, Names.readLines(typed), HouseSettings.MAX_SETTING_LENGTH);
+      }
+      var line = Names.readOptional(typed);
+      boolean isParsed = !line.isEmpty() && line.length() <= MAX_LINE_LENGTH;
+      return violations.limited(
+          field, isParsed ? parseLine(path, line, violations) : line, MAX_LINE_LENGTH);
+    } catch (InvalidTextException e) {
+      violations.add(field, String.valueOf(e.getMessage()));
       return "";
     }
-    if (HouseSettings.isLongText(path)) {
-      return violations.limited(field, text, HouseSettings.MAX_TEXT_LENGTH);
-    }
-    if (hasLines || text.isEmpty()) {
-      return violations.limited(field, text, HouseSettings.MAX_SETTING_LENGTH);
-    }
-    if (text.contains("\n")) {
-      violations.add(field, "must be one line");
-      return "";
-    }
-    var line =
-        text.length() > MAX_LINE_LENGTH
-            ? text
-            : parseLine(path, text.replace('\t', ' '), violations);
-    return violations.limited(field, line, MAX_LINE_LENGTH);
-  }
-
-  private static String withPlainLineEnds(String text) {
-    var lines = text.replace("\uFEFF", "").split("\\R", -1);
-    for (int i = 0; i < lines.length; i++) {
-      lines[i] = lines[i].stripTrailing();
-    }
-    return String.join("\n", lines).strip();
   }
 
   private static String parseLine(String path, String text, Violations violations) {
-    var field = "house." + path;
     var lower = text.toLowerCase(Locale.ROOT);
     return switch (path) {
-      case "contact_email", "mail_sender" ->
-          require(
-              Optional.of(text).filter(EMAIL.asMatchPredicate()),
-              field,
-              "must be one email address without a name, such as tickets@example.org",
-              violations);
+      case "contact_email", "mail_sender" -> EmailAddresses.read(text);
       case "website_uri" ->
-          require(
-              webAddress(text),
-              field,
-              "must be a web address, such as https://example.org",
-              violations);
+          require(webAddress(text), "must be a web address, such as https://example.org");
       case "shop_uri" ->
           require(
               webAddress(text)
                   .filter(uri -> !uri.contains("?") && !uri.contains("#"))
                   .map(uri -> uri.replaceFirst("/+$", "")),
-              field,
-              "must be a web address without ? and #, such as https://tickets.example.org",
-              violations);
+              "must be a web address without ? and #, such as https://tickets.example.org");
       case "accent_color" ->
           require(
               firstGroup(COLOR, lower)
                   .map(hex -> "#" + (hex.length() == 3 ? hex.replaceAll(".", "$0$0") : hex)),
-              field,
-              "must be a colour in hex digits, such as #a4243b",
-              violations);
-      case "language_code" ->
-          require(firstGroup(LANGUAGE, lower), field, "must be en or de", violations);
-      case "time_zone" -> VenueMapper.parseZone(field, text, violations);
+              "must be a colour in hex digits, such as #a4243b");
+      case "language_code" -> require(firstGroup(LANGUAGE, lower), "must be en or de");
+      case "time_zone" -> VenueMapper.parseZone("house.time_zone", text, violations);
       default -> text;
     };
   }
@@ -122,12 +91,8 @@ final class HouseMapper {
     return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
   }
 
-  private static String require(
-      Optional<String> value, String field, String problem, Violations violations) {
-    if (value.isEmpty()) {
-      violations.add(field, problem);
-    }
-    return value.orElse("");
+  private static String require(Optional<String> value, String problem) {
+    return value.orElseThrow(() -> new InvalidTextException(problem));
   }
 
   /** In ASCII, with a scheme. Only HTTP and HTTPS, so a link to it never runs a script. */

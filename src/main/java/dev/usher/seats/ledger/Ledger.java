@@ -1,9 +1,16 @@
 package dev.usher.seats.ledger;
 
+import static dev.usher.seats.ledger.LedgerBlockCodec.deflate;
+import static dev.usher.seats.ledger.LedgerBlockCodec.inflate;
+import static dev.usher.seats.ledger.LedgerBlockCodec.pack;
+import static dev.usher.seats.ledger.LedgerBlockCodec.parse;
+import static dev.usher.seats.ledger.LedgerBlockCodec.unpack;
+
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
-import dev.usher.seats.proto.LedgerBlock;
+import dev.usher.replica.statemachine.UnknownFieldCheck;
 import dev.usher.seats.proto.LedgerEnd;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ReceiptNumber;
@@ -23,9 +30,10 @@ import java.util.stream.StreamSupport;
 /**
  * The numbered records of a seat group, and its series of receipts. Records are only appended.
  *
- * <p>Full blocks are kept in a scratch file as the bytes that they have in snapshots, and so are
- * the indexes. The heap has the open block and about one byte for each record. A ledger that was
- * never written to leaves no trace in snapshots and digests. For the state machine's thread.
+ * <p>Full blocks are compressed and kept in a scratch file as the bytes that they have in
+ * snapshots, and so are the indexes. The heap has the open block and about one byte for each
+ * record. A ledger that was never written to leaves no trace in snapshots and digests. For the
+ * state machine's thread.
  */
 public final class Ledger implements LedgerView {
   static final int MAX_BLOCK_RECORDS = 64;
@@ -83,8 +91,9 @@ public final class Ledger implements LedgerView {
     var record = draft.setNumber(lastNumber() + 1).setTimeMillis(timeMs).setRevision(index).build();
     addOpen(record);
     if (open.size() == MAX_BLOCK_RECORDS || openBytes >= BLOCK_BYTES) {
-      var piece = SeatSnapshotPiece.newBuilder().setLedgerBlock(pack(open)).build();
-      stored.add(Bytes.wrap(piece.toByteArray()), open);
+      var block = Bytes.wrap(pack(open).toByteArray());
+      var piece = SeatSnapshotPiece.newBuilder().setLedgerBlock(deflate(block)).build();
+      stored.add(Bytes.wrap(piece.toByteArray()), block, open);
       open.clear();
       openBytes = 0;
       if (stored.count % BLOCKS_PER_FLUSH == 0) {
@@ -167,27 +176,6 @@ public final class Ledger implements LedgerView {
     return receipt.getSeries().hashCode() * HASH_SPREAD + (int) receipt.getNumber();
   }
 
-  private static LedgerBlock pack(List<LedgerRecord> records) {
-    var block = LedgerBlock.newBuilder();
-    for (int i = 0; i < records.size(); i++) {
-      var record = records.get(i);
-      boolean repeats = i > 0 && record.getEvent().equals(records.get(i - 1).getEvent());
-      block.addRecords(repeats ? record.toBuilder().clearEvent().build() : record);
-    }
-    return block.build();
-  }
-
-  private static List<LedgerRecord> unpack(LedgerBlock block) {
-    var records = new ArrayList<LedgerRecord>(block.getRecordsCount());
-    for (var record : block.getRecordsList()) {
-      records.add(
-          record.hasEvent() || records.isEmpty()
-              ? record
-              : record.toBuilder().setEvent(records.getLast().getEvent()).build());
-    }
-    return records;
-  }
-
   private boolean isUnused() {
     return lastNumber() == 0 && lastReceipt.equals(firstSeries);
   }
@@ -208,8 +196,10 @@ public final class Ledger implements LedgerView {
   }
 
   /** Adds the snapshot piece that contains this block. */
-  public void restore(Bytes piece, LedgerBlock block) {
-    stored.add(piece, requireNext(unpack(block)));
+  public void restore(Bytes piece, ByteString deflated) {
+    var block = inflate(deflated);
+    var parsed = UnknownFieldCheck.requireKnown("a block of the ledger", parse(block));
+    stored.add(piece, block, requireNext(unpack(parsed)));
   }
 
   public void restore(LedgerEnd end) {
@@ -237,7 +227,7 @@ public final class Ledger implements LedgerView {
     lastReceipt = firstSeries;
   }
 
-  /** Uses a running hash of the full blocks, so nothing is read from disk. */
+  /** Uses a running hash of the full blocks before compression, so nothing is read from disk. */
   public void digest(StateDigest digest) {
     if (!isUnused()) {
       digest.add(stored.hash).add(end());
@@ -287,7 +277,7 @@ public final class Ledger implements LedgerView {
       return count == 0 ? 0 : blocks[count - 1].lastNumber();
     }
 
-    void add(Bytes piece, List<LedgerRecord> records) {
+    void add(Bytes piece, Bytes block, List<LedgerRecord> records) {
       int address = file.append(piece);
       for (var record : records) {
         byBooking.add(bookingHash(record.getEvent().getEventId(), record.getBookingId()), address);
@@ -300,7 +290,7 @@ public final class Ledger implements LedgerView {
       }
       var last = records.getLast();
       blocks[count++] = new Block(address, last.getNumber(), last.getTimeMillis());
-      hash = new StateDigest().add(hash).add(piece).finish();
+      hash = new StateDigest().add(hash).add(block).finish();
     }
 
     void flush() {
@@ -325,8 +315,8 @@ public final class Ledger implements LedgerView {
 
     List<LedgerRecord> read(int address) {
       try {
-        return unpack(
-            SeatSnapshotPiece.parseFrom(file.read(address).unsafeArray()).getLedgerBlock());
+        var piece = SeatSnapshotPiece.parseFrom(file.read(address).unsafeArray());
+        return unpack(parse(inflate(piece.getLedgerBlock())));
       } catch (InvalidProtocolBufferException e) {
         throw new IllegalStateException("unreadable block of the ledger", e);
       }

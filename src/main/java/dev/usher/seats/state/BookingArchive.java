@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.ArchivedBooking;
 import dev.usher.seats.proto.ArchivedBookings;
@@ -264,6 +265,15 @@ final class BookingArchive {
               }
             });
     return page.values().stream().map(booking -> Codec.decode(events.get(key.eventId()), booking));
+  }
+
+  /** Reads the blocks lazily and uses no other state, so another thread may use the stream. */
+  Stream<SoldBooking> soldBookings(String eventId) {
+    return Arrays.stream(byEvent.find(eventId.hashCode()))
+        .mapToObj(this::readBlock)
+        .filter(block -> block.getEventId().equals(eventId))
+        .flatMap(block -> block.getBookingsList().stream())
+        .map(each -> new SoldBooking(each.getSoldRevision(), Codec.decodeId(each.getBookingId())));
   }
 
   /** Includes the blocks of events whose ids have the same hash. */

@@ -8,6 +8,7 @@ import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
@@ -354,6 +355,18 @@ final class BookingTable {
       }
     }
     return keys;
+  }
+
+  /** Copies only the references to the event's rows. */
+  Stream<SoldBooking> soldBookings(String eventId) {
+    var inHeap = new ArrayList<Row>();
+    rows.subMap(new ResourceKey(eventId, ""), new ResourceKey(eventId + '\0', ""))
+        .forEach((key, row) -> inHeap.add(row));
+    return Stream.concat(
+        inHeap.stream()
+            .filter(row -> row.soldRevision() > 0)
+            .map(row -> new SoldBooking(row.soldRevision(), row.key().id())),
+        archive.soldBookings(eventId));
   }
 
   /** Like {@link #pageAfter}, but ends with the event. */

@@ -562,6 +562,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
+    public Stream<SoldBooking> soldBookings(String eventId) {
+      return bookings.soldBookings(eventId);
+    }
+
+    @Override
     public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
       return upgraded(bookings.bookingsOf(query));
     }

@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
       "",
       "Applies the log of a venue with 250 events of 1,500 seats a year to one replica in this"
           + " process, which has the heap of a node. Then writes a snapshot and restores it, as a"
-          + " node does when it starts. Needs about 500 bytes per booking in the temporary"
+          + " node does when it starts. Needs about 800 bytes per booking in the temporary"
           + " directory.",
     })
 public final class StateBenchCommand implements Callable<Integer> {

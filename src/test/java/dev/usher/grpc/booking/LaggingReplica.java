@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A replica that has applied nothing yet: only linearizable reads see the state.
@@ -200,6 +201,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Quote quote(CommitBooking commit) {
       return now.quote(commit);
+    }
+
+    @Override
+    public Stream<SoldBooking> soldBookings(String eventId) {
+      return empty ? Stream.empty() : now.soldBookings(eventId);
     }
 
     @Override

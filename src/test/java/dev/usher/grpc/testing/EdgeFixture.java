@@ -50,6 +50,7 @@ import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.storage.ScratchFile;
 import dev.usher.trace.CallTracer;
 import io.grpc.Status;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -99,8 +100,8 @@ public final class EdgeFixture implements AutoCloseable {
   public final ActorTestKit kit =
       ActorTestKit.create(
           ConfigFactory.parseResources("usher-edge.conf").withFallback(ConfigFactory.load()));
-  public final LocalReplica<SeatGroupView> first = seatReplica("seats-0");
-  public final LocalReplica<SeatGroupView> second = seatReplica("seats-1");
+  public final LocalReplica<SeatGroupView> first = seatReplica(0);
+  public final LocalReplica<SeatGroupView> second = seatReplica(1);
   public final LocalReplica<AccountDirectoryView> system =
       new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
   public final SeatGroups seats = new SeatGroups(List.of(first, second));
@@ -152,9 +153,9 @@ public final class EdgeFixture implements AutoCloseable {
     return edge;
   }
 
-  private static LocalReplica<SeatGroupView> seatReplica(String group) {
-    var model = new SeatGroupState();
-    return new LocalReplica<>(new GroupId(group), model, model::publishChanges);
+  private static LocalReplica<SeatGroupView> seatReplica(int number) {
+    var model = new SeatGroupState(number, ScratchFile.Factory.inTemporaryDirectory());
+    return new LocalReplica<>(new GroupId("seats-" + number), model, model::publishChanges);
   }
 
   /** A second client port over the same state, as another node has it. */

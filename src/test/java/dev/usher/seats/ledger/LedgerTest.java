@@ -3,6 +3,7 @@ package dev.usher.seats.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
@@ -12,6 +13,8 @@ import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 
 class LedgerTest {
@@ -125,6 +128,25 @@ class LedgerTest {
     fill(ledger, COUNT);
 
     assertThat(digest(other)).isNotEqualTo(digest(ledger));
+  }
+
+  @Test
+  void theDigestDoesNotDependOnTheCompressor() throws Exception {
+    fill(ledger, COUNT);
+    var pieces = new ArrayList<>(ledger.snapshot().toList());
+    var first = SeatSnapshotPiece.parseFrom(pieces.getFirst().unsafeArray());
+    var stored = ByteString.newOutput();
+    var deflater = new Deflater(Deflater.NO_COMPRESSION);
+    try (var out = new DeflaterOutputStream(stored, deflater)) {
+      out.write(LedgerBlockCodec.inflate(first.getLedgerBlock()).unsafeArray());
+    }
+    deflater.end();
+    pieces.set(
+        0,
+        Bytes.wrap(first.toBuilder().setLedgerBlock(stored.toByteString()).build().toByteArray()));
+
+    assertThat(stored.size()).isGreaterThan(2 * first.getLedgerBlock().size());
+    assertThat(digest(restored(pieces))).isEqualTo(digest(ledger));
   }
 
   @Test

@@ -1,0 +1,326 @@
+package dev.usher.cli.books;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.house.v1.GetHouseRequest;
+import dev.usher.api.house.v1.House;
+import dev.usher.api.house.v1.HouseServiceGrpc;
+import dev.usher.api.house.v1.SetHouseLogoRequest;
+import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.term.Table;
+import dev.usher.picture.PictureFormat;
+import dev.usher.text.Characters;
+import dev.usher.text.TextFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code usher house show} and {@code update}. */
+public final class HouseCommands {
+  private static final String NONE = "none";
+
+  private HouseCommands() {}
+
+  public static CommandGroup group(CliContext cli) {
+    return CommandGroup.of(
+        "house",
+        "Show and change the house's name, address, logo and terms.",
+        new ShowHouse(cli),
+        new UpdateHouse(cli));
+  }
+
+  @Command(name = "show", header = "Show the settings that shop, mails and receipts use.")
+  static final class ShowHouse extends ApiCommand {
+    @Option(names = "--texts", description = "Also print terms, privacy policy and legal notice.")
+    boolean texts;
+
+    ShowHouse(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var house =
+          client.call(HouseServiceGrpc.getGetHouseMethod(), GetHouseRequest.getDefaultInstance());
+      return print(house, () -> text(house) + (texts ? fullTexts(house) : ""));
+    }
+  }
+
+  @Command(
+      name = "update",
+      header = "Change the settings that shop, mails and receipts use.",
+      description = {
+        "",
+        "All settings are public. An empty value or `none` removes one. Receipts that were issued"
+            + " before keep the details of their time. Requires the role organizer or operator."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  usher house update --name 'The Playhouse' --legal-name 'Playhouse Ltd' \\",
+        "    --address '1 Market Street' --address 'York YO1 8SU' --vat-id GB123456789",
+        "  usher house update --logo logo.png --color '#a4243b' --terms terms.txt"
+      })
+  static final class UpdateHouse extends ApiCommand {
+    private static final int MAX_TEXT_BYTES = 256 << 10;
+    private static final int MAX_LOGO_BYTES = 512 << 10;
+
+    @Option(names = "--name", paramLabel = "NAME", description = "The name that buyers know.")
+    Optional<String> name = Optional.empty();
+
+    @Option(names = "--legal-name", paramLabel = "NAME", description = "The seller on receipts.")
+    Optional<String> legalName = Optional.empty();
+
+    @Option(
+        names = "--address",
+        paramLabel = "LINE",
+        description = "Postal address. Repeat the option for each line.")
+    List<String> address = List.of();
+
+    @Option(names = "--vat-id", paramLabel = "ID", description = "VAT identification number.")
+    Optional<String> vatId = Optional.empty();
+
+    @Option(names = "--email", paramLabel = "ADDRESS", description = "Where buyers can write to.")
+    Optional<String> email = Optional.empty();
+
+    @Option(
+        names = {"--telephone", "--phone"},
+        paramLabel = "NUMBER",
+        description = "Of the box office.")
+    Optional<String> telephone = Optional.empty();
+
+    @Option(
+        names = "--hours",
+        paramLabel = "LINE",
+        description = "When the box office is open. Repeat the option for each line.")
+    List<String> hours = List.of();
+
+    @Option(names = "--website", paramLabel = "URL", description = "The house's own site.")
+    Optional<String> website = Optional.empty();
+
+    @Option(
+        names = "--shop-url",
+        paramLabel = "URL",
+        description = "Where buyers reach the shop. Links in mails begin with it.")
+    Optional<String> shopUrl = Optional.empty();
+
+    @Option(
+        names = {"--color", "--colour"},
+        paramLabel = "RRGGBB",
+        description = "Accent colour of shop and mails.")
+    Optional<String> color = Optional.empty();
+
+    @Option(
+        names = "--language",
+        paramLabel = "en|de",
+        description = "For buyers whose language is not known.")
+    Optional<String> language = Optional.empty();
+
+    @Option(
+        names = "--zone",
+        paramLabel = "ZONE",
+        description = "Time zone of new venues and of the ledger's days, such as Europe/Berlin.")
+    Optional<String> zone = Optional.empty();
+
+    @Option(names = "--mail-sender", paramLabel = "ADDRESS", description = "Sender of mails.")
+    Optional<String> mailSender = Optional.empty();
+
+    @Option(
+        names = "--terms",
+        paramLabel = "FILE",
+        description = "Terms of sale: plain text, with empty lines between paragraphs.")
+    Optional<String> terms = Optional.empty();
+
+    @Option(names = "--privacy", paramLabel = "FILE", description = "Privacy policy, likewise.")
+    Optional<String> privacy = Optional.empty();
+
+    @Option(names = "--legal-notice", paramLabel = "FILE", description = "Legal notice, likewise.")
+    Optional<String> legalNotice = Optional.empty();
+
+    @Option(
+        names = "--logo",
+        paramLabel = "FILE",
+        description = "PNG, JPEG or WebP, at most 512 KiB.")
+    Optional<String> logo = Optional.empty();
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    UpdateHouse(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request = UpdateHouseRequest.newBuilder().setRequestId(requestId.id());
+      settings()
+          .forEach(
+              (field, given) ->
+                  given.ifPresent(
+                      value -> {
+                        request.getUpdateMaskBuilder().addPaths(field);
+                        request
+                            .getHouseBuilder()
+                            .setField(
+                                House.getDescriptor().findFieldByName(field),
+                                value.equals(NONE) ? "" : value);
+                      }));
+      // Read first, so that a wrong file changes nothing.
+      var picture = logo.map(UpdateHouse::readLogo);
+      if (!request.hasHouse() && picture.isEmpty()) {
+        throw CliException.usage("name a setting to change; usher house update --help lists them");
+      }
+      var house = House.getDefaultInstance();
+      if (request.hasHouse()) {
+        house =
+            requestId.call(cli, client, HouseServiceGrpc.getUpdateHouseMethod(), request.build());
+      }
+      if (picture.isPresent()) {
+        var set =
+            SetHouseLogoRequest.newBuilder().setContent(picture.get()).setRequestId(requestId.id());
+        house = requestId.call(cli, client, HouseServiceGrpc.getSetHouseLogoMethod(), set.build());
+      }
+      var updated = house;
+      return print(updated, () -> text(updated));
+    }
+
+    private Map<String, Optional<String>> settings() {
+      var settings = new LinkedHashMap<String, Optional<String>>();
+      settings.put("display_name", name);
+      settings.put("legal_name", legalName);
+      settings.put("postal_address", lines(address));
+      settings.put("vat_id", vatId);
+      settings.put("contact_email", email);
+      settings.put("telephone", telephone);
+      settings.put("box_office_hours", lines(hours));
+      settings.put("website_uri", website);
+      settings.put("shop_uri", shopUrl);
+      settings.put("accent_color", color);
+      settings.put("language_code", language);
+      settings.put("time_zone", zone);
+      settings.put("mail_sender", mailSender);
+      settings.put("terms", terms.map(UpdateHouse::readText));
+      settings.put("privacy_policy", privacy.map(UpdateHouse::readText));
+      settings.put("legal_notice", legalNotice.map(UpdateHouse::readText));
+      return settings;
+    }
+
+    /** Most shells pass a typed \n on as two characters. */
+    private static Optional<String> lines(List<String> lines) {
+      return lines.isEmpty()
+          ? Optional.empty()
+          : Optional.of(String.join("\n", lines).replace("\\n", "\n"));
+    }
+
+    private static String readText(String file) {
+      if (file.isEmpty() || file.equals(NONE)) {
+        return "";
+      }
+      String text;
+      try {
+        text = TextFiles.read(Path.of(file), MAX_TEXT_BYTES);
+      } catch (IOException e) {
+        throw unreadable(file, e);
+      }
+      if (text.indexOf(0) >= 0 || text.startsWith("%PDF") || text.startsWith("{\\rtf")) {
+        throw CliException.usage(file + " is not plain text; save it as a .txt file");
+      }
+      if (text.isBlank()) {
+        throw CliException.usage(file + " is empty; to remove the text, give none as the file");
+      }
+      return text;
+    }
+
+    private static ByteString readLogo(String file) {
+      if (file.isEmpty() || file.equals(NONE)) {
+        return ByteString.EMPTY;
+      }
+      ByteString content;
+      try (var in = Files.newInputStream(Path.of(file))) {
+        content = ByteString.copyFrom(in.readNBytes(MAX_LOGO_BYTES + 1));
+      } catch (IOException e) {
+        throw unreadable(file, e);
+      }
+      if (content.size() > MAX_LOGO_BYTES) {
+        throw CliException.usage(file + " is larger than 512 KiB; save the logo smaller");
+      }
+      if (PictureFormat.of(content).isEmpty()) {
+        throw CliException.usage(file + " is not a complete JPEG, PNG or WebP file");
+      }
+      return content;
+    }
+
+    private static CliException unreadable(String file, IOException e) {
+      var cause = e instanceof NoSuchFileException ? "there is no such file" : e.getMessage();
+      return CliException.usage("cannot read " + file + ": " + cause);
+    }
+  }
+
+  private static String text(House house) {
+    var rows = new LinkedHashMap<String, String>();
+    rows.put("Name", house.getDisplayName());
+    rows.put("Legal name", house.getLegalName());
+    rows.put("Address", house.getPostalAddress());
+    rows.put("VAT ID", house.getVatId());
+    rows.put("Email", house.getContactEmail());
+    rows.put("Telephone", house.getTelephone());
+    rows.put("Hours", house.getBoxOfficeHours());
+    rows.put("Website", house.getWebsiteUri());
+    rows.put("Shop URL", house.getShopUri());
+    rows.put("Colour", house.getAccentColor());
+    rows.put("Language", house.getLanguageCode());
+    rows.put("Time zone", house.getTimeZone());
+    rows.put("Mail sender", house.getMailSender());
+    rows.put("Logo", house.getLogoUri());
+    texts(house).forEach((title, text) -> rows.put(title, beginning(text)));
+    var text = new StringBuilder();
+    rows.forEach(
+        (label, value) ->
+            text.append(
+                "%-16s%s\n"
+                    .formatted(
+                        label + ":",
+                        value.isEmpty() ? "-" : printable(value, "\n" + " ".repeat(16)))));
+    return text.toString();
+  }
+
+  private static Map<String, String> texts(House house) {
+    var texts = new LinkedHashMap<String, String>();
+    texts.put("Terms", house.getTerms());
+    texts.put("Privacy policy", house.getPrivacyPolicy());
+    texts.put("Legal notice", house.getLegalNotice());
+    return texts;
+  }
+
+  /** Enough to see that a file was read in the right encoding. */
+  private static String beginning(String text) {
+    return text.lines()
+        .findFirst()
+        .map(line -> Characters.quote(line) + " (" + text.length() + " characters in all)")
+        .orElse("");
+  }
+
+  private static String fullTexts(House house) {
+    return texts(house).entrySet().stream()
+        .filter(text -> !text.getValue().isEmpty())
+        .map(text -> "\n== " + text.getKey() + " ==\n" + printable(text.getValue(), "\n") + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private static String printable(String text, String lineEnd) {
+    return text.lines().map(Table::oneLine).collect(Collectors.joining(lineEnd));
+  }
+}

@@ -1,0 +1,155 @@
+package dev.usher.cli.books;
+
+import com.google.protobuf.Timestamp;
+import dev.usher.api.ledger.v1.GetReceiptRequest;
+import dev.usher.api.ledger.v1.LedgerServiceGrpc;
+import dev.usher.api.ledger.v1.ListReceiptsRequest;
+import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.Seller;
+import dev.usher.api.ledger.v1.TaxedAmount;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "receipt",
+    header = "Show a receipt or credit note as it was issued.",
+    description = {"", "Box office and finance can read those of every buyer."},
+    footer = {
+      "",
+      "Examples:",
+      "  usher receipt A-000128",
+      "  usher receipt events/hamlet/bookings/b52…"
+    })
+public final class ReceiptCommand extends ApiCommand {
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm VV", Locale.ENGLISH);
+
+  @Parameters(
+      paramLabel = "NUMBER|BOOKING",
+      description = "A receipt's number, or a booking's full name for all its documents.")
+  String name = "";
+
+  public ReceiptCommand(CliContext cli) {
+    super(cli);
+  }
+
+  @Override
+  protected int run(UsherClient client) {
+    if (!name.strip().startsWith("events/")) {
+      var request = GetReceiptRequest.newBuilder().setName(ShortNames.expand("receipts", name));
+      var receipt = client.call(LedgerServiceGrpc.getGetReceiptMethod(), request.build());
+      return print(receipt, () -> text(receipt));
+    }
+    var request = ListReceiptsRequest.newBuilder().setParent(name.strip()).build();
+    var all = client.call(LedgerServiceGrpc.getListReceiptsMethod(), request).getReceiptsList();
+    return print(
+        all,
+        () ->
+            all.isEmpty()
+                ? "This booking has no receipt: it is free, unpaid, or older than the ledger."
+                : all.stream()
+                    .map(ReceiptCommand::text)
+                    .collect(Collectors.joining("\n\n" + "-".repeat(60) + "\n\n")));
+  }
+
+  private static String text(Receipt receipt) {
+    var event = receipt.getEvent();
+    var zone = ZoneId.of(event.getTimeZone());
+    var lines = new ArrayList<>(seller(receipt.getSeller()));
+    lines.add(
+        (receipt.getCreditNote() ? "Credit note " : "Receipt ")
+            + receipt.getNumber()
+            + (receipt.getCorrectedNumber().isEmpty()
+                ? ""
+                : " for receipt " + receipt.getCorrectedNumber()));
+    lines.add("Date:    " + time(receipt.getCreateTime(), zone));
+    lines.add("Booking: " + receipt.getBookingNumber());
+    lines.add("Event:   " + event.getDisplayName() + ", " + time(event.getStartTime(), zone));
+    lines.add("Venue:   " + event.getVenueDisplayName());
+    lines.add("");
+    lines.addAll(items(receipt).lines().toList());
+    lines.add("Total: " + Amounts.text(receipt.getTotal()));
+    lines.add("");
+    lines.addAll(vatTable(receipt.getVatTotalsList()).lines().toList());
+    for (var payment : receipt.getPaymentsList()) {
+      lines.add("Paid by " + payment.getMethod() + ": " + Amounts.text(payment.getAmount()));
+    }
+    if (receipt.hasRefund()) {
+      lines.add("Refund: " + Amounts.text(receipt.getRefund()));
+    }
+    return lines.stream().map(Table::oneLine).collect(Collectors.joining("\n"));
+  }
+
+  /** Ends with an empty line, unless the house has no settings. */
+  private static List<String> seller(Seller seller) {
+    var lines =
+        Stream.of(
+                seller.getDisplayName().equals(seller.getLegalName())
+                    ? ""
+                    : seller.getDisplayName(),
+                seller.getLegalName(),
+                seller.getPostalAddress(),
+                seller.getVatId().isEmpty() ? "" : "VAT ID: " + seller.getVatId(),
+                seller.getContactEmail(),
+                seller.getTelephone(),
+                seller.getWebsiteUri())
+            .flatMap(String::lines)
+            .toList();
+    return lines.isEmpty() ? lines : Stream.concat(lines.stream(), Stream.of("")).toList();
+  }
+
+  private static String time(Timestamp time, ZoneId zone) {
+    return TIME.format(Times.instant(time).atZone(zone));
+  }
+
+  private static String items(Receipt receipt) {
+    var table = Table.of("SEAT", "ITEM", "VAT %", "AMOUNT");
+    for (var line : receipt.getLinesList()) {
+      var seat = ShortNames.id(line.getSeat());
+      var kind = line.getKindDisplayName().isEmpty() ? "" : ", " + line.getKindDisplayName();
+      if (Amounts.minor(line.getTicket().getGross()) != 0 || !line.hasFee()) {
+        addItem(table, seat, "Ticket, " + line.getCategory() + kind, line.getTicket());
+      }
+      if (line.hasFee()) {
+        addItem(table, seat, "Fee", line.getFee());
+      }
+    }
+    return table.render();
+  }
+
+  private static void addItem(Table table, String seat, String item, TaxedAmount amount) {
+    var rate = amount.getVatPercent().isEmpty() ? "-" : amount.getVatPercent();
+    table.row(seat, item, rate, Amounts.text(amount.getGross()));
+  }
+
+  static String vatTable(List<TaxedAmount> totals) {
+    var table = Table.of("VAT RATE", "NET", "VAT", "GROSS");
+    for (var total : totals) {
+      var gross = total.getGross();
+      table.row(
+          total.hasVat() ? total.getVatPercent() + " %" : "not stated",
+          total.hasVat()
+              ? Amounts.decimal(gross).subtract(Amounts.decimal(total.getVat())).toPlainString()
+                  + " "
+                  + gross.getCurrencyCode()
+              : "-",
+          Amounts.text(total.getVat()),
+          Amounts.text(gross));
+    }
+    return table.render();
+  }
+}

@@ -1,0 +1,84 @@
+package dev.usher.grpc.ledger;
+
+import dev.usher.api.ledger.v1.GetReceiptRequest;
+import dev.usher.api.ledger.v1.LedgerServicePowerApi;
+import dev.usher.api.ledger.v1.LedgerSummary;
+import dev.usher.api.ledger.v1.ListEventBookingsRequest;
+import dev.usher.api.ledger.v1.ListEventBookingsResponse;
+import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
+import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
+import dev.usher.api.ledger.v1.ListReceiptsRequest;
+import dev.usher.api.ledger.v1.ListReceiptsResponse;
+import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallAuthorizer;
+import dev.usher.grpc.CallContext;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroups;
+import java.time.ZoneId;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.grpc.javadsl.Metadata;
+
+/** Receipts, the ledger and lists for staff. */
+public final class LedgerGrpcService implements LedgerServicePowerApi {
+  private final CallAuthorizer authorizer;
+  private final SeatGroups seats;
+  private final ReceiptRpcHandler receipts;
+  private final LedgerScan ledger;
+  private final EventBookingScan bookings;
+
+  public LedgerGrpcService(
+      CallAuthorizer authorizer,
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      ZoneId clusterZone) {
+    var scans = new ScanPool();
+    this.authorizer = authorizer;
+    this.seats = seats;
+    this.receipts = new ReceiptRpcHandler(seats, directory, clusterZone);
+    this.ledger = new LedgerScan(seats, scans, clusterZone);
+    this.bookings = new EventBookingScan(seats, directory, scans);
+  }
+
+  @Override
+  public CompletionStage<Receipt> getReceipt(GetReceiptRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> receipts.get(in, requireLedger(call)));
+  }
+
+  @Override
+  public CompletionStage<ListReceiptsResponse> listReceipts(
+      ListReceiptsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> receipts.list(in, requireLedger(call)));
+  }
+
+  @Override
+  public CompletionStage<ListLedgerRecordsResponse> listLedgerRecords(
+      ListLedgerRecordsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> ledger.list(in, requireLedger(call)));
+  }
+
+  @Override
+  public CompletionStage<LedgerSummary> summarizeLedger(
+      SummarizeLedgerRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> ledger.summarize(in, requireLedger(call)));
+  }
+
+  @Override
+  public CompletionStage<ListEventBookingsResponse> listEventBookings(
+      ListEventBookingsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> bookings.list(in, call));
+  }
+
+  /** An empty ledger would say that nothing was sold. */
+  private CallContext requireLedger(CallContext call) {
+    if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY,
+          "Some nodes run an older version, which keeps no ledger. Upgrade them first.");
+    }
+    return call;
+  }
+}

@@ -1,0 +1,185 @@
+package dev.usher.grpc.ledger;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.ledger.v1.LedgerLine;
+import dev.usher.api.ledger.v1.LedgerRecord;
+import dev.usher.api.ledger.v1.LedgerTotals;
+import dev.usher.api.ledger.v1.MoneyMovement;
+import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.api.ledger.v1.Seller;
+import dev.usher.api.ledger.v1.TaxedAmount;
+import dev.usher.directory.proto.SellerRecord;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.receipt.LedgerSums;
+import dev.usher.receipt.ReceiptDocument;
+import dev.usher.receipt.VatTotal;
+import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.LedgerEvent;
+import dev.usher.ticket.BookingNumber;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+
+/** Converts records, receipts and sums to messages of the public API. */
+final class LedgerMapper {
+  private LedgerMapper() {}
+
+  /** {@code TYPE_REFUND_MADE} becomes {@code refund_made}, and an unspecified value empty. */
+  static String label(Enum<?> value) {
+    var name = value.name().substring(value.name().indexOf('_') + 1);
+    return name.equals("UNSPECIFIED") ? "" : name.toLowerCase(Locale.ROOT);
+  }
+
+  static LedgerRecord record(
+      String group, dev.usher.seats.proto.LedgerRecord record, ZoneId clusterZone) {
+    var event = record.getEvent();
+    var message =
+        LedgerRecord.newBuilder()
+            .setGroup(group)
+            .setNumber(record.getNumber())
+            .setType(label(record.getType()))
+            .setCreateTime(Timestamps.fromMillis(record.getTimeMillis()))
+            .setEvent(event(event, clusterZone))
+            .setActor(label(record.getActor()))
+            .setReason(record.getReason())
+            .addAllLines(lines(record))
+            .addAllMoney(money(record))
+            .addAllChangedFields(record.getChange().getFieldsList());
+    if (!record.getBookingId().isEmpty()) {
+      message
+          .setBooking(ResourceNames.booking(event.getEventId(), record.getBookingId()))
+          .setBookingNumber(BookingNumber.of(event.getEventId(), record.getBookingId()));
+    }
+    if (!record.getStaffUserId().isEmpty()) {
+      message.setStaffUser(ResourceNames.user(record.getStaffUserId()));
+    }
+    if (record.hasReceipt()) {
+      message.setReceipt(ReceiptNumbers.format(record.getReceipt()));
+    }
+    if (record.hasRefund()) {
+      message
+          .setRefund(MoneyCodec.toProto(record.getRefund().getAmountMinor(), event.getCurrency()))
+          .setRefundNumber(record.getRefund().getNumber());
+    }
+    return message.build();
+  }
+
+  static Receipt receipt(ReceiptDocument document) {
+    var record = document.record();
+    var currency = document.currency();
+    var message =
+        Receipt.newBuilder()
+            .setName("receipts/" + document.number())
+            .setNumber(document.number())
+            .setCreditNote(document.isCreditNote())
+            .setCorrectedNumber(document.correctedNumber())
+            .setCreateTime(Timestamps.fromMillis(record.getTimeMillis()))
+            .setSeller(seller(document.seller()))
+            .setEvent(event(document.event(), document.zone()))
+            .setBooking(ResourceNames.booking(document.event().getEventId(), record.getBookingId()))
+            .setBookingNumber(document.bookingNumber())
+            .addAllLines(lines(record))
+            .setTotal(MoneyCodec.toProto(document.totalMinor(), currency))
+            .addAllPayments(money(record));
+    document.vatTotals().forEach(total -> message.addVatTotals(taxed(total, currency)));
+    if (document.isCreditNote()) {
+      message.setRefund(MoneyCodec.toProto(document.refundMinor(), currency));
+    }
+    return message.build();
+  }
+
+  static LedgerTotals totals(String currency, LedgerSums sums) {
+    var message =
+        LedgerTotals.newBuilder()
+            .setSales(MoneyCodec.toProto(sums.salesMinor(), currency))
+            .setTicketCount(sums.ticketCount())
+            .setReceiptCount(sums.receiptCount())
+            .setCreditNoteCount(sums.creditNoteCount());
+    sums.vatTotals().forEach(total -> message.addVatTotals(taxed(total, currency)));
+    sums.money().forEach((method, minor) -> message.addMoney(movement(method, minor, currency)));
+    if (sums.openingMinor() != 0) {
+      message.setOpening(MoneyCodec.toProto(sums.openingMinor(), currency));
+    }
+    return message.build();
+  }
+
+  private static Seller seller(SellerRecord seller) {
+    return Seller.newBuilder()
+        .setDisplayName(seller.getDisplayName())
+        .setLegalName(seller.getLegalName())
+        .setPostalAddress(seller.getPostalAddress())
+        .setVatId(seller.getVatId())
+        .setContactEmail(seller.getContactEmail())
+        .setTelephone(seller.getTelephone())
+        .setWebsiteUri(seller.getWebsiteUri())
+        .build();
+  }
+
+  private static RecordedEvent event(LedgerEvent event, ZoneId clusterZone) {
+    var message =
+        RecordedEvent.newBuilder()
+            .setName(ResourceNames.event(event.getEventId()))
+            .setDisplayName(event.getDisplayName())
+            .setVenueDisplayName(event.getVenueDisplayName())
+            .setTimeZone(event.getTimeZone().isEmpty() ? clusterZone.getId() : event.getTimeZone());
+    if (event.getStartTimeMillis() != 0) {
+      message.setStartTime(Timestamps.fromMillis(event.getStartTimeMillis()));
+    }
+    return message.build();
+  }
+
+  private static List<LedgerLine> lines(dev.usher.seats.proto.LedgerRecord record) {
+    return record.getLinesList().stream().map(line -> line(line, record.getEvent())).toList();
+  }
+
+  private static LedgerLine line(dev.usher.seats.proto.LedgerLine line, LedgerEvent event) {
+    var message =
+        LedgerLine.newBuilder()
+            .setSeat(ResourceNames.seat(event.getEventId(), line.getSeatId()))
+            .setCategory(line.getCategory())
+            .setKindDisplayName(line.getKindDisplayName())
+            .setCount(line.getCount());
+    if (line.hasTicket()) {
+      message
+          .setKindId(line.getKindId().isEmpty() ? TicketPrice.FULL : line.getKindId())
+          .setTicket(taxed(VatTotal.of(line.getTicket()), event.getCurrency()));
+    }
+    if (line.hasFee()) {
+      message.setFee(taxed(VatTotal.of(line.getFee()), event.getCurrency()));
+    }
+    return message.build();
+  }
+
+  private static TaxedAmount taxed(VatTotal amount, String currency) {
+    var message =
+        TaxedAmount.newBuilder().setGross(MoneyCodec.toProto(amount.grossMinor(), currency));
+    amount
+        .rate()
+        .ifPresent(
+            rate ->
+                message
+                    .setVatPercent(TicketPrice.percent(rate))
+                    .setVat(MoneyCodec.toProto(amount.vatMinor(), currency)));
+    return message.build();
+  }
+
+  private static List<MoneyMovement> money(dev.usher.seats.proto.LedgerRecord record) {
+    var currency = record.getEvent().getCurrency();
+    return record.getMoneyList().stream()
+        .map(
+            money ->
+                movement(money.getMethod(), money.getAmountMinor(), currency)
+                    .setReference(money.getReference())
+                    .build())
+        .toList();
+  }
+
+  private static MoneyMovement.Builder movement(Enum<?> method, long minor, String currency) {
+    return MoneyMovement.newBuilder()
+        .setMethod(label(method))
+        .setAmount(MoneyCodec.toProto(minor, currency));
+  }
+}

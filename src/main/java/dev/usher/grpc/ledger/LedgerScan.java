@@ -1,0 +1,131 @@
+package dev.usher.grpc.ledger;
+
+import dev.usher.api.ledger.v1.LedgerPosition;
+import dev.usher.api.ledger.v1.LedgerSummary;
+import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
+import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
+import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.Violations;
+import dev.usher.receipt.LedgerSums;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import java.time.ZoneId;
+import java.util.HexFormat;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+
+/** Lists and adds up the records that match a filter. */
+final class LedgerScan {
+  /** A page ends after this many records were read, whether or not they matched. */
+  static final int MAX_READ_PER_PAGE = 50_000;
+
+  /** A page ends with the item that takes it past this size. Clients accept 4 MiB by default. */
+  static final int MAX_PAGE_BYTES = 1 << 20;
+
+  private final SeatGroups seats;
+  private final ScanPool scans;
+  private final ZoneId clusterZone;
+
+  LedgerScan(SeatGroups seats, ScanPool scans, ZoneId clusterZone) {
+    this.seats = seats;
+    this.scans = scans;
+    this.clusterZone = clusterZone;
+  }
+
+  CompletionStage<ListLedgerRecordsResponse> list(ListLedgerRecordsRequest in, CallContext call) {
+    var violations = new Violations();
+    var query = LedgerQuery.parse(in.getFilter(), seats, violations);
+    var scope = "ListLedgerRecords/" + HexFormat.of().formatHex(in.getFilter().toByteArray());
+    var pages = new Paginator(scope, 100, 1000);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    violations.check();
+    // The index of a group, and the next number in it.
+    var position = window.after().isEmpty() ? "0/0" : window.after();
+    if (!position.matches("[0-9]{1,4}/[0-9]{1,18}")) {
+      throw invalidToken();
+    }
+    var parts = position.split("/", 2);
+    var start = new Position(Integer.parseInt(parts[0]), Long.parseLong(parts[1]));
+    return scans.run(() -> page(query, start, window.size(), pages, call));
+  }
+
+  static RuntimeException invalidToken() {
+    return ApiErrors.invalidField(
+        ErrorReason.FIELD_INVALID, "page_token", "is invalid; start again without one");
+  }
+
+  private record Position(int group, long number) {}
+
+  private ListLedgerRecordsResponse page(
+      LedgerQuery query, Position start, int size, Paginator pages, CallContext call) {
+    var page = ListLedgerRecordsResponse.newBuilder();
+    int read = 0;
+    long bytes = 0;
+    for (int i = start.group(); i < query.groups().size(); i++) {
+      var group = query.groups().get(i);
+      var range = read(query, group, i == start.group() ? start.number() : 0, call);
+      for (var records = range.records().iterator(); records.hasNext(); read++) {
+        var record = records.next();
+        boolean matches = query.matches(record);
+        boolean isFull = page.getRecordsCount() == size || bytes >= MAX_PAGE_BYTES;
+        if (read == MAX_READ_PER_PAGE || (matches && isFull)) {
+          return page.setNextPageToken(pages.encodeToken(i + "/" + record.getNumber())).build();
+        }
+        if (matches) {
+          var message = LedgerMapper.record(LedgerQuery.name(group), record, clusterZone);
+          page.addRecords(message);
+          bytes += message.getSerializedSize();
+        }
+      }
+    }
+    return page.build();
+  }
+
+  private static LedgerQuery.Range read(
+      LedgerQuery query, Replica<SeatGroupView> group, long fromNumber, CallContext call) {
+    ScanPool.requireWanted(call);
+    return ScanPool.await(
+        group.read(
+            view -> query.range(LedgerQuery.name(group), view.ledger(), fromNumber),
+            call.timeout()));
+  }
+
+  CompletionStage<LedgerSummary> summarize(SummarizeLedgerRequest in, CallContext call) {
+    var violations = new Violations();
+    var query = LedgerQuery.parse(in.getFilter(), seats, violations);
+    violations.check();
+    return scans.run(() -> summary(query, call));
+  }
+
+  private static LedgerSummary summary(LedgerQuery query, CallContext call) {
+    var summary = LedgerSummary.newBuilder();
+    var byCurrency = new TreeMap<String, LedgerSums>();
+    long count = 0;
+    for (var group : query.groups()) {
+      var range = read(query, group, 0, call);
+      summary.addEnds(
+          LedgerPosition.newBuilder()
+              .setGroup(LedgerQuery.name(group))
+              .setNumber(range.endNumber()));
+      for (var records = range.records().iterator(); records.hasNext(); ) {
+        ScanPool.requireWanted(call);
+        var record = records.next();
+        if (!query.matches(record)) {
+          continue;
+        }
+        count++;
+        if (record.getLinesCount() + record.getMoneyCount() > 0) {
+          var currency = record.getEvent().getCurrency();
+          byCurrency.computeIfAbsent(currency, unused -> new LedgerSums()).add(record);
+        }
+      }
+    }
+    byCurrency.forEach((currency, sums) -> summary.addTotals(LedgerMapper.totals(currency, sums)));
+    return summary.setRecordCount(count).build();
+  }
+}

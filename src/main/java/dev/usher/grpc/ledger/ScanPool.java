@@ -1,0 +1,64 @@
+package dev.usher.grpc.ledger;
+
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import java.io.UncheckedIOException;
+import java.nio.channels.ClosedChannelException;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Runs scans of the ledger and the archive, so that they take no time from the state machines. A
+ * scan may block. It is never interrupted, since that would close the file that it reads.
+ */
+final class ScanPool {
+  static final int MAX_RUNNING = 2;
+  static final int MAX_WAITING = 16;
+
+  private final ThreadPoolExecutor threads =
+      new ThreadPoolExecutor(
+          MAX_RUNNING,
+          MAX_RUNNING,
+          1,
+          TimeUnit.MINUTES,
+          new ArrayBlockingQueue<>(MAX_WAITING),
+          Thread.ofPlatform().name("usher-scan-", 1).daemon().factory());
+
+  ScanPool() {
+    threads.allowCoreThreadTimeOut(true);
+  }
+
+  /** Fails with OVERLOADED if too many scans wait. */
+  <T> CompletionStage<T> run(Supplier<T> scan) {
+    try {
+      return CompletableFuture.supplyAsync(() -> retriable(scan), threads);
+    } catch (RejectedExecutionException full) {
+      return CompletableFuture.failedStage(ApiErrors.overloaded());
+    }
+  }
+
+  private static <T> T retriable(Supplier<T> scan) {
+    try {
+      return scan.get();
+    } catch (UncheckedIOException e) {
+      // The replica has installed a snapshot, which replaces its files.
+      throw e.getCause() instanceof ClosedChannelException ? ApiErrors.overloaded() : e;
+    }
+  }
+
+  /** Ends a scan whose caller has given up. */
+  static void requireWanted(CallContext call) {
+    if (call.isExpired()) {
+      throw ApiErrors.deadlineExceeded();
+    }
+  }
+
+  static <T> T await(CompletionStage<T> read) {
+    return read.toCompletableFuture().join();
+  }
+}

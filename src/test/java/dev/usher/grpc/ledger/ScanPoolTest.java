@@ -1,0 +1,32 @@
+package dev.usher.grpc.ledger;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ScanPoolTest {
+  @Test
+  void twoScansRunSomeWaitAndTheNextIsRefused() {
+    var pool = new ScanPool();
+    var release = new CompletableFuture<Void>();
+    var accepted =
+        IntStream.range(0, ScanPool.MAX_RUNNING + ScanPool.MAX_WAITING)
+            .mapToObj(
+                i ->
+                    pool.run(
+                        () -> {
+                          release.join();
+                          return Thread.currentThread();
+                        }))
+            .toList();
+
+    var refused = pool.run(() -> 0);
+    release.complete(null);
+
+    assertThatThrownBy(() -> ScanPool.await(refused)).hasMessageContaining("Too many requests");
+    assertThat(accepted.stream().map(ScanPool::await).distinct()).hasSize(2);
+  }
+}
