@@ -3,7 +3,7 @@ import { w } from './words.js';
 
 /** @import { HouseJson } from '@api/house/v1/house_service_pb.js' */
 
-/** @typedef {{ path: string, module?: string, component?: string, title?: Record<string, string> }} PageRow */
+/** @typedef {{ path: string, module?: string, component?: string, with?: string[], title?: Record<string, string> }} PageRow */
 
 /**
  * The house is without its long texts. The logo is the house's, or a ticket in its colour.

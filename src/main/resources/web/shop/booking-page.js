@@ -1,7 +1,7 @@
 /** A booking: its tickets with QR codes to show or print, the date for the calendar, and cancelling it. */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { calendarFile } from './calendar.js';
-import { EventFacts } from './event-page.js';
+import { EventFacts } from './event-facts.js';
 import { CancelledNote, MovedNote, isCancelled } from './event-status.js';
 import { cancelPayment, isUnfinished } from './holds.js';
 import { lastPart } from '../shared/ids.js';

@@ -9,7 +9,7 @@ import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
 import { duration, isFree, price, w } from '../shared/words.js';
-import { EventFacts, useSale } from './event-page.js';
+import { EventFacts, useSale } from './event-facts.js';
 import { isUnfinished, timeLeftMs, useTimeLeft } from './holds.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';

@@ -74,8 +74,9 @@ export function Returns({ event }) {
   const { startTime = '', refundEndTime = startTime, timeZone, keepFeeOnReturn, fee } = event;
   if (event.saleState === 'SALE_STATE_ENDED') return null;
   const isOpen = Date.parse(refundEndTime) > serverNow();
+  const until = refundEndTime === startTime ? t.returnUntilStart : t.returnUntil(dateAndTime(refundEndTime, timeZone));
   const rule = [
-    isOpen ? t.returnUntil(dateAndTime(refundEndTime, timeZone)) : t.noReturns,
+    isOpen ? until : t.noReturns,
     isOpen && keepFeeOnReturn && !isFree(fee) && t.feeStays,
     paidPrices([event]).length > 0 && t.ifCancelled,
   ];

@@ -5,6 +5,7 @@
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { BestSeats, findOffers } from './best-seats.js';
 import { setChoice, useChoice } from './choice.js';
+import { useSale } from './event-facts.js';
 import { EventFrame } from './event-intro.js';
 import { ClosedSale, isOnSale } from './event-status.js';
 import { NotFound } from './pages.js';
@@ -18,24 +19,11 @@ import { WHEELCHAIR } from '../shared/plan.js';
 import { Note, Receipt, Refusal, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { Sale } from '../shared/sale.js';
 import { SeatList } from '../shared/seat-list.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
-import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, isFree, price, sum, w } from '../shared/words.js';
+import { describeSeats, isFree, price, sum, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
-
-export function useSale(name) {
-  const saleRef = useRef(null);
-  const loaded = useLoaded(() => {
-    saleRef.current?.close();
-    saleRef.current = new Sale(name);
-    return saleRef.current.ready;
-  }, [name]);
-  useEffect(() => () => saleRef.current?.close(), []);
-  return loaded;
-}
 
 export function EventPage({ id }) {
   const { value: sale, error, reload } = useSale(`events/${id}`);
@@ -47,21 +35,6 @@ export function EventPage({ id }) {
 
 const NotOnSale = ({ event, onChange }) => html`
   <${EventFrame} event=${event}><div class="wide closed-sale"><${ClosedSale} event=${event} onChange=${onChange} /></div><//>`;
-
-/** The date follows the first frame: a browser's first date takes as long to format as the hall to paint. */
-export function EventFacts({ event, children }) {
-  const [isPainted, setPainted] = useState(false);
-  useEffect(() => {
-    requestAnimationFrame(() => setTimeout(() => setPainted(true)));
-  }, []);
-  const { startTime } = event;
-  return html`
-    <p class="facts">
-      <time datetime=${startTime}>${isPainted ? dateAndTime(startTime, event.timeZone) : '\u00a0'}</time>
-      <span>${[event.venueDisplayName, event.city].filter(Boolean).join(', ')}</span>
-      ${children}
-    </p>`;
-}
 
 function Choosing({ sale }) {
   const { chosen, setChosen, standing, setStanding, count, own, replaces, isAvailable } = useChoice(sale);

@@ -1,6 +1,8 @@
 /** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
-import { html, useMemo, useState } from '../shared/preact.js';
+import { html, useMemo } from '../shared/preact.js';
 import { Refusal, Title } from '../shared/parts.js';
+import { path } from '../shared/router.js';
+import { useStore } from '../shared/store.js';
 import { dateRange, monthKey, monthName, shortDate, w, zonedClock } from '../shared/words.js';
 import { addressOf, byStart, canBook, groupBy, matching, useProgramme } from './programme.js';
 import { DateList, Offer, Poster, splitDescription, useFirst } from './programme-parts.js';
@@ -14,12 +16,12 @@ const monthOf = (event) => monthKey(event.startTime, event.timeZone);
 
 /** Kept in the address, so that Back and a shared link show the same list. */
 function useFilter() {
-  const [filter, setFilter] = useState(() => Object.fromEntries(new URLSearchParams(location.search)));
+  useStore(path);
+  const filter = Object.fromEntries(new URLSearchParams(location.search));
   const change = (changes) => {
-    const next = { ...filter, ...changes };
-    const query = String(new URLSearchParams(Object.entries(next).filter(([, value]) => value)));
-    setFilter(next);
+    const query = String(new URLSearchParams(Object.entries({ ...filter, ...changes }).filter(([, value]) => value)));
     history.replaceState(null, '', query ? `/?${query}` : '/');
+    path.set('/');
   };
   return [filter, change];
 }

@@ -94,4 +94,5 @@ loadPage(path.value).then(() => {
   root.replaceChildren();
   render(html`<${App} />`, root);
   setTimeout(() => loadAhead([ASSISTANT]), LOAD_AHEAD_MS);
+  path.subscribe(() => loadAhead([ASSISTANT]));
 });

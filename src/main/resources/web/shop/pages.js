@@ -12,9 +12,15 @@ import { w } from '../shared/words.js';
 /** @type {Map<string, Module>} */
 const loaded = new Map();
 
-/** @param {string} file in this folder */
+/**
+ * Also loads the modules of its row's `with`: the checkout must be able to show the tickets if its node dies at once.
+ *
+ * @param {string} file in this folder
+ */
 async function load(file) {
-  loaded.set(file, await import(`./${file}`));
+  const others = site.pages.find(({ module }) => module === file)?.with ?? [];
+  const [module] = await Promise.all([import(`./${file}`), ...others.map(load)]);
+  loaded.set(file, module);
 }
 
 /**

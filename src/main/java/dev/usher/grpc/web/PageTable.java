@@ -39,16 +39,17 @@ final class PageTable {
     frameModules = List.copyOf(files.withImports(List.of(MAIN)));
     for (var row : json) {
       var path = row.path("path").asText();
-      var modules =
-          row.has("module")
-              ? files.withImports(List.of(MAIN, "shop/" + row.path("module").asText()))
-              : frameModules;
+      var modules = new ArrayList<>(List.of(MAIN));
+      if (row.has("module")) {
+        modules.add("shop/" + row.path("module").asText());
+      }
+      row.path("with").forEach(module -> modules.add("shop/" + module.asText()));
       rows.add(
           new PageRow(
               path,
               Pattern.compile(path.replaceAll(":\\w+", "[\\\\w-]+")),
               row.path("public").asBoolean(),
-              List.copyOf(modules),
+              List.copyOf(files.withImports(modules)),
               row.path("title")));
     }
   }

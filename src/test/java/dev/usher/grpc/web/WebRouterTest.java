@@ -139,6 +139,8 @@ class WebRouterTest {
 
     assertThat(preloaded("/bookings")).containsExactlyInAnyOrderElementsOf(imported);
     assertThat(preloaded("/")).noneMatch(module -> module.endsWith("hall.js"));
+    assertThat(preloaded("/events/hamlet/holds/h1"))
+        .anyMatch(module -> module.endsWith("booking-page.js"));
   }
 
   @Test

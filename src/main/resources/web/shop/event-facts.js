@@ -1,0 +1,29 @@
+/** An event as the checkout and the tickets need it, without the hall's map. */
+import { html, useEffect, useRef } from '../shared/preact.js';
+import { Sale } from '../shared/sale.js';
+import { useLoaded } from '../shared/store.js';
+import { dateAndTime } from '../shared/words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+/** @param {string} name the event's */
+export function useSale(name) {
+  const saleRef = useRef(/** @type {Sale | null} */ (null));
+  const loaded = useLoaded(() => {
+    saleRef.current?.close();
+    saleRef.current = new Sale(name);
+    return saleRef.current.ready;
+  }, [name]);
+  useEffect(() => () => saleRef.current?.close(), []);
+  return loaded;
+}
+
+/** @param {{ event: EventJson, children?: unknown }} props */
+export function EventFacts({ event: { startTime = '', timeZone, venueDisplayName, city }, children }) {
+  return html`
+    <p class="facts">
+      <time datetime=${startTime}>${dateAndTime(startTime, timeZone)}</time>
+      <span>${[venueDisplayName, city].filter(Boolean).join(', ')}</span>
+      ${children}
+    </p>`;
+}
