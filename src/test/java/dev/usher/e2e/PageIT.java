@@ -384,7 +384,7 @@ class PageIT {
   /** Moves over the map until it shows a price, as it does for free seats only. */
   private static void clickFreeSeatOnMap(Page page) {
     var map = page.locator("canvas");
-    map.waitFor();
+    map.scrollIntoViewIfNeeded();
     var box = map.boundingBox();
     for (int y = (int) (box.height / 2); y < box.height; y += 12) {
       for (int x = (int) (box.width * 0.3); x < box.width * 0.7; x += 12) {

@@ -4,12 +4,15 @@ import com.google.gson.JsonObject;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.LoadState;
 import dev.usher.Tool;
+import dev.usher.tools.demo.DemoProgramme;
 import dev.usher.tools.demo.WebDemo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -24,9 +27,21 @@ class PicturesIT {
   private static final int SOLD_BEFORE_FILM = 120;
 
   @Test
-  void makesAFilmOfTheDemoAndAPictureOfTheSeatMap(EndToEndFixture fixture) throws Exception {
+  void makesAFilmOfTheDemoAndPicturesOfTheShop(EndToEndFixture fixture) throws Exception {
+    var programme = new DemoProgramme(fixture.sale().operator(), Instant.now());
+    programme.fill();
+    programme.describeOpeningNight(fixture.sale().event());
+    try (var browser = Chromium.find().orElseThrow()) {
+      var shop = browser.open(address(fixture));
+      shop.setViewportSize(1280, 1080);
+      shop.locator(".feature").waitFor();
+      shop.waitForLoadState(LoadState.NETWORKIDLE);
+      shop.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve("programme.png")));
+    }
+    var opera = DemoPageIT.saleOfTheatre(fixture, "opera");
+    programme.setPoster(opera.event(), "magic-flute");
     try (var browser = Chromium.find().orElseThrow();
-        var demo = WebDemo.start(DemoPageIT.saleOfTheatre(fixture, "opera"), 0)) {
+        var demo = WebDemo.start(opera, 0)) {
       var page = browser.open(demo.address());
       DemoPageIT.awaitSold(page, SOLD_BEFORE_FILM);
       var film = Film.start(page);
@@ -39,6 +54,7 @@ class PicturesIT {
       film.save(DIRECTORY.resolve("demo.webp"));
 
       var sale = browser.open(address(fixture) + "/events/opera");
+      sale.setViewportSize(1280, 900);
       press(sale, sale.getByText("Find the best seats"));
       sale.locator(".choice").waitFor();
       press(sale, sale.getByLabel("Whole hall"));

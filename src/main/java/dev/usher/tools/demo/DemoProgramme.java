@@ -254,7 +254,10 @@ public final class DemoProgramme {
             .build());
   }
 
-  private void setPoster(Event event, String poster) {
+  /**
+   * @param poster the id of a production
+   */
+  public void setPoster(Event event, String poster) {
     organizer.call(
         CatalogServiceGrpc.getSetEventPictureMethod(),
         SetEventPictureRequest.newBuilder()
