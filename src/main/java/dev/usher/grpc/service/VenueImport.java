@@ -55,9 +55,10 @@ record VenueImport(CreateVenue venue, List<String> findings) {
 
   private static CreateVenue.Builder details(CreateVenueRequest in, Violations violations) {
     var id = ResourceNames.validateId(in.getVenueId(), "venue_id", violations);
-    var name = in.getVenue().getDisplayName();
-    violations.limited("venue.display_name", name, MAX_NAME_LENGTH);
-    var city = violations.limited("venue.city", in.getVenue().getCity(), MAX_NAME_LENGTH);
+    var name =
+        violations.optionalName(
+            "venue.display_name", in.getVenue().getDisplayName(), MAX_NAME_LENGTH);
+    var city = violations.optionalName("venue.city", in.getVenue().getCity(), MAX_NAME_LENGTH);
     var venue = CreateVenue.newBuilder().setVenueId(id).setDisplayName(name).setCity(city);
     var info =
         VisitorInfo.newBuilder()
@@ -74,7 +75,7 @@ record VenueImport(CreateVenue venue, List<String> findings) {
   }
 
   private static String limited(String field, String text, Violations violations) {
-    return violations.limited("venue." + field, text, SeatLimits.MAX_TEXT_LENGTH);
+    return violations.lines("venue." + field, text, SeatLimits.MAX_TEXT_LENGTH);
   }
 
   private static String path(PlanImport.Fault fault) {

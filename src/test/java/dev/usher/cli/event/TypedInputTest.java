@@ -76,6 +76,8 @@ class TypedInputTest {
     assertThat(run(update + "a\u001b[2J").err()).contains("U+001B");
     assertThat(run(update + "Fl\ufffdte").err()).contains("not UTF-8");
     assertThat(run("venue|update|playhouse|--city|a\nb").err()).contains("one line");
+    assertThat(run("venue|import|conf/venues/playhouse.json|--city|a\u001b").err())
+        .contains("U+001B");
   }
 
   @Test
