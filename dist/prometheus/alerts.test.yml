@@ -27,6 +27,8 @@ tests:
       - { series: 'usher_provider_requests_seconds_count{job="usher", status="402"}', values: '0+50x120' }
       - { series: 'usher_provider_requests_seconds_count{job="usher", status="none"}', values: '0+1x120' }
       - { series: 'usher_pending_settlement_age_seconds{job="usher", kind="refund"}', values: '0+10x10 0x110' }
+      - { series: 'usher_mail_stopped{job="usher", instance="n1"}', values: '1x10 0x110' }
+      - { series: 'usher_mail_delay_seconds{job="usher", instance="n1"}', values: '0+5x120' }
     promql_expr_test:
       - expr: ALERTS
         eval_time: 29m
@@ -62,6 +64,8 @@ tests:
       - { series: 'usher_provider_requests_seconds_count{job="usher", status="200"}', values: '0+90x120' }
       - { series: 'usher_provider_requests_seconds_count{job="usher", status="503"}', values: '0+10x120' }
       - { series: 'usher_pending_settlement_age_seconds{job="usher", kind="refund"}', values: '0+15x120' }
+      - { series: 'usher_mail_stopped{job="usher", instance="n1"}', values: '1x120' }
+      - { series: 'usher_mail_delay_seconds{job="usher", instance="n1"}', values: '1800+15x120' }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 29m
@@ -81,3 +85,5 @@ tests:
           - { labels: '{alertname="UsherBookingsSlow"}', value: 1 }
           - { labels: '{alertname="UsherProviderFails"}', value: 1 }
           - { labels: '{alertname="UsherSettlementsPending"}', value: 1 }
+          - { labels: '{alertname="UsherMailStopped"}', value: 1 }
+          - { labels: '{alertname="UsherMailDelayed"}', value: 1 }

@@ -120,6 +120,22 @@ groups:
           summary: "A {{ $labels.kind }} has been pending for {{ $value | humanizeDuration }}."
           runbook_url: docs/runbook.md#ushersettlementspending
 
+      - alert: UsherMailStopped
+        expr: usher_mail_stopped == 1
+        for: 5m
+        labels: { severity: page }
+        annotations:
+          summary: "The mail server takes no mail from {{ $labels.instance }}, so buyers get no tickets by mail."
+          runbook_url: docs/runbook.md#ushermailstopped
+
+      - alert: UsherMailDelayed
+        expr: max by (job) (usher_mail_delay_seconds) > 1800 or max by (job) (usher_table_rows{table="mail_waiting"}) > 100
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Mail is more than half an hour behind, or more than 100 mails are set aside."
+          runbook_url: docs/runbook.md#ushermaildelayed
+
       - alert: UsherCertificateExpires
         expr: usher_certificate_remaining_seconds < 14 * 86400
         for: 5m

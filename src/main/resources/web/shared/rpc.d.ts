@@ -6,6 +6,7 @@ import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
 import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
 import type { HouseService } from '@api/house/v1/house_service_pb.js';
 import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
+import type { MailService } from '@api/mail/v1/mail_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
 
@@ -17,6 +18,7 @@ interface Services {
   'cluster.ClusterService': typeof ClusterService;
   'house.HouseService': typeof HouseService;
   'ledger.LedgerService': typeof LedgerService;
+  'mail.MailService': typeof MailService;
   'payment.PaymentService': typeof PaymentService;
 }
 

@@ -66,7 +66,7 @@ class ArchitectureTest {
     allow("sharding", "raft");
     // Replicated state
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
-    allow("seats", "raft", "replica..", "seats.event", "seats.plan", "seats.ledger");
+    allow("seats", "seats.mail", "raft", "replica..", "seats.event", "seats.plan", "seats.ledger");
     allow(
         "seats.ledger",
         "raft",
@@ -80,6 +80,7 @@ class ArchitectureTest {
     allow("seats.storage", "raft");
     allow(
         "seats.state",
+        "seats.mail",
         "seats.event",
         "seats.table",
         "seats.ledger",
@@ -109,7 +110,22 @@ class ArchitectureTest {
     allow("picture");
     allow("planfile", "planfile.sheet", "seats", "seats.plan");
     allow("planfile.sheet");
-    allow("document", "ticket", "picture");
+    allow("seats.mail", "seats.proto", "seats.ledger", "seats.table");
+    allow("document", "directory", "receipt", "seats", "seats.event", "seats.ledger", "ticket");
+    allow("document.pdf", "directory.proto", "document", "receipt", "seats.proto", "ticket");
+    allow(
+        "mail.outbox",
+        "auth.link",
+        "directory",
+        "document..",
+        "mail..",
+        "raft",
+        "receipt",
+        "replica",
+        "seats",
+        "seats.ledger",
+        "seats.mail");
+    allow("grpc.mail", "directory", "grpc", "mail..", "raft", "replica", "seats", "seats.mail");
     allow("mail.transport");
     allow("mail.letter", "document", "picture", "mail.transport");
     allow("mail", "document", "mail.letter", "mail.transport");
@@ -138,6 +154,7 @@ class ArchitectureTest {
         "booking");
     allow(
         "booking.audit",
+        "seats.mail",
         "raft",
         "replica..",
         "seats",
@@ -183,6 +200,9 @@ class ArchitectureTest {
         "grpc.policy");
     allow(
         "grpc.booking",
+        "seats.mail",
+        "document..",
+        "receipt",
         "auth.link",
         "seats.ledger",
         "seats.price",
@@ -241,7 +261,7 @@ class ArchitectureTest {
         "planfile",
         "upgrade",
         "mail..",
-        "document",
+        "document..",
         "picture",
         "replica..",
         "seats..",
@@ -256,7 +276,7 @@ class ArchitectureTest {
     allow(
         "node",
         "mail..",
-        "document",
+        "document..",
         "raft..",
         "replica..",
         "sharding",

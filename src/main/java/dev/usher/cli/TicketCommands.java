@@ -5,6 +5,7 @@ import com.google.protobuf.util.JsonFormat;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
@@ -13,6 +14,8 @@ import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TicketKey;
 import dev.usher.api.catalog.v1.SeatingPlan;
+import dev.usher.api.mail.v1.MailServiceGrpc;
+import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
@@ -75,12 +78,30 @@ final class TicketCommands {
         description = "Instead of the codes: prices, credits, refunds and the numbers of receipts.")
     boolean prices;
 
+    @Option(
+        names = "--pdf",
+        paramLabel = "FILE",
+        arity = "0..1",
+        fallbackValue = ".",
+        description =
+            "Save tickets and receipts as PDF, to a file or directory. Default: this one.")
+    Optional<Path> pdf = Optional.empty();
+
+    @Option(
+        names = "--language",
+        paramLabel = "en|de",
+        description = "Of the PDF. Default: the buyer's.")
+    String language = "";
+
     ListTickets(CliContext cli) {
       super(cli);
     }
 
     @Override
     protected int run(UsherClient client) {
+      if (pdf.isPresent()) {
+        return savePdf(client, pdf.get());
+      }
       var found =
           client.call(
               BookingServiceGrpc.getGetBookingMethod(),
@@ -94,6 +115,27 @@ final class TicketCommands {
       return print(
           found.getTicketsList(),
           () -> text(found, new EventClock(client), new SeatLookup(client, found.getName())));
+    }
+
+    private int savePdf(UsherClient client, Path target) {
+      var printed =
+          client.call(
+              BookingServiceGrpc.getGetBookingPdfMethod(),
+              GetBookingPdfRequest.newBuilder()
+                  .setName(booking.validated())
+                  .setLanguage(language)
+                  .build());
+      var name = ShortNames.id(printed.getFileName());
+      var file = (Files.isDirectory(target) ? target.resolve(name) : target).normalize();
+      try {
+        Files.write(file, printed.getContent().toByteArray());
+      } catch (IOException e) {
+        throw CliException.usage(
+            "cannot write " + file + "; give --pdf a file in a directory that you can write to");
+      }
+      return print(
+          printed.toBuilder().clearContent().setFileName(file.toString()).build(),
+          () -> "Saved %s. Valid tickets in it: %s".formatted(file, printed.getTicketCount()));
     }
 
     private static String text(Booking booking, EventClock clock, SeatLookup seats) {
@@ -126,6 +168,37 @@ final class TicketCommands {
 
   private static String part(String label, String word, String name) {
     return label.isEmpty() && !name.isEmpty() ? word + " " + name : label;
+  }
+
+  @Command(
+      name = "resend",
+      header = "Mail the tickets of a booking again.",
+      description = {
+        "",
+        "They go to the address that the buyer has now. Requires the role box-office."
+      },
+      footer = {"", "Example:", "  usher mail resend events/hamlet/bookings/b52…"})
+  static final class Resend extends ApiCommand {
+    @Mixin
+    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+
+    Resend(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var queued =
+          client.call(
+              MailServiceGrpc.getResendTicketsMethod(),
+              ResendTicketsRequest.newBuilder()
+                  .setName(booking.validated())
+                  .setRequestId(newRequestId())
+                  .build());
+      return print(
+          queued,
+          () -> "The tickets will be mailed to " + Characters.printable(queued.getEmail()) + ".");
+    }
   }
 
   private static String state(Ticket ticket, EventClock clock) {

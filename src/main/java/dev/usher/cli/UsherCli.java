@@ -16,6 +16,7 @@ import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
 import dev.usher.cli.operations.CertificateCommands;
 import dev.usher.cli.operations.ClusterCommands;
+import dev.usher.cli.operations.MailCommands;
 import dev.usher.cli.operations.NodesCommands;
 import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
@@ -233,6 +234,7 @@ public final class UsherCli {
             CertificateCommands.group(cli),
             ClusterCommands.group(cli),
             SnapshotCommands.group(cli),
+            MailCommands.group(cli, new TicketCommands.Resend(cli)),
             AuditCommands.group(cli),
             SandboxCommands.group(cli)));
     if (!tools.isEmpty()) {

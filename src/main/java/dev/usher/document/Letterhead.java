@@ -1,7 +1,10 @@
 package dev.usher.document;
 
 import com.google.protobuf.ByteString;
+import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.HouseLogo;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The house as mails and documents show it.
@@ -13,6 +16,7 @@ import java.util.List;
  * @param sender the address that mails come from
  * @param replyTo empty: replies go to the sender
  * @param shopUrl without a slash at the end
+ * @param language for buyers whose own is not known
  */
 public record Letterhead(
     String name,
@@ -22,14 +26,43 @@ public record Letterhead(
     List<String> contact,
     String sender,
     String replyTo,
-    String shopUrl) {
+    String shopUrl,
+    String language) {
 
   public static final int DEFAULT_COLOR = 0x9c1c4a;
 
   /** For a house without settings. */
   public static Letterhead plain(String sender, String shopUrl) {
     return new Letterhead(
-        "Usher", ByteString.EMPTY, DEFAULT_COLOR, List.of(), List.of(), sender, "", shopUrl);
+        "Usher", ByteString.EMPTY, DEFAULT_COLOR, List.of(), List.of(), sender, "", shopUrl, "en");
+  }
+
+  /**
+   * @param defaults for the sender and the shop's address while the settings name none
+   */
+  public static Letterhead of(HouseSettings settings, Letterhead defaults) {
+    var house = settings.current();
+    return new Letterhead(
+        settings.name(),
+        settings.logo().map(HouseLogo::getContent).orElse(ByteString.EMPTY),
+        house.getAccentColor().matches("#\\p{XDigit}{6}")
+            ? Integer.decode(house.getAccentColor())
+            : DEFAULT_COLOR,
+        lines(house.getLegalName(), house.getPostalAddress()),
+        lines(house.getContactEmail(), house.getTelephone(), house.getWebsiteUri()),
+        house.getMailSender().isEmpty() ? defaults.sender() : house.getMailSender(),
+        house.getContactEmail(),
+        house.getShopUri().isEmpty() ? defaults.shopUrl() : house.getShopUri(),
+        settings.languageCode());
+  }
+
+  private static List<String> lines(String... texts) {
+    return Stream.of(texts).flatMap(String::lines).filter(line -> !line.isBlank()).toList();
+  }
+
+  /** In the buyer's language if there are words for it, and else in the house's. */
+  public Wording wordsFor(String buyersLanguage) {
+    return Wording.find(buyersLanguage).or(() -> Wording.find(language)).orElse(Wording.ENGLISH);
   }
 
   /** Black or white, whichever has more contrast with the accent (WCAG 2). */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -48,10 +49,10 @@ public final class Wording {
             .collect(Collectors.toUnmodifiableMap(key -> key, file::getProperty));
   }
 
-  /** For a BCP 47 tag such as {@code de-AT}; English for every language without words. */
-  public static Wording of(String languageTag) {
+  /** For a BCP 47 tag such as {@code de-AT}. */
+  public static Optional<Wording> find(String languageTag) {
     var language = Locale.forLanguageTag(languageTag).getLanguage();
-    return ALL.stream().filter(each -> each.language().equals(language)).findAny().orElse(ENGLISH);
+    return ALL.stream().filter(each -> each.language().equals(language)).findAny();
   }
 
   public String language() {

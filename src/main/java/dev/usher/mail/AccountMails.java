@@ -38,7 +38,7 @@ public final class AccountMails implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AccountMails.class);
 
   /**
-   * @param language a BCP 47 tag; English if it is empty or has no words
+   * @param language a BCP 47 tag; the house's is used if it is empty or has no words
    */
   public record Addressee(String address, String language) {
     @Override
@@ -123,6 +123,17 @@ public final class AccountMails implements AutoCloseable {
         });
   }
 
+  /** For an operator who checks the relay. */
+  public CompletionStage<Delivery> test(Addressee to) {
+    return send(
+        "test",
+        to,
+        (house, words) ->
+            new Letter(house, words, words.say("test.subject", house.name()))
+                .paragraph(words.say("test.text"))
+                .button(words.say("test.button"), "/"));
+  }
+
   /**
    * Sends any letter.
    *
@@ -153,9 +164,10 @@ public final class AccountMails implements AutoCloseable {
   private Delivery deliver(
       String kind, Addressee to, BiFunction<Letterhead, Wording, Letter> letter)
       throws RelayException {
+    var letterhead = house.get();
     var mail =
         letter
-            .apply(house.get(), Wording.of(to.language()))
+            .apply(letterhead, letterhead.wordsFor(to.language()))
             .to(to.address(), kind + "." + UUID.randomUUID());
     try (var connection = transport.orElseThrow().open()) {
       var delivery = connection.send(mail);

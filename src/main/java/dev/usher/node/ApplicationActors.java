@@ -111,7 +111,7 @@ final class ApplicationActors {
     this.replication = replication;
     this.directory = new AccountDirectoryClient(replication.directory());
     this.seats = new SeatGroups(replication.seats());
-    this.mail = new NodeMail(settings);
+    this.mail = new NodeMail(settings, seats, directory, random);
     this.auth = spawn(authActor(), "auth");
     var orphanSearches =
         new OrphanSearchSchedule(

@@ -65,7 +65,7 @@ public record MailSettings(
     return new SmtpRelay.Server(
         host,
         port,
-        tls(usher, LOOPBACK.matcher(host).matches(), port),
+        tls(usher, isLoopback(host), port),
         usher.getString("mail.smtp.user"),
         NodeSettings.positive(usher, "mail.smtp.timeout"));
   }
@@ -92,6 +92,24 @@ public record MailSettings(
           throw new ConfigurationException(
               "usher.mail.smtp.tls must be auto, starttls, implicit or off");
     };
+  }
+
+  /** Looks no name up. */
+  static boolean isLoopback(String host) {
+    return LOOPBACK.matcher(host).matches();
+  }
+
+  /** Where mail goes, for the operator; empty if it is off. */
+  String destination() {
+    return relay
+        .map(
+            server ->
+                (server.tls() == SmtpRelay.Tls.IMPLICIT ? "smtps://" : "smtp://")
+                    + server.host()
+                    + ":"
+                    + server.port())
+        .or(() -> directory.map(path -> path.toAbsolutePath().toString()))
+        .orElse("");
   }
 
   private static Optional<String> optional(Config usher, String key) {

@@ -1,30 +1,124 @@
 package dev.usher.node;
 
+import dev.usher.auth.link.LinkSigners;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.Letterhead;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.grpc.mail.MailGrpcService;
+import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.mail.AccountMails;
+import dev.usher.mail.outbox.JobMailer;
+import dev.usher.mail.outbox.MailProgress;
+import dev.usher.mail.outbox.OutboxSender;
+import dev.usher.mail.transport.MailDirectory;
+import dev.usher.seats.SeatGroups;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
 
-/** The parts of a node that send mail. */
+/** The parts of a node that send mail and print documents. */
 final class NodeMail implements AutoCloseable {
-  private final AccountMails accounts;
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(1);
 
-  NodeMail(NodeSettings settings) {
-    var own = settings.own().client();
-    var house =
-        Letterhead.plain(settings.mail().from(), settings.ports().clientUrl(own.toString()));
-    this.accounts = new AccountMails(settings.mail().transport(own.host()), () -> house);
+  private final SeatGroups seats;
+  private final Optional<OutboxSender> sender;
+  private final EdgeServices.MailBackend backend;
+
+  NodeMail(
+      NodeSettings settings,
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      RandomGenerator random) {
+    this.seats = seats;
+    var transport = settings.mail().transport(settings.own().client().host());
+    var defaults = Letterhead.plain(settings.mail().from(), shopUrl(settings));
+    var codes = new TicketCodeService(directory, seats, random);
+    var papers = new PapersReader(codes::codes, defaults, settings.chatZone());
+    var printer = PdfPrinter.withSystemFonts(settings.mail().fontFiles());
+    var mailer = new JobMailer(directory, new LinkSigners(directory, random), papers, printer);
+    this.sender = transport.map(to -> new OutboxSender(seats, to, mailer, InstantSource.system()));
+    var accounts =
+        new AccountMails(
+            transport,
+            () -> {
+              var house = directory.replica().readStale(AccountDirectoryView::house);
+              return Letterhead.of(
+                  Node.await(house, READ_TIMEOUT, "the house's settings"), defaults);
+            });
+    this.backend =
+        new EdgeServices.MailBackend(
+            accounts,
+            new MailGrpcService.LocalMail(
+                settings.self().value(), settings.mail().destination(), this::problem),
+            papers,
+            printer,
+            page(settings));
   }
 
-  AccountMails accounts() {
-    return accounts;
+  /** While the house's settings name none. */
+  private static String shopUrl(NodeSettings settings) {
+    return settings
+        .payment()
+        .returnUrl()
+        .map(url -> url.getScheme() + "://" + url.getRawAuthority())
+        .orElseGet(() -> settings.ports().clientUrl(settings.own().client().toString()));
+  }
+
+  /** Only for a node that takes no real money, and that only this machine can reach. */
+  private static Optional<MailPage> page(NodeSettings settings) {
+    var payment = settings.payment();
+    return settings
+        .mail()
+        .directory()
+        .filter(directory -> MailSettings.isLoopback(settings.ports().listen().client().host()))
+        .filter(
+            directory -> payment.stripeMode(NodeSettings.secret(payment.secretKeyFile())).isEmpty())
+        .map(directory -> new MailPage(new MailDirectory(directory), settings.chatZone()));
+  }
+
+  private String problem() {
+    return sender.map(OutboxSender::problem).orElse("");
+  }
+
+  void start(MeterRegistry metrics) {
+    sender.ifPresent(OutboxSender::start);
+    Gauge.builder("usher.mail.stopped", () -> problem().isEmpty() ? 0 : 1)
+        .description("1 while this node has mail to send and the relay takes none.")
+        .register(metrics);
+    Gauge.builder("usher.mail.delay", this::delaySeconds)
+        .description("Age of the oldest mail that has not been tried yet; 0 if mail is off.")
+        .baseUnit("seconds")
+        .register(metrics);
+  }
+
+  /** Followers report it too, in case the leader has its mail off. */
+  private double delaySeconds() {
+    long nowMs = System.currentTimeMillis();
+    return seats.all().stream()
+        .filter(group -> sender.isPresent())
+        .map(
+            group ->
+                Node.await(group.readStale(MailProgress::of), SAMPLE_TIMEOUT, "mail's progress"))
+        .mapToDouble(progress -> progress.delayMs(nowMs) / 1000.0)
+        .max()
+        .orElse(0);
   }
 
   EdgeServices.MailBackend backend() {
-    return new EdgeServices.MailBackend(accounts);
+    return backend;
   }
 
   @Override
   public void close() {
-    accounts.close();
+    sender.ifPresent(OutboxSender::close);
+    backend.accounts().close();
   }
 }

@@ -3,6 +3,7 @@ package dev.usher.seats;
 import com.google.protobuf.ByteString;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.mail.MailView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
@@ -148,6 +149,8 @@ public interface SeatGroupView {
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 
   LedgerView ledger();
+
+  MailView mail();
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

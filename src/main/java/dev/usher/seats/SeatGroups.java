@@ -98,11 +98,14 @@ public final class SeatGroups {
     return propose(groupOf(targetId(command)), requestKey, command, timeout);
   }
 
-  private static CompletionStage<SeatOutcome> propose(
+  /** The same for a command that names no event or venue. */
+  public static CompletionStage<SeatOutcome> propose(
       Replica<SeatGroupView> group, String requestKey, SeatCommand command, Duration timeout) {
     byte[] bytes = command.toByteArray();
     var proposal =
         isIdempotent(command.getCommandCase())
+                || command.getMail().hasStart()
+                || command.getMail().hasAdvance()
             ? Proposal.idempotent(Bytes.wrap(bytes))
             : new Proposal(requestKey, fingerprint(command, bytes), Bytes.wrap(bytes));
     return group.propose(proposal, timeout).thenApply(SeatGroups::decode);
@@ -185,6 +188,7 @@ public final class SeatGroups {
           EXTEND_HOLD,
           DELETE_HOLD,
           REDEEM_TICKET,
+          MAIL,
           RETURN_TICKETS,
           CREDIT_TICKETS,
           COMMAND_NOT_SET ->
@@ -227,7 +231,7 @@ public final class SeatGroups {
       case FENCE -> command.getFence().getEventId();
       case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
-      case RECORD_CAPTURES, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
+      case RECORD_CAPTURES, MAIL, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
           throw new IllegalArgumentException("no command for one group: " + command);
     };
   }

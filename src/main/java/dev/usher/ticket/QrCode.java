@@ -17,7 +17,7 @@ public final class QrCode {
    * quiet zone, so it can be scanned on a dark page.
    */
   public static String svg(String text) {
-    var modules = encode(text);
+    var modules = modules(text);
     int size = modules.getWidth();
     var path = new StringBuilder();
     for (int y = 0; y < size; y++) {
@@ -35,8 +35,8 @@ public final class QrCode {
         .formatted(size, path);
   }
 
-  /** One pixel for each module. */
-  private static BitMatrix encode(String text) {
+  /** One pixel for each module, with the quiet zone. */
+  public static BitMatrix modules(String text) {
     var hints = Map.of(EncodeHintType.ERROR_CORRECTION, ErrorCorrectionLevel.M);
     try {
       return new QRCodeWriter().encode(text, BarcodeFormat.QR_CODE, 0, 0, hints);

@@ -8,6 +8,8 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.GetClusterStatusRequest;
+import dev.usher.api.mail.v1.GetMailStatusRequest;
+import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
@@ -18,6 +20,7 @@ import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.local.SandboxClient.LedgerTotals;
 import dev.usher.cli.term.Amounts;
+import dev.usher.mail.TestMailServer;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.Poll;
@@ -39,7 +42,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * A local cluster of three node processes and the payment sandbox, started from target/usher.jar,
- * with one event on sale. Shared by all tests with
+ * with one event on sale and an SMTP server. Shared by all tests with
  * {@code @ExtendWith(EndToEndFixture.FixtureResolver.class)}; all nodes run when a test starts.
  */
 final class EndToEndFixture implements AutoCloseable {
@@ -59,10 +62,13 @@ final class EndToEndFixture implements AutoCloseable {
   private final LocalCluster cluster;
   private final Thread onExit;
   private final SaleClusterFixture sale;
+  private final TestMailServer mail;
   private final List<Buyer> sharedBuyers = new ArrayList<>();
   private int nextSeat;
 
-  private EndToEndFixture(LocalCluster cluster, Thread onExit, SaleClusterFixture sale) {
+  private EndToEndFixture(
+      LocalCluster cluster, Thread onExit, SaleClusterFixture sale, TestMailServer mail) {
+    this.mail = mail;
     this.cluster = cluster;
     this.onExit = onExit;
     this.sale = sale;
@@ -81,6 +87,7 @@ final class EndToEndFixture implements AutoCloseable {
           test.getRoot()
               .getStore(ExtensionContext.Namespace.create(EndToEndFixture.class))
               .computeIfAbsent(EndToEndFixture.class, key -> open(), EndToEndFixture.class);
+      fixture.mail.start();
       // Restarts nodes that a failed test has left stopped.
       fixture.cluster().start(progress -> {});
       return fixture;
@@ -89,22 +96,22 @@ final class EndToEndFixture implements AutoCloseable {
 
   /** A cluster of its own, for settings that cannot change after the first start. */
   static EndToEndFixture open(String... settings) {
+    var mail = new TestMailServer();
     var layout = ClusterLayoutWriter.write(newDirectory(), TIME_SCALE);
-    for (ProcessSpec node : layout.nodes()) {
-      try {
-        Files.write(node.config(), List.of(settings), StandardOpenOption.APPEND);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+    ClusterLayoutWriter.withSettings(layout, mail.settings());
+    ClusterLayoutWriter.withSettings(layout, String.join("\n", settings));
     var cluster = new LocalCluster(layout, ProcessLauncher.ofRunningJar(), START_LIMIT);
     var onExit = new Thread(cluster::close, "stop-nodes");
     Runtime.getRuntime().addShutdownHook(onExit);
     try {
       cluster.start(progress -> {});
       return new EndToEndFixture(
-          cluster, onExit, SaleClusterFixture.open(cluster, plan(), Amounts.parse("45", "EUR")));
+          cluster,
+          onExit,
+          SaleClusterFixture.open(cluster, plan(), Amounts.parse("45", "EUR")),
+          mail);
     } catch (RuntimeException e) {
+      mail.close();
       cluster.close();
       throw e;
     }
@@ -128,6 +135,11 @@ final class EndToEndFixture implements AutoCloseable {
 
   SaleClusterFixture sale() {
     return sale;
+  }
+
+  /** Those of {@link #buyers} get no mail; use {@link Buyer#create} with another address. */
+  TestMailServer mail() {
+    return mail;
   }
 
   LocalCluster cluster() {
@@ -224,14 +236,26 @@ final class EndToEndFixture implements AutoCloseable {
   }
 
   /**
-   * Waits until no saga or settlement is pending, then checks that the audit finds no difference.
+   * Waits until no saga, settlement or mail is pending, then checks that the audit finds no
+   * difference.
    */
   void assertSeatsAndMoneyAgree() {
     assertThat(Poll.untilTrue(LONG_TIMEOUT, () -> pendingCount(reconcile()) == 0))
         .as("no saga or settlement is pending (G6)")
         .isTrue();
+    assertThat(Poll.untilTrue(LONG_TIMEOUT, this::isAllMailSent)).as("mail is sent (G19)").isTrue();
     assertThat(reconcile().getDifferencesList()).isEmpty();
     assertThat(sale.ledgerTotals().openAuthorizations()).isZero();
+  }
+
+  private boolean isAllMailSent() {
+    return sale
+        .operator()
+        .call(MailServiceGrpc.getGetMailStatusMethod(), GetMailStatusRequest.getDefaultInstance())
+        .getGroupsList()
+        .stream()
+        .allMatch(
+            group -> group.getStarted() && group.getBacklogCount() + group.getNoticeCount() == 0);
   }
 
   private ReconcilePaymentsResponse reconcile() {
@@ -267,6 +291,7 @@ final class EndToEndFixture implements AutoCloseable {
   public void close() {
     sale.close();
     cluster.killAll();
+    mail.close();
     Runtime.getRuntime().removeShutdownHook(onExit);
     ClusterLayoutWriter.delete(cluster.layout());
   }

@@ -53,7 +53,15 @@ class AccountMailsTest {
     var name = "Théâtre \"山\" <b>, x@example.org\r\nBcc: other@example.org";
     var house =
         new Letterhead(
-            name, ByteString.EMPTY, 0, List.of(), List.of(), "t@example.org", "", "https://x.test");
+            name,
+            ByteString.EMPTY,
+            0,
+            List.of(),
+            List.of(),
+            "t@example.org",
+            "",
+            "https://x.test",
+            "en");
     var start = ZonedDateTime.parse("2027-03-05T19:30+01:00[Europe/Berlin]");
     try (var named = new AccountMails(Optional.of(server.relay()), () -> house)) {
       await(

@@ -49,6 +49,10 @@ public final class TestMailServer implements AutoCloseable {
         .formatted(HOST, port);
   }
 
+  int port() {
+    return port;
+  }
+
   public SmtpRelay relay() {
     return relay(SmtpRelay.Tls.OFF, "", "");
   }

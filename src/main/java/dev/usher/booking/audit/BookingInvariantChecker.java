@@ -41,7 +41,9 @@ public final class BookingInvariantChecker {
     REFUNDS_MATCH("G12", "the refunds in the log are not those at the provider"),
     LEDGER_ADDS_UP("G13", "a booking is not the sum of its records, or a number is missing"),
     SEATS_AND_PRICES_STAY("G14", "the count of an event's seats or a booking's price has changed"),
-    CANCELLED_MEANS_CREDITED("G15", "a cancelled event has a valid ticket, or has kept money");
+    CANCELLED_MEANS_CREDITED("G15", "a cancelled event has a valid ticket, or has kept money"),
+    NO_MAIL_IS_LOST(
+        "G19", "the mails that were dealt with are not those that the ledger calls for");
 
     private final String number;
     private final String meaning;

@@ -22,6 +22,7 @@ import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.ReceiptNumber;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -343,6 +344,7 @@ public final class PaymentReconciliation {
       var numbering =
           new LedgerInvariantChecker.Numbering(
               "groups/" + group.group(), gap -> addDifferences(List.of(gap)));
+      var mails = new MailInvariantChecker(end.mail(), end.waitingMails());
       for (long next = 1; next <= end.number(); next += RECORDS_PER_READ) {
         requireWaiting(isExpired);
         long first = next;
@@ -351,6 +353,7 @@ public final class PaymentReconciliation {
             await(group.read(view -> view.ledger().range(first, last).toList(), timeout));
         for (var record : page) {
           numbering.add(record);
+          mails.add(record);
           if (!record.getBookingId().isEmpty()
               && record.getType() != LedgerRecord.Type.TYPE_REDEMPTION) {
             file.add(record);
@@ -358,6 +361,7 @@ public final class PaymentReconciliation {
         }
       }
       numbering.end(end.number(), end.receipt());
+      addDifferences(mails.end("groups/" + group.group(), end.number()));
       return end.revision();
     }
 
@@ -442,10 +446,15 @@ public final class PaymentReconciliation {
       List<SeatGroupView.SeatBlock> blocks) {}
 
   /** The counters of a ledger at a revision. */
-  private record LedgerCounters(long revision, long number, ReceiptNumber receipt) {
+  private record LedgerCounters(
+      long revision, long number, ReceiptNumber receipt, MailCursor mail, int waitingMails) {
     static LedgerCounters of(SeatGroupView view) {
       return new LedgerCounters(
-          view.revision(), view.ledger().lastNumber(), view.ledger().lastReceipt());
+          view.revision(),
+          view.ledger().lastNumber(),
+          view.ledger().lastReceipt(),
+          view.mail().cursor().orElse(MailCursor.getDefaultInstance()),
+          view.mail().waitingCount());
     }
   }
 

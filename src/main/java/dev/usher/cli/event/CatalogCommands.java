@@ -35,6 +35,7 @@ public final class CatalogCommands {
         new EventStateCommands.Pause(cli),
         new EventStateCommands.Resume(cli),
         new CancelEventCommand(cli),
+        new MessageHoldersCommand(cli),
         new EventStateCommands.Delete(cli));
   }
 

@@ -226,6 +226,18 @@ public record ClusterLayout(
     }
   }
 
+  /** The page that shows the cluster's mails; empty unless they go to a directory. */
+  public Optional<String> mailPage() {
+    var first = nodes.getFirst();
+    var mail = parse(first.config()).getConfig("usher.mail");
+    return mail.getString("directory").isEmpty() || !mail.getString("smtp.host").isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            (first.tlsPorts().contains("client-port") ? "https://" : "http://")
+                + first.clientAddress()
+                + "/mails");
+  }
+
   public String operatorPassword() {
     return SecretFiles.read(operatorPasswordFile);
   }

@@ -164,6 +164,10 @@ public final class NodesCommands {
       var usher = "  " + installation.command();
       // Without USHER_NODES, the package's command calls the nodes in /etc/default/usher.
       return table.render()
+          + layout
+              .mailPage()
+              .map(url -> "\nMails are not sent. Read them at " + url + "\n")
+              .orElse("")
           + "\nNext steps:\n"
           + (addresses.equals(NodeAddress.DEFAULTS) && !installation.isPackage()
               ? ""

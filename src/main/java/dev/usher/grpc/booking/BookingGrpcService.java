@@ -5,6 +5,7 @@ import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.BlockChange;
 import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.BookingServicePowerApi;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -13,6 +14,7 @@ import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.booking.v1.ExtendHoldRequest;
+import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
@@ -85,6 +87,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final BlockRpcHandler blocks;
   private final BookingRpcHandler bookings;
   private final CreditRpcHandler credits;
+  private final PdfRpcHandler pdfs;
   private final BuyerRules buyers;
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
@@ -97,6 +100,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       SeatGroups seats,
       BookingRpcHandler bookings,
       CreditRpcHandler credits,
+      PdfRpcHandler pdfs,
       TicketCodeService ticketCodes,
       RequestIds requestIds,
       SeatWatch.WatchSettings watchSettings,
@@ -108,6 +112,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.blocks = new BlockRpcHandler(seats, requestIds);
     this.bookings = bookings;
     this.credits = credits;
+    this.pdfs = pdfs;
     this.buyers = bookings.buyers();
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
@@ -418,6 +423,11 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   @Override
   public CompletionStage<Booking> getBooking(GetBookingRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> bookings.get(in, call));
+  }
+
+  @Override
+  public CompletionStage<BookingPdf> getBookingPdf(GetBookingPdfRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> pdfs.get(in, call));
   }
 
   @Override

@@ -5,6 +5,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.MailProblem;
 import dev.usher.api.booking.v1.ReceiptSummary;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.Seat;
@@ -19,6 +20,7 @@ import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.mail.MailView;
 import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
@@ -186,6 +188,21 @@ public final class BookingProtoMapper {
                     .setState(known)
                     .build()
                 : booking(record, known));
+  }
+
+  static Booking withMailProblem(Booking booking, ResourceNames.EventResource name, MailView mail) {
+    return mail.failure(name.eventId(), name.id())
+        .map(failed -> mailProblem(failed.getStatus(), failed.getTimeMillis()).setFailed(true))
+        .or(
+            () ->
+                mail.deferred(name.eventId(), name.id())
+                    .map(waiting -> mailProblem(waiting.getStatus(), waiting.getSinceMillis())))
+        .map(problem -> booking.toBuilder().setMailProblem(problem).build())
+        .orElse(booking);
+  }
+
+  private static MailProblem.Builder mailProblem(String status, long timeMs) {
+    return MailProblem.newBuilder().setStatus(status).setProblemTime(Timestamps.fromMillis(timeMs));
   }
 
   /** A booking whose payment has no known outcome yet. */

@@ -257,6 +257,7 @@ public final class BookingRpcHandler {
                             in.getIncludeSeats()
                                 ? BookingProtoMapper.withSeats(found, name.eventId(), view)
                                 : found)
+                    .map(found -> BookingProtoMapper.withMailProblem(found, name, view.mail()))
                     .or(
                         () ->
                             view.attempt(name.eventId(), name.id())

@@ -23,12 +23,14 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.QrCode;
 import dev.usher.ticket.TicketCode;
 import dev.usher.ticket.TicketSigner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +117,24 @@ public final class TicketCodeService {
       ticket.setCode(new TicketCode(ids.get(0), ids.get(1), ids.get(2)).sign(signer));
     }
     return signed.build();
+  }
+
+  /** The codes of the tickets that admit, by seat id. Fails if the key cannot be read in time. */
+  public CompletionStage<Map<String, String>> codes(BookingRecord record, Duration timeout) {
+    var booking = BookingProtoMapper.booking(record).orElse(Booking.getDefaultInstance());
+    return keys(timeout)
+        .thenApply(
+            keys -> {
+              var signed = sign(booking, keys.orElseThrow().signer());
+              var codes = new HashMap<String, String>();
+              for (var ticket : signed.getTicketsList()) {
+                if (!ticket.getCode().isEmpty()) {
+                  var ids = ResourceNames.match(ticket.getName(), "events", "bookings", "tickets");
+                  codes.put(ids.orElseThrow().getLast(), ticket.getCode());
+                }
+              }
+              return codes;
+            });
   }
 
   static Booking withQrCodes(Booking booking) {

@@ -10,6 +10,7 @@ import dev.usher.api.cluster.v1.ClusterProto;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.house.v1.HouseProto;
 import dev.usher.api.ledger.v1.LedgerProto;
+import dev.usher.api.mail.v1.MailProto;
 import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
@@ -48,6 +49,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               ClusterProto.getDescriptor(),
               HouseProto.getDescriptor(),
               LedgerProto.getDescriptor(),
+              MailProto.getDescriptor(),
               PaymentProto.getDescriptor(),
               Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())

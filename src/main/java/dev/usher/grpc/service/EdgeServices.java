@@ -24,6 +24,8 @@ import dev.usher.api.house.v1.HouseService;
 import dev.usher.api.house.v1.HouseServicePowerApiHandlerFactory;
 import dev.usher.api.ledger.v1.LedgerService;
 import dev.usher.api.ledger.v1.LedgerServicePowerApiHandlerFactory;
+import dev.usher.api.mail.v1.MailService;
+import dev.usher.api.mail.v1.MailServicePowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
@@ -32,6 +34,8 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.chat.ChatClient;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.grpc.BusyCallerQueue;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.CallAuthorizer;
@@ -49,6 +53,7 @@ import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.CreditRpcHandler;
+import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.cluster.ClusterGrpcService;
@@ -58,6 +63,8 @@ import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.grpc.mail.MailGrpcService;
+import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -81,6 +88,7 @@ import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -130,8 +138,17 @@ public final class EdgeServices {
       PaymentSetupCheck setupCheck,
       PaymentReconciliation reconciliation) {}
 
-  /** For the calls that send mail. */
-  public record MailBackend(AccountMails accounts) {}
+  /**
+   * For the calls that send mail or print documents.
+   *
+   * @param page only in a local cluster
+   */
+  public record MailBackend(
+      AccountMails accounts,
+      MailGrpcService.LocalMail local,
+      PapersReader papers,
+      PdfPrinter printer,
+      Optional<MailPage> page) {}
 
   /**
    * For ChatbotService.
@@ -177,6 +194,7 @@ public final class EdgeServices {
           BookingService.description,
           LedgerService.description,
           PaymentService.description,
+          MailService.description,
           ChatbotService.description,
           ClusterService.description,
           Health.description);
@@ -249,10 +267,18 @@ public final class EdgeServices {
             system);
     var busyThread =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.busy-caller-dispatcher"));
-    var busyCallers = new BusyCallerQueue(router::handle, busyThread, system);
+    var mails = deps.mail().page();
+    RequestRouter.Handler all =
+        request -> {
+          if (mails.isEmpty() || !mails.get().serves(request)) {
+            return router.handle(request);
+          }
+          request.discardEntityBytes(system);
+          return mails.get().get(request);
+        };
+    var busyCallers = new BusyCallerQueue(all::apply, busyThread, system);
     RequestRouter.Handler counted =
-        request ->
-            edge.limits.received(request) ? busyCallers.apply(request) : router.handle(request);
+        request -> edge.limits.received(request) ? busyCallers.apply(request) : all.apply(request);
     var settings = ServerSettings.create(system.classicSystem());
     return port.withSettings(settings.withSocketOptions(List.of(edge.limits.connectionLimit())))
         .bind(counted::apply)
@@ -284,6 +310,9 @@ public final class EdgeServices {
                 exceptionMapper,
                 system)
             ::apply);
+    handlers.put(
+        MailService.name,
+        MailServicePowerApiHandlerFactory.create(mail(), exceptionMapper, system)::apply);
     handlers.put(BookingService.name, bookings(watchSettings));
     handlers.put(
         PaymentService.name,
@@ -368,6 +397,11 @@ public final class EdgeServices {
             new BookingRpcHandler(
                 deps.bookings(), deps.seats(), ticketCodes, requestIds, limits, signers),
             new CreditRpcHandler(deps.bookings(), deps.seats(), requestIds, InstantSource.system()),
+            new PdfRpcHandler(
+                deps.seats(),
+                deps.payments().directory(),
+                deps.mail().papers(),
+                deps.mail().printer()),
             ticketCodes,
             requestIds,
             watchSettings,
@@ -398,6 +432,16 @@ public final class EdgeServices {
         cards,
         backend.reconciliation(),
         new SettlementRpcHandler(deps.seats()));
+  }
+
+  private MailGrpcService mail() {
+    return new MailGrpcService(
+        authorizer(),
+        deps.seats(),
+        deps.payments().directory(),
+        deps.mail().accounts(),
+        deps.mail().local(),
+        requestIds);
   }
 
   private ClusterGrpcService cluster() {

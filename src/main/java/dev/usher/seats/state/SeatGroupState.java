@@ -15,6 +15,8 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.mail.MailTables;
+import dev.usher.seats.mail.MailView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.ArchivedBookings;
 import dev.usher.seats.proto.BookingRecord;
@@ -22,6 +24,7 @@ import dev.usher.seats.proto.BookingState;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
@@ -78,6 +81,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final BookingTransitions transitions;
   private final Bookkeeper books;
   private final CreditHandler credits;
+  private final MailTables mail;
   private final EventCancellationHandler cancellations;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
@@ -128,6 +132,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.transitions = new BookingTransitions(events, bookings, books);
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
+    this.mail = new MailTables(tables, ledger);
     this.maxSettledBookings = maxSettledBookings;
   }
 
@@ -255,6 +260,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           unfinished
               .cancel(index, timeMs, command.getCancelBooking())
               .orElseGet(() -> credits.cancel(index, timeMs, command.getCancelBooking()));
+      case MAIL -> mail(index, timeMs, command.getMail());
       case RETURN_TICKETS, CREDIT_TICKETS -> credits.apply(index, timeMs, command);
       case FENCE ->
           unfinished
@@ -264,6 +270,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("command", "missing"));
     };
+  }
+
+  private SeatResult mail(long index, long timeMs, MailCommand command) {
+    return books.hasLedger()
+        ? mail.apply(index, timeMs, command).map(SeatResults::refused).orElseGet(SeatResults::done)
+        : Bookkeeper.noLedger();
   }
 
   /** Notifies this node's watches of the changes since the last call. Not part of the state. */
@@ -604,6 +616,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
       return bookings.settlementBacklog();
+    }
+
+    @Override
+    public MailView mail() {
+      return mail;
     }
 
     @Override

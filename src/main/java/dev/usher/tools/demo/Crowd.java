@@ -246,7 +246,7 @@ final class Crowd implements AutoCloseable {
       try {
         while (buyer == null) {
           try {
-            String email = "%s-%s@example.com".formatted(name, UUID.randomUUID());
+            String email = "%s-%s@crowd.invalid".formatted(name, UUID.randomUUID());
             buyer = Buyer.create(client, email, name, TestCard.OK.card());
           } catch (CallFailedException e) {
             record.error(name + " could not sign up: " + e.getMessage());

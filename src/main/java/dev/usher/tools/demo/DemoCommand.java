@@ -7,6 +7,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Terminal.Style;
@@ -114,6 +115,7 @@ public final class DemoCommand implements Callable<Integer> {
       byte[] seatingPlan,
       Money seatPrice,
       ProgressDisplay progress) {
+    var layout = ClusterLayoutWriter.withMailDirectory(temporary.cluster().layout());
     var network = PartitionProxy.between(temporary.cluster());
     temporary.start();
     progress.begin("Putting a season on sale");
@@ -126,7 +128,9 @@ public final class DemoCommand implements Callable<Integer> {
           .println(
               "\n  "
                   + demo.address()
-                  + "\n\nThe page links to the theatre's shop. Ctrl-C ends the demo.");
+                  + "\n\nThe page links to the theatre's shop. The mails of your bookings: "
+                  + layout.mailPage().orElseThrow()
+                  + "\nCtrl-C ends the demo.");
       new CountDownLatch(1).await();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

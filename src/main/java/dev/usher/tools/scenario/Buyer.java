@@ -42,7 +42,8 @@ public record Buyer(String email, UsherClient client, String paymentMethod) {
         count,
         concurrency,
         i -> {
-          String email = "%s-%d-%s@example.com".formatted(prefix, i + 1, run);
+          // Usher sends no mail to this domain.
+          String email = "%s-%d-%s@load.invalid".formatted(prefix, i + 1, run);
           return create(anonymous.startingAt(i), email, prefix + " " + (i + 1), card).startingAt(i);
         });
   }

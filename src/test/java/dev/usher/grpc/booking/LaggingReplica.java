@@ -10,6 +10,7 @@ import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.mail.MailView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
@@ -86,6 +87,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public long revision() {
       return empty ? 0 : now.revision();
+    }
+
+    @Override
+    public MailView mail() {
+      return now.mail();
     }
 
     @Override

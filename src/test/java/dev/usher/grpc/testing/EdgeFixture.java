@@ -18,10 +18,14 @@ import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.booking.SeatWatch;
+import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
@@ -237,7 +241,12 @@ public final class EdgeFixture implements AutoCloseable {
                 cluster,
                 new TestMemberControl(),
                 () -> CompletableFuture.completedFuture("usher_uptime_seconds 42.0\n")),
-            new EdgeServices.MailBackend(accountMails),
+            new EdgeServices.MailBackend(
+                accountMails,
+                new MailGrpcService.LocalMail("node-1", "smtp://127.0.0.1:25", () -> ""),
+                papers(),
+                new PdfPrinter(List.of()),
+                Optional.empty()),
             WEB,
             new EdgeServices.EdgeRuntime(
                 () -> ready,
@@ -255,6 +264,12 @@ public final class EdgeFixture implements AutoCloseable {
                 Http.get(kit.system()).newServerAt("127.0.0.1", 0),
                 watchSettings)
             .toCompletableFuture());
+  }
+
+  public PapersReader papers() {
+    var codes =
+        new TicketCodeService(new AccountDirectoryClient(system), seats, new SecureRandom());
+    return new PapersReader(codes::codes, TestInbox.HOUSE, WEB.timeZone());
   }
 
   /** Those that operators get. */

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.mail.TestMailCommands;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.ReversalRecord;
@@ -48,6 +49,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     RETURN,
     CREDIT,
     CATALOG,
+    MAIL,
     BLOCK,
     UNBLOCK,
     FENCE,
@@ -171,6 +173,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   TestSeats.block("block-" + user, TestSeats.named(seats[0])),
                   amount < 4 ? 0 : SeatGroupStateFixture.START_MS + amount * 600_000L);
           case UNBLOCK -> TestSeats.unblock("", TestSeats.named(seats));
+          case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);

@@ -1,0 +1,180 @@
+package dev.usher.cli.operations;
+
+import dev.usher.api.mail.v1.GetMailStatusRequest;
+import dev.usher.api.mail.v1.GroupMailStatus;
+import dev.usher.api.mail.v1.MailServiceGrpc;
+import dev.usher.api.mail.v1.MailStatus;
+import dev.usher.api.mail.v1.SendTestMailRequest;
+import dev.usher.api.mail.v1.SkipMailBacklogRequest;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.term.Times;
+import dev.usher.text.Characters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher mail}. */
+public final class MailCommands {
+  private MailCommands() {}
+
+  /**
+   * @param resend the command that sends a booking's tickets again
+   */
+  public static CommandGroup group(CliContext cli, ApiCommand resend) {
+    return CommandGroup.of(
+        "mail",
+        "See how far mail has got, test the mail server, and send tickets again.",
+        new Status(cli),
+        new SendTest(cli),
+        resend,
+        new Skip(cli));
+  }
+
+  private static MailStatus status(UsherClient client) {
+    return client.call(
+        MailServiceGrpc.getGetMailStatusMethod(), GetMailStatusRequest.getDefaultInstance());
+  }
+
+  private static String text(MailStatus status) {
+    var lines = new ArrayList<String>();
+    lines.add(
+        status.getDestination().isEmpty()
+            ? "Mail is off on " + status.getNode() + "; see usher.mail in conf/usher.conf."
+            : status.getNode() + " sends mail to " + status.getDestination() + ".");
+    if (!status.getProblem().isEmpty()) {
+      lines.add("Mail has stopped: " + Characters.printable(status.getProblem()));
+    }
+    status.getGroupsList().forEach(group -> lines.add("\n" + text(group)));
+    if (status.getFailuresCount() > 0) {
+      lines.add("\nNot delivered, newest first:");
+      for (var failure : status.getFailuresList()) {
+        lines.add(
+            "  %s  %s  %s"
+                .formatted(
+                    Times.text(failure.getFailTime()), failure.getBooking(), failure.getStatus()));
+      }
+      lines.add("→ Correct the address, then: usher mail resend BOOKING");
+    }
+    if (status.getGroupsList().stream().anyMatch(GroupMailStatus::hasBacklogTime)) {
+      lines.add("\n→ If the backlog does not shrink, find the cause with: usher mail test ADDRESS");
+    }
+    return String.join("\n", lines);
+  }
+
+  private static String text(GroupMailStatus group) {
+    if (!group.getStarted()) {
+      return group.getGroup() + ": mail has never been on.";
+    }
+    return """
+    %s, sent by %s
+      Backlog: %s
+      Notices being sent: %s
+      Set aside: %s
+      So far: %s accepted, %s failed, %s without a recipient\
+    """
+        .formatted(
+            group.getGroup(),
+            group.getLeader(),
+            group.hasBacklogTime()
+                ? group.getBacklogCount()
+                    + " in the ledger, since "
+                    + Times.text(group.getBacklogTime())
+                : "none",
+            group.getNoticeCount(),
+            group.getWaitingCount(),
+            group.getAcceptedCount(),
+            group.getFailedCount(),
+            group.getNoRecipientCount());
+  }
+
+  @Command(
+      name = "status",
+      header = "Show how far mail has got, and which mails have failed.",
+      description = {"", "Requires the role operator or box-office."},
+      footer = {"", "Example:", "  usher mail status"})
+  static final class Status extends ApiCommand {
+    Status(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var status = status(client);
+      return print(status, () -> text(status));
+    }
+  }
+
+  @Command(
+      name = "test",
+      header = "Send a test mail, and show the mail server's answer.",
+      description = {"", "The node that is asked sends it. Requires the role operator."},
+      footer = {"", "Example:", "  usher mail test me@example.org"})
+  static final class SendTest extends ApiCommand {
+    @Parameters(paramLabel = "ADDRESS", description = "The recipient.")
+    String address = "";
+
+    SendTest(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var result =
+          client.call(
+              MailServiceGrpc.getSendTestMailMethod(),
+              SendTestMailRequest.newBuilder().setEmail(address).build());
+      boolean isSent = result.getProblem().isEmpty();
+      print(
+          result,
+          () ->
+              isSent
+                  ? "%s has handed the mail to %s."
+                      .formatted(result.getNode(), result.getDestination())
+                  : "%s could not send it: %s"
+                      .formatted(result.getNode(), Characters.printable(result.getProblem())));
+      return isSent ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  @Command(
+      name = "skip",
+      header = "Drop all mail that has not been sent yet.",
+      description = {
+        "",
+        "For a cluster whose mail was off for long. Buyers never get these mails. Requires the"
+            + " role operator."
+      },
+      footer = {"", "Example:", "  usher mail skip"})
+  static final class Skip extends ApiCommand {
+    @Option(names = "--yes", description = "Do not ask.")
+    boolean yes;
+
+    Skip(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      if (!yes) {
+        cli.terminal().err().println(text(status(client)));
+        var answer = cli.terminal().ask("Drop all mail that is not sent yet? [y/N] ").orElse("");
+        if (!List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+          throw CliException.usage("nothing was changed; answer yes, or give --yes");
+        }
+      }
+      var status =
+          client.call(
+              MailServiceGrpc.getSkipMailBacklogMethod(),
+              SkipMailBacklogRequest.newBuilder().setRequestId(newRequestId()).build());
+      return print(status, () -> text(status));
+    }
+  }
+}

@@ -1,0 +1,184 @@
+package dev.usher.document;
+
+import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.event.EventRows;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.PlanSeat;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingNumber;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * All that mails and documents say about one booking, as it is now, and in the reader's words. Get
+ * one from {@link PapersReader}. Texts are empty where there is nothing to say.
+ *
+ * @param zone the event's
+ * @param codes of the tickets that admit, by seat id
+ * @param receipts the receipt, then the credit notes
+ */
+public record BookingPapers(
+    Letterhead house,
+    Wording words,
+    Stored stored,
+    ZoneId zone,
+    Map<String, String> codes,
+    List<ReceiptDocument> receipts) {
+
+  /**
+   * What the seat group knows.
+   *
+   * @param seats by id, of every ticket that was sold
+   * @param records the booking's in the ledger, oldest first
+   * @param series the group's current series of receipts
+   * @param timeMs log time of the read
+   */
+  public record Stored(
+      EventRecord event,
+      BookingRecord booking,
+      Map<String, PlanSeat> seats,
+      List<LedgerRecord> records,
+      String series,
+      long timeMs) {}
+
+  /**
+   * A part of a seat's name, such as "Row" and "F".
+   *
+   * @param label empty if the value says it all
+   */
+  public record SeatPart(String label, String value) {}
+
+  public EventRecord event() {
+    return stored.event();
+  }
+
+  public BookingRecord booking() {
+    return stored.booking();
+  }
+
+  public String number() {
+    return BookingNumber.of(booking().getEventId(), booking().getBookingId());
+  }
+
+  /** The tickets that admit. */
+  public List<TicketLine> tickets() {
+    return booking().getLinesList().stream()
+        .filter(line -> !line.getReturned() && codes.containsKey(line.getSeatId()))
+        .toList();
+  }
+
+  public String code(TicketLine ticket) {
+    return Objects.requireNonNull(codes.get(ticket.getSeatId()));
+  }
+
+  public ZonedDateTime at(long timeMs) {
+    return Instant.ofEpochMilli(timeMs).atZone(zone);
+  }
+
+  public ZonedDateTime start() {
+    return at(event().getStartTimeMillis());
+  }
+
+  public String money(long minor) {
+    return words.money(minor, booking().getCurrency());
+  }
+
+  /** When the doors open, and how long it takes. */
+  public String doorsAndLength() {
+    long doorsMs = event().getDoorsOpenTimeMillis();
+    var doors = at(doorsMs);
+    boolean isSameDay = doors.toLocalDate().equals(start().toLocalDate());
+    var length = Duration.ofMinutes(event().getDurationMinutes());
+    return join(
+        " · ",
+        doorsMs == 0
+            ? ""
+            : words.say("event.doors", isSameDay ? words.time(doors) : words.dayAndTime(doors)),
+        length.isZero() ? "" : words.say("event.length", words.duration(length)));
+  }
+
+  /** Street and city on one line. */
+  public String venueAddress() {
+    var venue = event().getVenue();
+    var address = String.join(", ", venue.getAddress().lines().toList());
+    return address.contains(venue.getCity()) ? address : join(", ", address, venue.getCity());
+  }
+
+  public PlanSeat seat(String seatId) {
+    return Objects.requireNonNullElseGet(
+        stored.seats().get(seatId), () -> PlanSeat.newBuilder().setNumber(seatId).build());
+  }
+
+  public List<SeatPart> seatParts(String seatId) {
+    var seat = seat(seatId);
+    var parts = new ArrayList<SeatPart>();
+    parts.add(new SeatPart(words.say("seat.section"), seat.getSection()));
+    parts.add(part("seat.row", seat.getRow(), seat.getRowLabel()));
+    parts.add(part("seat.seat", seat.getNumber(), seat.getSeatLabel()));
+    if (seat.getRow().isEmpty() && seat.getNumber().isEmpty()) {
+      parts.add(new SeatPart("", words.say("seat.standing")));
+    }
+    return parts.stream().filter(part -> !part.value().isEmpty()).toList();
+  }
+
+  private SeatPart part(String key, String value, String ownLabel) {
+    return ownLabel.isEmpty() ? new SeatPart(words.say(key), value) : new SeatPart("", ownLabel);
+  }
+
+  /** Such as "Stalls, Row F, Seat 12". */
+  public String seatName(String seatId) {
+    var section = words.say("seat.section");
+    return seatParts(seatId).stream()
+        .map(part -> join(" ", part.label().equals(section) ? "" : part.label(), part.value()))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** For a wheelchair space or a companion's seat. */
+  public String access(String seatId) {
+    return switch (seat(seatId).getAccess()) {
+      case SEAT_ACCESS_WHEELCHAIR -> words.say("seat.wheelchair");
+      case SEAT_ACCESS_COMPANION -> words.say("seat.companion");
+      case SEAT_ACCESS_UNSPECIFIED, UNRECOGNIZED -> "";
+    };
+  }
+
+  public String kind(String displayName) {
+    return displayName.isEmpty() ? words.say("ticket.full") : displayName;
+  }
+
+  /** Until when the buyer can return tickets. */
+  public String returnRule() {
+    long nowMs = stored.timeMs();
+    if (EventRows.isReturnableAfterMove(event(), booking().getCreateTimeMillis(), nowMs)) {
+      return words.say("return.moved", words.dayAndTime(at(event().getMoveReturnEndTimeMillis())));
+    }
+    long endMs = EventRows.refundEndMs(event());
+    if (nowMs >= endMs) {
+      return words.say("return.closed");
+    }
+    boolean losesFee =
+        event().getKeepFeeOnReturn() && tickets().stream().anyMatch(line -> line.getFeeMinor() > 0);
+    return words.say(losesFee ? "return.without-fee" : "return.open", words.dayAndTime(at(endMs)));
+  }
+
+  /** Joins the parts that are not empty. */
+  public static String join(String separator, String... parts) {
+    return Stream.of(parts).filter(part -> !part.isBlank()).collect(Collectors.joining(separator));
+  }
+
+  /** Without the codes, which admit. */
+  @Override
+  public String toString() {
+    return "BookingPapers[" + number() + "]";
+  }
+}

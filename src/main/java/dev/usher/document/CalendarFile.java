@@ -1,0 +1,83 @@
+package dev.usher.document;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** A booking as an iCalendar file (RFC 5545). After a move, a new one replaces the old entry. */
+public final class CalendarFile {
+  private static final int MAX_LINE_BYTES = 75;
+  private static final DateTimeFormatter UTC =
+      DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  private CalendarFile() {}
+
+  /**
+   * @param url opens the booking
+   */
+  public static String of(BookingPapers papers, String url) {
+    var event = papers.event();
+    var seats =
+        papers.tickets().stream()
+            .map(ticket -> papers.seatName(ticket.getSeatId()))
+            .collect(Collectors.joining("\n"));
+    var booking = papers.words().say("booking") + " " + papers.number();
+    var lines = new ArrayList<String>();
+    lines.add("BEGIN:VCALENDAR");
+    lines.add("VERSION:2.0");
+    lines.add("PRODID:-//Usher//Tickets//EN");
+    lines.add("METHOD:PUBLISH");
+    lines.add("BEGIN:VEVENT");
+    lines.add("UID:events." + event.getEventId() + ".bookings." + papers.booking().getBookingId());
+    // Any number that grows with each move.
+    lines.add("SEQUENCE:" + event.getMoveTimeMillis() / 10_000);
+    lines.add("DTSTAMP:" + time(papers.stored().timeMs()));
+    lines.add("DTSTART:" + time(event.getStartTimeMillis()));
+    if (event.getDurationMinutes() > 0) {
+      lines.add("DTEND:" + time(event.getStartTimeMillis() + event.getDurationMinutes() * 60_000L));
+    }
+    lines.add("SUMMARY:" + text(event.getDisplayName()));
+    lines.add(
+        "LOCATION:"
+            + text(
+                BookingPapers.join(
+                    ", ", event.getVenue().getDisplayName(), papers.venueAddress())));
+    lines.add(
+        "DESCRIPTION:"
+            + text(BookingPapers.join("\n", seats, papers.doorsAndLength(), booking, url)));
+    lines.add("URL:" + Wording.oneLine(url));
+    // The link opens the tickets, and calendars are often shared.
+    lines.add("CLASS:PRIVATE");
+    lines.add("END:VEVENT");
+    lines.add("END:VCALENDAR");
+    return lines.stream().map(CalendarFile::folded).collect(Collectors.joining());
+  }
+
+  private static String time(long timeMs) {
+    return UTC.format(Instant.ofEpochMilli(timeMs));
+  }
+
+  private static String text(String text) {
+    return Wording.oneLine(text.replaceAll("[\\\\;,]", "\\\\$0").replaceAll("\\R", "\\\\n"));
+  }
+
+  /** Breaks a line between characters, never within one. */
+  private static String folded(String line) {
+    var folded = new StringBuilder();
+    int bytes = 0;
+    for (int character : line.codePoints().toArray()) {
+      int size = Character.toString(character).getBytes(StandardCharsets.UTF_8).length;
+      if (bytes + size > MAX_LINE_BYTES) {
+        folded.append("\r\n ");
+        bytes = 1;
+      }
+      folded.appendCodePoint(character);
+      bytes += size;
+    }
+    return folded.append("\r\n").toString();
+  }
+}

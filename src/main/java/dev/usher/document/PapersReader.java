@@ -1,0 +1,71 @@
+package dev.usher.document;
+
+import dev.usher.directory.HouseSettings;
+import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.PlanSeat;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Collects a booking's {@link BookingPapers}.
+ *
+ * @param defaults the sender and the shop's address while the house's settings name none
+ */
+public record PapersReader(CodeSigner signer, Letterhead defaults, ZoneId clusterZone) {
+  /** Signs tickets with the cluster's key. */
+  public interface CodeSigner {
+    /** The codes of the tickets that admit, by seat id. Fails if the key cannot be read. */
+    CompletionStage<Map<String, String>> codes(BookingRecord booking, Duration timeout);
+  }
+
+  /** A query for the event's seat group. Empty unless the booking was sold. */
+  public static Optional<BookingPapers.Stored> find(
+      SeatGroupView view, String eventId, String bookingId) {
+    var event = view.event(eventId).orElse(null);
+    var booking = view.booking(eventId, bookingId).orElse(null);
+    if (event == null || booking == null || booking.getLinesCount() == 0) {
+      return Optional.empty();
+    }
+    var plan = view.seatMap(eventId).flatMap(map -> view.seatingPlan(map.planId())).orElseThrow();
+    var seats = new HashMap<String, PlanSeat>();
+    for (var line : booking.getLinesList()) {
+      view.seat(eventId, line.getSeatId())
+          .ifPresent(seat -> seats.put(seat.seatId(), plan.getSeats(seat.position())));
+    }
+    return Optional.of(
+        new BookingPapers.Stored(
+            event.row(),
+            booking,
+            seats,
+            view.ledger().ofBooking(eventId, bookingId),
+            view.ledger().lastReceipt().getSeries(),
+            view.timeMs()));
+  }
+
+  /**
+   * @param language a BCP 47 tag; empty for the house's
+   */
+  public CompletionStage<BookingPapers> complete(
+      BookingPapers.Stored stored, HouseSettings house, String language, Duration timeout) {
+    var event = stored.event();
+    var zone = event.getTimeZone().isEmpty() ? event.getVenue().getTimeZone() : event.getTimeZone();
+    var letterhead = Letterhead.of(house, defaults);
+    return signer
+        .codes(stored.booking(), timeout)
+        .thenApply(
+            codes ->
+                new BookingPapers(
+                    letterhead,
+                    letterhead.wordsFor(language),
+                    stored,
+                    zone.isEmpty() ? clusterZone : ZoneId.of(zone),
+                    event.hasCancellation() ? Map.of() : codes,
+                    ReceiptDocument.allOf(stored.records(), house, clusterZone)));
+  }
+}

@@ -1,0 +1,291 @@
+package dev.usher.document.pdf;
+
+import dev.usher.document.Letterhead;
+import dev.usher.document.Wording;
+import dev.usher.ticket.QrCode;
+import java.io.IOException;
+import java.text.BreakIterator;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.apache.fontbox.ttf.TrueTypeFont;
+import org.apache.pdfbox.cos.COSDictionary;
+import org.apache.pdfbox.cos.COSName;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.PDPageContentStream;
+import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.pdmodel.documentinterchange.markedcontent.PDPropertyList;
+import org.apache.pdfbox.pdmodel.font.PDType0Font;
+import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
+import org.apache.pdfbox.pdmodel.graphics.state.RenderingMode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Draws on the A4 pages of one document. Lengths are in points, and y grows downwards. Any text can
+ * be drawn: a character that no font has becomes a box, and can still be searched and copied.
+ */
+final class PdfSheet implements AutoCloseable {
+  static final float LEFT = 48;
+  static final float RIGHT = PDRectangle.A4.getWidth() - LEFT;
+  static final float TOP = 48;
+
+  /** High enough for US Letter paper too. */
+  static final float BOTTOM = 760;
+
+  static final int INK = 0x1c1a17;
+  static final int MUTED = 0x5c5852;
+  static final int RULE = 0xc9c4bb;
+
+  private static final int MISSING = '□';
+  private static final float MIN_SIZE = 7;
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\uFE00-\\uFE0F]");
+
+  record Style(float size, boolean isBold, int color) {
+    float lineHeight() {
+      return size * 1.3f;
+    }
+  }
+
+  /** A place for text: its top left corner and its width. */
+  record Box(float x, float y, float width) {}
+
+  private final PDDocument document;
+  private final PdfFonts fonts;
+  private final Optional<PDImageXObject> logo;
+  private final Map<TrueTypeFont, PDType0Font> embedded = new IdentityHashMap<>();
+  private @Nullable PDPageContentStream page;
+
+  PdfSheet(PDDocument document, PdfFonts fonts, Optional<PDImageXObject> logo) {
+    this.document = document;
+    this.fonts = fonts;
+    this.logo = logo;
+  }
+
+  void newPage() throws IOException {
+    close();
+    var added = new PDPage(PDRectangle.A4);
+    document.addPage(added);
+    page = new PDPageContentStream(document, added);
+  }
+
+  private PDPageContentStream page() {
+    if (page == null) {
+      throw new IllegalStateException("no page");
+    }
+    return page;
+  }
+
+  private static float up(float y) {
+    return PDRectangle.A4.getHeight() - y;
+  }
+
+  /** Logo and name, 36 points high. */
+  void house(Letterhead house, String name, Box box) throws IOException {
+    float indent = 0;
+    if (logo.isPresent()) {
+      var image = logo.get();
+      float scale = Math.min(36f / image.getHeight(), 130f / image.getWidth());
+      float height = image.getHeight() * scale;
+      indent = image.getWidth() * scale + 10;
+      page().drawImage(image, box.x(), up(box.y() + 18 + height / 2), indent - 10, height);
+    }
+    // A light accent could not be read on paper.
+    var style = new Style(13, true, house.colorOnAccent() == 0 ? INK : house.color());
+    boolean isOneLine = width(clean(name), style) <= box.width() - indent;
+    text(
+        name,
+        style,
+        new Box(box.x() + indent, box.y() + (isOneLine ? 9 : 1), box.width() - indent),
+        2);
+  }
+
+  /**
+   * Draws wrapped text. If it needs more lines, it is made smaller, and at last cut off.
+   *
+   * @return y below it
+   */
+  float text(String text, Style style, Box box, int maxLines) throws IOException {
+    var fitting = style;
+    var lines = wrap(text, fitting, box.width());
+    float height = maxLines * style.lineHeight() + 0.1f;
+    while (lines.size() * fitting.lineHeight() > height && fitting.size() > MIN_SIZE) {
+      fitting = new Style(Math.max(MIN_SIZE, fitting.size() * 0.9f), style.isBold(), style.color());
+      lines = wrap(text, fitting, box.width());
+    }
+    int shown = Math.min(lines.size(), (int) (height / fitting.lineHeight()));
+    for (int i = 0; i < shown; i++) {
+      var line = lines.get(i) + (i == shown - 1 && shown < lines.size() ? "…" : "");
+      line(line, fitting, box.x(), box.y() + i * fitting.lineHeight());
+    }
+    return box.y() + shown * fitting.lineHeight();
+  }
+
+  /** One line that ends at {@code right}. */
+  void rightAligned(String text, Style style, float right, float y) throws IOException {
+    var line = clean(text);
+    line(line, style, right - width(line, style), y);
+  }
+
+  private static String clean(String text) {
+    var visible = INVISIBLE.matcher(Wording.oneLine(text)).replaceAll("");
+    return Normalizer.normalize(visible.replaceAll("\\p{Zs}", " "), Normalizer.Form.NFC);
+  }
+
+  private List<String> wrap(String text, Style style, float width) {
+    Predicate<String> fits = line -> width(line.stripTrailing(), style) <= width;
+    var lines = new ArrayList<String>();
+    for (var paragraph : text.lines().toList()) {
+      var rest = clean(paragraph);
+      while (!rest.isEmpty()) {
+        int end = longest(rest, BreakIterator.getLineInstance(Locale.ROOT), fits);
+        if (end == 0) {
+          end = longest(rest, BreakIterator.getCharacterInstance(Locale.ROOT), fits);
+        }
+        end = Math.max(end, rest.offsetByCodePoints(0, 1));
+        lines.add(rest.substring(0, end).stripTrailing());
+        rest = rest.substring(end).stripLeading();
+      }
+    }
+    return lines;
+  }
+
+  /** The last break up to which the text fits; 0 if there is none. */
+  private static int longest(String text, BreakIterator breaks, Predicate<String> fits) {
+    if (fits.test(text)) {
+      return text.length();
+    }
+    breaks.setText(text);
+    int end = 0;
+    for (int next = breaks.next(); fits.test(text.substring(0, next)); next = breaks.next()) {
+      end = next;
+    }
+    return end;
+  }
+
+  private float width(String line, Style style) {
+    return (float) VisualOrder.of(line).codePoints().mapToDouble(this::advance).sum()
+        * style.size();
+  }
+
+  /** As a share of the font's size. */
+  private double advance(int character) {
+    var font = fonts.find(character);
+    if (font.isEmpty()) {
+      return advance(MISSING);
+    }
+    try {
+      int glyph = font.get().getUnicodeCmapLookup().getGlyphId(character);
+      return font.get().getAdvanceWidth(glyph) / (double) font.get().getUnitsPerEm();
+    } catch (IOException e) {
+      return 1;
+    }
+  }
+
+  private void line(String line, Style style, float x, float y) throws IOException {
+    var out = page();
+    color(style.color());
+    // The jar has no bold font, so the outline is stroked.
+    out.setLineWidth(style.size() / 30);
+    out.beginText();
+    out.setRenderingMode(style.isBold() ? RenderingMode.FILL_STROKE : RenderingMode.FILL);
+    out.newLineAtOffset(x, up(y + style.size()));
+    var run = new StringBuilder();
+    var runFont = Optional.of(fonts.own());
+    for (int character : VisualOrder.of(line).codePoints().toArray()) {
+      var found = fonts.find(character);
+      if (!found.equals(runFont)) {
+        show(run, runFont, style);
+        runFont = found;
+      }
+      run.appendCodePoint(character);
+    }
+    show(run, runFont, style);
+    out.endText();
+  }
+
+  /** Draws and empties a run of characters that have the same font, or none. */
+  private void show(StringBuilder run, Optional<TrueTypeFont> found, Style style)
+      throws IOException {
+    if (run.isEmpty()) {
+      return;
+    }
+    var font = found.orElse(fonts.own());
+    if (!embedded.containsKey(font)) {
+      embedded.put(font, PDType0Font.load(document, font, true));
+    }
+    page().setFont(embedded.get(font), style.size());
+    if (found.isPresent()) {
+      page().showText(run.toString());
+    } else {
+      var actual = new COSDictionary();
+      actual.setString(COSName.ACTUAL_TEXT, run.toString());
+      page().beginMarkedContent(COSName.getPDFName("Span"), PDPropertyList.create(actual));
+      page().showText(Character.toString(MISSING).repeat(run.codePointCount(0, run.length())));
+      page().endMarkedContent();
+    }
+    run.setLength(0);
+  }
+
+  private void color(int rgb) throws IOException {
+    float red = (rgb >> 16 & 0xff) / 255f;
+    float green = (rgb >> 8 & 0xff) / 255f;
+    float blue = (rgb & 0xff) / 255f;
+    page().setNonStrokingColor(red, green, blue);
+    page().setStrokingColor(red, green, blue);
+  }
+
+  void fill(Box box, float height, int color) throws IOException {
+    color(color);
+    page().addRect(box.x(), up(box.y() + height), box.width(), height);
+    page().fill();
+  }
+
+  void frame(Box box, float height) throws IOException {
+    color(RULE);
+    page().setLineWidth(0.75f);
+    page().addRect(box.x(), up(box.y() + height), box.width(), height);
+    page().stroke();
+  }
+
+  /** A line across the page. */
+  void rule(float y) throws IOException {
+    fill(new Box(LEFT, y, RIGHT - LEFT), 0.5f, RULE);
+  }
+
+  void perforation(float y) throws IOException {
+    for (float x = LEFT + 3; x < RIGHT - 4; x += 8) {
+      fill(new Box(x, y, 4), 0.75f, RULE);
+    }
+  }
+
+  /** A square that includes the quiet zone. */
+  void qrCode(String code, Box box) throws IOException {
+    var modules = QrCode.modules(code);
+    float size = box.width() / modules.getWidth();
+    color(0);
+    for (int y = 0; y < modules.getHeight(); y++) {
+      var row = modules.getRow(y, null);
+      for (int x = row.getNextSet(0); x < modules.getWidth(); ) {
+        int end = row.getNextUnset(x);
+        page().addRect(box.x() + x * size, up(box.y() + (y + 1) * size), (end - x) * size, size);
+        x = row.getNextSet(end);
+      }
+    }
+    page().fill();
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (page != null) {
+      page.close();
+      page = null;
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.usher.document.pdf;
+
+import static dev.usher.document.BookingPapers.join;
+import static dev.usher.document.pdf.PdfSheet.BOTTOM;
+import static dev.usher.document.pdf.PdfSheet.INK;
+import static dev.usher.document.pdf.PdfSheet.LEFT;
+import static dev.usher.document.pdf.PdfSheet.MUTED;
+import static dev.usher.document.pdf.PdfSheet.RIGHT;
+import static dev.usher.document.pdf.PdfSheet.TOP;
+
+import dev.usher.document.BookingPapers;
+import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfSheet.Box;
+import dev.usher.document.pdf.PdfSheet.Style;
+import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.proto.TaxedAmount;
+import java.io.IOException;
+
+/** A receipt or credit note, on as many pages as its lines need. */
+final class ReceiptPages {
+  private static final float WIDTH = RIGHT - LEFT;
+  private static final float VAT_RIGHT = RIGHT - 110;
+  private static final float TEXT_WIDTH = VAT_RIGHT - LEFT - 56;
+
+  private static final Style SMALL = new Style(9, false, MUTED);
+  private static final Style PLAIN = new Style(10, false, INK);
+  private static final Style STRONG = new Style(12, true, INK);
+
+  private final PdfSheet sheet;
+  private final BookingPapers papers;
+  private final Wording words;
+  private final ReceiptDocument receipt;
+  private final String title;
+  private float y;
+
+  ReceiptPages(PdfSheet sheet, BookingPapers papers, ReceiptDocument receipt) {
+    this.sheet = sheet;
+    this.papers = papers;
+    this.words = papers.words();
+    this.receipt = receipt;
+    this.title = words.say(receipt.isCreditNote() ? "credit-note" : "receipt", receipt.number());
+  }
+
+  void draw() throws IOException {
+    sheet.newPage();
+    head();
+    row(words.say("receipt.item"), words.say("receipt.vat"), words.say("receipt.amount"), SMALL);
+    rule();
+    for (var line : receipt.lines()) {
+      var kind = papers.kind(line.getKindDisplayName());
+      item(papers.seatName(line.getSeatId()) + " · " + kind, line.getTicket(), PLAIN);
+      if (line.hasFee()) {
+        item(words.say("receipt.fee"), line.getFee(), SMALL);
+      }
+      rule();
+    }
+    totals();
+  }
+
+  private void head() throws IOException {
+    var seller = receipt.seller();
+    var name = seller.getDisplayName().isEmpty() ? seller.getLegalName() : seller.getDisplayName();
+    sheet.house(
+        papers.house(), name.isEmpty() ? papers.house().name() : name, new Box(LEFT, TOP, WIDTH));
+    var details =
+        join(
+            "\n",
+            seller.getLegalName(),
+            seller.getPostalAddress(),
+            seller.getVatId().isEmpty() ? "" : words.say("receipt.vat-id", seller.getVatId()),
+            join(" · ", seller.getContactEmail(), seller.getTelephone()));
+    y = sheet.text(details, SMALL, new Box(LEFT, TOP + 44, WIDTH), 12) + 28;
+    y = sheet.text(title, new Style(22, true, INK), new Box(LEFT, y, WIDTH), 1) + 12;
+    fact("receipt.date", words.date(receipt.issueTime()));
+    fact("receipt.corrects", receipt.correctedNumber());
+    fact("booking", receipt.bookingNumber());
+    fact("event", receipt.event().getDisplayName());
+    fact("receipt.event-date", words.dayAndTime(receipt.eventStart()));
+    y += 20;
+  }
+
+  private void fact(String key, String value) throws IOException {
+    if (!value.isEmpty()) {
+      sheet.text(words.say(key), new Style(10, false, MUTED), new Box(LEFT, y, 110), 1);
+      y = sheet.text(value, PLAIN, new Box(LEFT + 116, y, WIDTH - 116), 4) + 3;
+    }
+  }
+
+  private void item(String text, TaxedAmount amount, Style style) throws IOException {
+    var rate = amount.hasVatRate() ? words.percent(amount.getVatRate()) : "";
+    row(text, rate, money(amount.getGrossMinor()), style);
+  }
+
+  private void totals() throws IOException {
+    y += 4;
+    row(words.say("total"), "", money(receipt.totalMinor()), STRONG);
+    y += 6;
+    for (var total : receipt.vatTotals()) {
+      if (total.rate().isPresent()) {
+        var rate = words.percent(total.rate().getAsInt());
+        var text = words.say("receipt.vat-total", rate, money(total.netMinor()));
+        row(text, "", money(total.vatMinor()), SMALL);
+      }
+    }
+    y += 12;
+    for (var payment : receipt.payments()) {
+      var method =
+          switch (payment.getMethod()) {
+            case METHOD_CARD, METHOD_TERMINAL -> "paid.card";
+            case METHOD_CASH -> "paid.cash";
+            case METHOD_EXCHANGE -> "paid.exchange";
+            case METHOD_OTHER, METHOD_UNSPECIFIED, UNRECOGNIZED -> "paid";
+          };
+      row(words.say(method), "", money(payment.getAmountMinor()), PLAIN);
+    }
+    if (receipt.refundMinor() > 0) {
+      row(words.say("refund"), "", money(receipt.refundMinor()), PLAIN);
+    }
+  }
+
+  private void row(String text, String vat, String amount, Style style) throws IOException {
+    if (y > BOTTOM - 2 * style.lineHeight()) {
+      sheet.newPage();
+      y = sheet.text(title, STRONG, new Box(LEFT, TOP, WIDTH), 1) + 16;
+    }
+    float top = y;
+    y = sheet.text(text, style, new Box(LEFT, top, TEXT_WIDTH), 4) + 3;
+    sheet.rightAligned(vat, style, VAT_RIGHT, top);
+    sheet.rightAligned(amount, style, RIGHT, top);
+  }
+
+  private void rule() throws IOException {
+    sheet.rule(y + 2);
+    y += 7;
+  }
+
+  private String money(long minor) {
+    return words.money(minor, receipt.currency());
+  }
+}

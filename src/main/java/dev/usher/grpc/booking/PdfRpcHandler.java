@@ -1,0 +1,112 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.GetBookingPdfRequest;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.HouseSettings;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.BookingRecord;
+import java.util.Map;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Prints bookings, on one thread of its own. */
+public final class PdfRpcHandler {
+  /** Above this, calls fail with OVERLOADED. */
+  private static final int MAX_WAITING = 32;
+
+  private static final int MAX_LANGUAGE_LENGTH = 35;
+
+  private final SeatGroups seats;
+  private final AccountDirectoryClient directory;
+  private final PapersReader papers;
+  private final PdfPrinter printer;
+  private final Executor thread =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          1,
+          TimeUnit.MINUTES,
+          new ArrayBlockingQueue<>(MAX_WAITING),
+          Thread.ofPlatform().name("usher-pdf").daemon().factory(),
+          (task, full) -> {
+            throw ApiErrors.overloaded();
+          });
+
+  public PdfRpcHandler(
+      SeatGroups seats, AccountDirectoryClient directory, PapersReader papers, PdfPrinter printer) {
+    this.seats = seats;
+    this.directory = directory;
+    this.papers = papers;
+    this.printer = printer;
+  }
+
+  private record Reader(HouseSettings house, String language) {}
+
+  CompletionStage<BookingPdf> get(GetBookingPdfRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var language = violations.limited("language", in.getLanguage(), MAX_LANGUAGE_LENGTH);
+    violations.check();
+    var group = seats.groupOf(name.eventId());
+    if (group.clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
+    return group
+        .read(view -> PapersReader.find(view, name.eventId(), name.id()), call.timeout())
+        .thenApply(
+            found ->
+                found
+                    .filter(stored -> isStaff || stored.booking().getUserId().equals(call.userId()))
+                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(
+            stored ->
+                directory
+                    .read(view -> reader(view, stored.booking(), language), call.timeout())
+                    .thenCompose(
+                        reader ->
+                            papers.complete(
+                                stored, reader.house(), reader.language(), call.timeout())))
+        .thenCompose(
+            found -> CompletableFuture.supplyAsync(() -> print(found, in.getName()), thread));
+  }
+
+  private static Reader reader(AccountDirectoryView view, BookingRecord booking, String language) {
+    var own = view.user(booking.getUserId()).map(AccountDirectoryView.User::language).orElse("");
+    return new Reader(view.house(), language.isEmpty() ? own : language);
+  }
+
+  private BookingPdf print(BookingPapers booking, String name) {
+    var tickets = booking.tickets();
+    if (tickets.isEmpty() && booking.receipts().isEmpty()) {
+      throw ApiErrors.of(
+          booking.booking().getState() == BookingRecord.State.STATE_COMMITTED
+              ? ErrorReason.TICKET_UNPAID
+              : ErrorReason.TICKET_CANCELLED,
+          name + " has neither a valid ticket nor a receipt.",
+          Map.of("name", name));
+    }
+    return BookingPdf.newBuilder()
+        .setFileName(PdfPrinter.fileName(booking, !tickets.isEmpty()))
+        .setContent(printer.print(booking, tickets, booking.receipts()))
+        .setTicketCount(tickets.size())
+        .build();
+  }
+}

@@ -1,0 +1,172 @@
+package dev.usher.grpc.mail;
+
+import dev.usher.api.mail.v1.MessageHoldersRequest;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
+import dev.usher.api.mail.v1.ResendTicketsRequest;
+import dev.usher.api.mail.v1.ResendTicketsResponse;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.mail.outbox.JobMailer;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.Replica;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.mail.MailTables;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MailCommand;
+import dev.usher.seats.proto.QueueMessage;
+import dev.usher.seats.proto.QueueTickets;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.text.Characters;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Queues the mails that staff ask for. */
+record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestIds requestIds) {
+  private static final int BOOKINGS_PER_READ = 500;
+
+  CompletionStage<ResendTicketsResponse> resend(ResendTicketsRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var group = seats.groupOf(name.eventId());
+    var command =
+        MailCommand.newBuilder()
+            .setQueueTickets(
+                QueueTickets.newBuilder().setEventId(name.eventId()).setBookingId(name.id()))
+            .build();
+    return group
+        .read(view -> view.booking(name.eventId(), name.id()), call.timeout())
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenApply(booking -> requireTickets(booking, in.getName()))
+        .thenCompose(
+            booking -> directory.read(view -> view.user(booking.getUserId()), call.timeout()))
+        .thenApply(
+            buyer ->
+                buyer
+                    .filter(JobMailer::hasAddress)
+                    .map(User::email)
+                    .orElseThrow(
+                        () ->
+                            ApiErrors.of(
+                                ErrorReason.EMAIL_REQUIRED,
+                                "The buyer is erased or has no address. Print the tickets"
+                                    + " instead.")))
+        .thenCompose(
+            email ->
+                propose(group, "ResendTickets", requestId, command, call)
+                    .thenApply(done -> ResendTicketsResponse.newBuilder().setEmail(email).build()));
+  }
+
+  private static BookingRecord requireTickets(BookingRecord booking, String name) {
+    var reason =
+        switch (booking.getState()) {
+          case STATE_CONFIRMED -> BookingMoney.ticketBlock(booking).orElse(null);
+          case STATE_COMMITTED -> ErrorReason.TICKET_UNPAID;
+          default -> ErrorReason.TICKET_CANCELLED;
+        };
+    if (reason != null) {
+      throw ApiErrors.of(reason, name + " has no valid ticket.", Map.of("name", name));
+    }
+    return booking;
+  }
+
+  CompletionStage<MessageHoldersResponse> message(MessageHoldersRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var subject = Characters.singleSpaced(in.getSubject());
+    var text = Characters.trim(in.getText().replaceAll("\\R", "\n"));
+    if (text.chars().anyMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t')) {
+      violations.add("text", "must be plain text, but has control characters");
+    }
+    var message =
+        QueueMessage.newBuilder()
+            .setEventId(eventId)
+            .setSubject(violations.required("subject", subject, MailTables.MAX_SUBJECT_LENGTH))
+            .setText(violations.required("text", text, MailTables.MAX_TEXT_LENGTH));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var group = seats.groupOf(eventId);
+    requireVersion(group);
+    var command = MailCommand.newBuilder().setQueueMessage(message).build();
+    return group
+        .read(view -> view.event(eventId), call.timeout())
+        .thenApply(event -> event.orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(event -> count(eventId, "", MessageHoldersResponse.newBuilder(), call))
+        .thenCompose(
+            counts ->
+                in.getValidateOnly()
+                    ? CompletableFuture.completedStage(counts)
+                    : propose(group, "MessageHolders", requestId, command, call)
+                        .thenApply(done -> counts));
+  }
+
+  /** Reads page by page, so that the group goes on selling in between. */
+  private CompletionStage<MessageHoldersResponse> count(
+      String eventId, String afterId, MessageHoldersResponse.Builder counts, CallContext call) {
+    return seats
+        .groupOf(eventId)
+        .readStale(view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ))
+        .thenApply(all -> all.stream().filter(each -> each.getEventId().equals(eventId)).toList())
+        .thenCompose(
+            page ->
+                add(page.stream().filter(MailRules::hasTickets).toList(), counts, call)
+                    .thenCompose(
+                        sums ->
+                            page.size() < BOOKINGS_PER_READ
+                                ? CompletableFuture.completedStage(sums.build())
+                                : count(eventId, page.getLast().getBookingId(), sums, call)));
+  }
+
+  private CompletionStage<MessageHoldersResponse.Builder> add(
+      List<BookingRecord> bookings, MessageHoldersResponse.Builder counts, CallContext call) {
+    return directory
+        .read(
+            view ->
+                bookings.stream()
+                    .flatMap(booking -> view.user(booking.getUserId()).stream())
+                    .filter(JobMailer::hasAddress)
+                    .mapToInt(user -> 1)
+                    .sum(),
+            call.timeout())
+        .thenApply(
+            reached ->
+                counts
+                    .setRecipientCount(counts.getRecipientCount() + reached)
+                    .setUnreachableCount(counts.getUnreachableCount() + bookings.size() - reached));
+  }
+
+  CompletionStage<SeatOutcome.Applied> propose(
+      Replica<SeatGroupView> group,
+      String method,
+      String requestId,
+      MailCommand command,
+      CallContext call) {
+    requireVersion(group);
+    return SeatGroups.propose(
+            group,
+            RequestIds.idempotencyKey(call.userId(), method, requestId),
+            SeatCommand.newBuilder().setMail(command).build(),
+            call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()));
+  }
+
+  private static void requireVersion(Replica<SeatGroupView> group) {
+    if (group.clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+  }
+}

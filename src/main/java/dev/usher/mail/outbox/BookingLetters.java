@@ -1,0 +1,237 @@
+package dev.usher.mail.outbox;
+
+import static dev.usher.document.BookingPapers.join;
+
+import com.google.protobuf.ByteString;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.CalendarFile;
+import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.mail.letter.Letter;
+import dev.usher.mail.letter.Letter.Fact;
+import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.TicketLine;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Writes the mails about one booking. */
+final class BookingLetters {
+  private static final String PDF = "application/pdf";
+
+  private final BookingPapers papers;
+  private final Wording words;
+  private final String link;
+  private final PdfPrinter printer;
+
+  /**
+   * @param link the path that opens the booking
+   */
+  BookingLetters(BookingPapers papers, String link, PdfPrinter printer) {
+    this.papers = papers;
+    this.words = papers.words();
+    this.link = link;
+    this.printer = printer;
+  }
+
+  /**
+   * Empty if there is nothing left to say.
+   *
+   * @param notice that of the job, while it exists
+   */
+  Optional<Letter> write(MailJob job, Optional<MailNotice> notice) {
+    return switch (job.getKind()) {
+      case KIND_TICKETS -> Optional.of(papers.tickets().isEmpty() ? ticketsGone() : tickets());
+      case KIND_REFUND ->
+          creditOf(record -> record.getRevision() == job.getRevision()).map(this::refund);
+      case KIND_MOVED ->
+          papers.tickets().isEmpty()
+                  || job.getPreviousStartTimeMillis() == papers.event().getStartTimeMillis()
+              ? Optional.empty()
+              : Optional.of(moved(job.getPreviousStartTimeMillis()));
+      case KIND_CANCELLED -> Optional.of(cancelled());
+      case KIND_MESSAGE -> notice.map(this::message);
+      case KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+    };
+  }
+
+  private Optional<LedgerRecord> creditOf(Predicate<LedgerRecord> wanted) {
+    return papers.stored().records().stream()
+        .filter(
+            record ->
+                record.getType() == LedgerRecord.Type.TYPE_RETURN
+                    || record.getType() == LedgerRecord.Type.TYPE_CREDIT)
+        .filter(wanted)
+        .findFirst();
+  }
+
+  private Letter begin(String kind) {
+    return letter(kind + ".subject").heading(words.say(kind + ".heading", eventName()));
+  }
+
+  private Letter letter(String subjectKey) {
+    return new Letter(
+        papers.house(), words, words.say(subjectKey, eventName(), words.date(papers.start())));
+  }
+
+  private String eventName() {
+    return papers.event().getDisplayName();
+  }
+
+  private Letter tickets() {
+    var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
+    long paid = papers.booking().getCapturedMinor();
+    letter
+        .button(words.say("tickets.button"), link)
+        .facts(
+            List.of(
+                when(),
+                where(),
+                validTickets(words.count("tickets", papers.tickets().size())),
+                new Fact(words.say("paid"), paid == 0 ? "" : papers.money(paid)),
+                number()))
+        .note(papers.returnRule());
+    return withTickets(letter, papers.receipts());
+  }
+
+  /** The booking ended before its mail was sent. The buyer still gets the receipt. */
+  private Letter ticketsGone() {
+    var letter =
+        letter("tickets.gone.subject")
+            .heading(eventName())
+            .paragraph(words.say("tickets.gone"))
+            .facts(List.of(when(), number()))
+            .button(words.say("booking.button"), link);
+    return papers.receipts().isEmpty()
+        ? letter
+        : letter.attach(
+            PdfPrinter.fileName(papers, false),
+            PDF,
+            printer.print(papers, List.of(), papers.receipts()));
+  }
+
+  private Letter refund(LedgerRecord credit) {
+    long refund = credit.getRefund().getAmountMinor();
+    var returned =
+        credit.getLinesList().stream()
+            .filter(line -> line.getCount() < 0)
+            .map(LedgerLine::getSeatId)
+            .map(papers::seatName)
+            .collect(Collectors.joining("\n"));
+    var letter = begin(refund == 0 && !returned.isEmpty() ? "returned" : "refund");
+    return withCredit(letter.quote(credit.getReason()), credit)
+        .facts(
+            List.of(
+                when(),
+                new Fact(words.say("returned.seats"), returned),
+                validTickets(words.say("refund.valid")),
+                number()))
+        .button(words.say("booking.button"), link);
+  }
+
+  private Letter moved(long previousStartMs) {
+    var before = words.dayAndTime(papers.at(previousStartMs));
+    var letter =
+        begin("moved")
+            .paragraph(words.say("moved.text", words.dayAndTime(papers.start()), before))
+            .paragraph(papers.returnRule())
+            .button(words.say("tickets.button"), link)
+            .facts(
+                List.of(
+                    when(),
+                    where(),
+                    validTickets(words.count("tickets", papers.tickets().size())),
+                    number()));
+    return withTickets(letter, List.of());
+  }
+
+  private Letter cancelled() {
+    var letter =
+        begin("cancelled")
+            .paragraph(words.say("cancelled.text", words.dayAndTime(papers.start())))
+            .quote(papers.event().getCancellation().getReason());
+    var credit = creditOf(each -> each.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION);
+    if (credit.isPresent()) {
+      withCredit(letter, credit.get());
+    } else if (papers.booking().getTotalMinor() > 0) {
+      letter.paragraph(words.say("cancelled.unpaid"));
+    }
+    return letter.facts(List.of(number())).button(words.say("booking.button"), link);
+  }
+
+  private Letter message(MailNotice notice) {
+    return new Letter(papers.house(), words, notice.getSubject())
+        .heading(notice.getSubject())
+        .paragraph(notice.getText())
+        .button(words.say("booking.button"), link)
+        .note(words.say("message.about", eventName(), words.dayAndTime(papers.start())));
+  }
+
+  private Letter withTickets(Letter letter, List<ReceiptDocument> receipts) {
+    var calendar = CalendarFile.of(papers, papers.house().shopUrl() + link);
+    return letter
+        .note(words.say("link.private"))
+        .attach(
+            PdfPrinter.fileName(papers, true),
+            PDF,
+            printer.print(papers, papers.tickets(), receipts))
+        .attach(
+            words.say("file.calendar") + ".ics",
+            "text/calendar; charset=UTF-8; method=PUBLISH",
+            ByteString.copyFromUtf8(calendar));
+  }
+
+  private Letter withCredit(Letter letter, LedgerRecord credit) {
+    long refund = credit.getRefund().getAmountMinor();
+    var notes =
+        papers.receipts().stream()
+            .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
+            .toList();
+    letter.paragraph(
+        join(
+            " ",
+            refund == 0 ? "" : words.say("refund.card", papers.money(refund)),
+            notes.isEmpty() ? "" : words.say("refund.note")));
+    return notes.isEmpty()
+        ? letter
+        : letter.attach(
+            words.say("file.credit-note", notes.getFirst().number()) + ".pdf",
+            PDF,
+            printer.print(papers, List.of(), notes));
+  }
+
+  private Fact when() {
+    return new Fact(
+        words.say("event.when"),
+        join("\n", words.dayAndTime(papers.start()), papers.doorsAndLength()));
+  }
+
+  private Fact where() {
+    return new Fact(
+        words.say("event.where"),
+        join("\n", papers.event().getVenue().getDisplayName(), papers.venueAddress()));
+  }
+
+  private Fact number() {
+    return new Fact(words.say("booking"), papers.number());
+  }
+
+  private Fact validTickets(String label) {
+    return new Fact(
+        label, papers.tickets().stream().map(this::describe).collect(Collectors.joining("\n")));
+  }
+
+  private String describe(TicketLine ticket) {
+    return join(
+        " · ",
+        papers.seatName(ticket.getSeatId()),
+        papers.access(ticket.getSeatId()),
+        ticket.getKindDisplayName(),
+        ticket.getNeedsProof() ? words.say("ticket.proof") : "");
+  }
+}

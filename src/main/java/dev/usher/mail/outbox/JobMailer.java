@@ -1,0 +1,99 @@
+package dev.usher.mail.outbox;
+
+import dev.usher.auth.link.LinkSigners;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.mail.transport.Mail;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MailJob;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Finds the recipient of a job, and writes its mail from the booking as it is now. Its calls block,
+ * and throw if a group cannot be read.
+ */
+public record JobMailer(
+    AccountDirectoryClient directory, LinkSigners links, PapersReader papers, PdfPrinter printer) {
+
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  /** RFC 2606 reserves this domain. The buyers of benchmarks and load tests have it. */
+  private static final String NO_MAIL = ".invalid";
+
+  /** Whether a user gets mail. An erased one does not exist. */
+  public static boolean hasAddress(User user) {
+    return !user.email().isEmpty() && !user.email().endsWith(NO_MAIL);
+  }
+
+  /** One for each job. Linearizable, so that an erasure or a corrected address counts at once. */
+  List<Optional<User>> recipients(Replica<SeatGroupView> group, List<MailJob> jobs) {
+    if (jobs.isEmpty()) {
+      return List.of();
+    }
+    var userIds =
+        await(
+            group.readStale(
+                view ->
+                    jobs.stream()
+                        .map(job -> view.booking(job.getEventId(), job.getBookingId()))
+                        .map(booking -> booking.map(BookingRecord::getUserId))
+                        .toList()));
+    return await(
+        directory.read(
+            view ->
+                userIds.stream()
+                    .map(userId -> userId.flatMap(view::user).filter(JobMailer::hasAddress))
+                    .toList(),
+            TIMEOUT));
+  }
+
+  /**
+   * Reads all that the mail needs.
+   *
+   * @return writes the mail, which is empty if there is nothing left to say
+   */
+  Supplier<Optional<Mail>> prepare(Replica<SeatGroupView> group, MailJob job, User to) {
+    var stored =
+        await(
+            group.readStale(view -> PapersReader.find(view, job.getEventId(), job.getBookingId())));
+    if (stored.isEmpty()) {
+      return Optional::empty;
+    }
+    var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
+    var house = await(directory.replica().readStale(AccountDirectoryView::house));
+    var booking = await(papers.complete(stored.get(), house, to.language(), TIMEOUT));
+    var link =
+        await(links.get(TIMEOUT))
+            .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"))
+            .bookingLink(to, job.getEventId(), job.getBookingId());
+    return () ->
+        new BookingLetters(booking, link.pathAndFragment(), printer)
+            .write(job, notice)
+            .map(letter -> letter.to(to.email(), id(job, stored.get().series())));
+  }
+
+  /** A restored cluster gives revisions again, but has a new series. */
+  private static String id(MailJob job, String series) {
+    var kind = job.getKind().name().substring("KIND_".length()).toLowerCase(Locale.ROOT);
+    return String.join(".", kind, series, Long.toString(job.getRevision()), job.getBookingId());
+  }
+
+  static <T> T await(CompletionStage<T> stage) {
+    return stage
+        .toCompletableFuture()
+        .copy()
+        .orTimeout(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+        .join();
+  }
+}

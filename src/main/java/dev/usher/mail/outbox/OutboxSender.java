@@ -1,0 +1,209 @@
+package dev.usher.mail.outbox;
+
+import dev.usher.mail.transport.Mail;
+import dev.usher.mail.transport.MailTransport;
+import dev.usher.mail.transport.MailTransport.RelayException;
+import dev.usher.replica.Replica;
+import dev.usher.retry.Backoff;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailOutcome;
+import dev.usher.seats.proto.MailOutcome.Result;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the mail of the seat groups that this node leads. It has one thread, which rests so that it
+ * takes at most a quarter of a processor. While the relay takes no mail, nothing advances.
+ */
+public final class OutboxSender implements AutoCloseable {
+  /** Mails that are sent before they are recorded, and so may be repeated. */
+  public static final int BATCH = 20;
+
+  /** The status of a mail that a fault in Usher kept from being written. It is tried again. */
+  static final String NOT_WRITTEN = "not written";
+
+  private static final Logger log = LoggerFactory.getLogger(OutboxSender.class);
+  private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
+  private static final Backoff RELAY_PAUSE =
+      new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
+  private static final int REST_PER_WORK = 3;
+
+  /** The first mail loads many classes; that is no reason to hold the second back for long. */
+  private static final Duration MAX_REST = Duration.ofSeconds(1);
+
+  private final List<GroupOutbox> groups;
+  private final MailTransport transport;
+  private final JobMailer mailer;
+  private final Thread thread =
+      Thread.ofPlatform().name("usher-mail").daemon().unstarted(this::run);
+  private volatile boolean isClosed;
+  private volatile String problem = "";
+  private MailTransport.@Nullable Connection connection;
+
+  /** Whether the relay has failed in this turn. */
+  private boolean isRelayDown;
+
+  private long restedAtCpuNanos;
+
+  public OutboxSender(
+      SeatGroups seats, MailTransport transport, JobMailer mailer, InstantSource clock) {
+    this.transport = transport;
+    this.mailer = mailer;
+    this.groups =
+        seats.all().stream()
+            .map(group -> new GroupOutbox(seats, group, this::send, clock))
+            .toList();
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  /** Why the relay did not take the mail that this node tried in its last turn; else empty. */
+  public String problem() {
+    return problem;
+  }
+
+  private void run() {
+    int failures = 0;
+    while (!isClosed) {
+      boolean hasWorked = takeTurn();
+      failures = isRelayDown ? failures + 1 : 0;
+      if (isRelayDown) {
+        pause(RELAY_PAUSE.after(failures));
+      } else if (hasWorked) {
+        rest();
+      } else {
+        pause(IDLE_PAUSE);
+        restedAtCpuNanos = cpuNanos();
+      }
+    }
+  }
+
+  /** One batch from each queue of each group. False if nothing was done. */
+  boolean takeTurn() {
+    isRelayDown = false;
+    boolean hasWorked = false;
+    for (var group : groups) {
+      try {
+        hasWorked |= group.takeTurn();
+      } catch (RuntimeException e) {
+        if (!isClosed) {
+          log.info("mail waits: cause={}", e.toString());
+        }
+      }
+    }
+    if (!isRelayDown && !problem.isEmpty()) {
+      log.info("mail no longer waits for the relay");
+      problem = "";
+    }
+    return hasWorked;
+  }
+
+  private List<MailOutcome> send(Replica<SeatGroupView> group, List<MailJob> jobs) {
+    var outcomes = new ArrayList<MailOutcome>();
+    var recipients = mailer.recipients(group, jobs);
+    int sent = 0;
+    try {
+      for (var job : jobs) {
+        var to = recipients.get(outcomes.size());
+        if (to.isEmpty()) {
+          outcomes.add(outcome(job, Result.RESULT_NO_RECIPIENT, ""));
+        } else if (sent++ == BATCH || isRelayDown || isClosed || !group.isLeader()) {
+          break;
+        } else {
+          outcomes.add(deliver(job, mailer.prepare(group, job, to.get())));
+          rest();
+        }
+      }
+    } catch (RelayException e) {
+      if (!e.reason().equals(problem)) {
+        log.warn("mail has stopped: {}", e.reason());
+      }
+      problem = e.reason();
+      isRelayDown = true;
+    } catch (RuntimeException e) {
+      // Those that were sent are still recorded.
+      log.info("mail waits: cause={}", e.toString());
+    } finally {
+      disconnect();
+    }
+    return outcomes;
+  }
+
+  private MailOutcome deliver(MailJob job, Supplier<Optional<Mail>> writer) throws RelayException {
+    if (connection == null) {
+      connection = transport.open();
+    }
+    try {
+      var mail = writer.get();
+      if (mail.isEmpty()) {
+        return outcome(job, Result.RESULT_NO_RECIPIENT, "");
+      }
+      var delivery = connection.send(mail.get());
+      return switch (delivery.verdict()) {
+        case ACCEPTED -> outcome(job, Result.RESULT_ACCEPTED, "");
+        case DEFERRED -> outcome(job, Result.RESULT_DEFERRED, delivery.status());
+        case REFUSED -> outcome(job, Result.RESULT_FAILED, delivery.status());
+      };
+    } catch (RuntimeException | LinkageError e) {
+      // One mail must not hold up all that follow.
+      log.error("mail={} booking={} not written", job.getKind(), job.getBookingId(), e);
+      return outcome(job, Result.RESULT_DEFERRED, NOT_WRITTEN);
+    }
+  }
+
+  private static MailOutcome outcome(MailJob job, Result result, String status) {
+    return MailOutcome.newBuilder().setJob(job).setResult(result).setStatus(status).build();
+  }
+
+  private void disconnect() {
+    if (connection != null) {
+      connection.close();
+      connection = null;
+    }
+  }
+
+  private void rest() {
+    if (thread.isAlive()) {
+      long nowNanos = cpuNanos();
+      long restNanos = (nowNanos - restedAtCpuNanos) * REST_PER_WORK;
+      restedAtCpuNanos = nowNanos;
+      pause(Duration.ofNanos(Math.min(restNanos, MAX_REST.toNanos())));
+    }
+  }
+
+  private static long cpuNanos() {
+    return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+  }
+
+  private void pause(Duration duration) {
+    long end = System.nanoTime() + duration.toNanos();
+    while (!isClosed && end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
+    }
+  }
+
+  /** Waits briefly for the batch in progress to be recorded, so that a restart repeats no mail. */
+  @Override
+  public void close() {
+    isClosed = true;
+    LockSupport.unpark(thread);
+    try {
+      thread.join(2_000);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,70 @@
+package dev.usher.seats.mail;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailJob.Kind;
+import dev.usher.seats.proto.MailNotice;
+import java.util.Optional;
+
+/** Which mails a record of the ledger calls for. */
+public final class MailRules {
+  private MailRules() {}
+
+  /** The mail about the record's booking. Those of a cancelled event come from its notice. */
+  public static Optional<MailJob> job(LedgerRecord record) {
+    if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
+      return Optional.empty();
+    }
+    return switch (record.getType()) {
+      case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
+      case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));
+      default -> Optional.empty();
+    };
+  }
+
+  /** The mail to all holders of the record's event. */
+  public static Optional<MailNotice> notice(LedgerRecord record) {
+    Optional<Kind> kind =
+        switch (record.getType()) {
+          case TYPE_EVENT_MOVED -> Optional.of(Kind.KIND_MOVED);
+          case TYPE_EVENT_CANCELLED -> Optional.of(Kind.KIND_CANCELLED);
+          default -> Optional.empty();
+        };
+    return kind.map(
+        known ->
+            MailNotice.newBuilder()
+                .setJob(job(known, record))
+                .setTimeMillis(record.getTimeMillis())
+                .build());
+  }
+
+  private static MailJob job(Kind kind, LedgerRecord record) {
+    return MailJob.newBuilder()
+        .setKind(kind)
+        .setRevision(record.getRevision())
+        .setEventId(record.getEvent().getEventId())
+        .setBookingId(record.getBookingId())
+        .setPreviousStartTimeMillis(record.getChange().getPreviousStartTimeMillis())
+        .build();
+  }
+
+  /** Whether a booking of the notice's event gets it. */
+  public static boolean concerns(MailNotice notice, BookingRecord booking) {
+    long sinceMs = notice.getTimeMillis();
+    if (notice.getJob().getKind() != Kind.KIND_CANCELLED) {
+      return hasTickets(booking) && booking.getCreateTimeMillis() <= sinceMs;
+    }
+    // The cancellation took its tickets, or gave back a fee that an earlier return had kept.
+    return booking.getStaffActionsList().stream()
+            .anyMatch(action -> !action.getWriteOff() && action.getTimeMillis() >= sinceMs)
+        || booking.getReceiptsList().stream()
+            .anyMatch(note -> note.getAmountMinor() < 0 && note.getTimeMillis() >= sinceMs);
+  }
+
+  public static boolean hasTickets(BookingRecord booking) {
+    return booking.getState() == State.STATE_CONFIRMED
+        || booking.getState() == State.STATE_COMMITTED;
+  }
+}

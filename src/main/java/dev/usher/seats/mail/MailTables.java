@@ -1,0 +1,355 @@
+package dev.usher.seats.mail;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.proto.AdvanceMail;
+import dev.usher.seats.proto.FailedMail;
+import dev.usher.seats.proto.MailCommand;
+import dev.usher.seats.proto.MailCursor;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.MailOutcome;
+import dev.usher.seats.proto.QueueMessage;
+import dev.usher.seats.proto.QueueTickets;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.WaitingMail;
+import dev.usher.seats.table.RowTable;
+import dev.usher.seats.table.Tables;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The cursor on the ledger, the walks of notices, and the mails that wait or have failed (G19).
+ * Mails ahead of the cursor or of a walk have no row, so a backlog costs nothing here.
+ */
+public final class MailTables implements MailView {
+  /** While this many wait, the cursor stands still. */
+  public static final int MAX_WAITING = 10_000;
+
+  /** The oldest is forgotten first. */
+  public static final int MAX_FAILURES = 10_000;
+
+  /** While there are this many, the cursor stands before a record that calls for another. */
+  public static final int MAX_NOTICES = 1_000;
+
+  /** No message is accepted while there are this many notices. */
+  public static final int MAX_MESSAGES = 100;
+
+  /** These two in characters. */
+  public static final int MAX_SUBJECT_LENGTH = 150;
+
+  public static final int MAX_TEXT_LENGTH = 5_000;
+
+  /** A deferred mail fails with its first try after this time. */
+  public static final Duration MAX_WAIT = Duration.ofDays(3);
+
+  private static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
+
+  /** So the longest pause is about two hours. */
+  private static final int MAX_DOUBLINGS = 7;
+
+  private static final int MAX_ID_LENGTH = 128;
+  private static final int MAX_STATUS_LENGTH = 32;
+
+  private final LedgerView ledger;
+  private final RowTable<String, MailCursor> cursor;
+  private final RowTable<Long, MailNotice> notices;
+  private final RowTable<String, WaitingMail> waiting;
+  private final RowTable<String, WaitingMail>.Index<String> waitingByBooking;
+  private final RowTable<String, WaitingMail>.Index<Long> waitingByRevision;
+  private final RowTable<String, WaitingMail>.Deadlines nextTries;
+  private final RowTable<String, FailedMail> failures;
+  private final RowTable<String, FailedMail>.Deadlines failuresByAge;
+
+  public MailTables(Tables tables, LedgerView ledger) {
+    this.ledger = ledger;
+    cursor = tables.declare("mail_cursor", MailCursor.parser(), row -> "", Tables.Limit.ofRows(1));
+    notices =
+        tables.declare(
+            "mail_notices",
+            MailNotice.parser(),
+            row -> row.getJob().getRevision(),
+            Tables.Limit.ofRows(MAX_NOTICES));
+    waiting =
+        tables.declare(
+            "mail_waiting",
+            WaitingMail.parser(),
+            row -> keyOf(row.getJob()),
+            Tables.Limit.ofRows(MAX_WAITING));
+    waitingByBooking = waiting.index(row -> bookingOf(row.getJob()));
+    waitingByRevision = waiting.index(row -> row.getJob().getRevision());
+    nextTries = waiting.deadlines(WaitingMail::getNextTryMillis);
+    failures =
+        tables.declare(
+            "mail_failures",
+            FailedMail.parser(),
+            row -> bookingOf(row.getJob()),
+            Tables.Limit.ofRows(MAX_FAILURES));
+    failuresByAge = failures.deadlines(FailedMail::getTimeMillis);
+  }
+
+  private static String keyOf(MailJob job) {
+    return bookingOf(job) + "/" + job.getRevision() + "/" + job.getKindValue();
+  }
+
+  private static String bookingOf(MailJob job) {
+    return bookingKey(job.getEventId(), job.getBookingId());
+  }
+
+  private static String bookingKey(String eventId, String bookingId) {
+    return eventId + "/" + bookingId;
+  }
+
+  /** Empty if the command was accepted. Its event and booking need not exist. */
+  public Optional<Refusal> apply(long index, long timeMs, MailCommand command) {
+    if (!isWellFormed(command)) {
+      return refusal(ErrorReason.MALFORMED_COMMAND, "A mail command is empty or too large.");
+    }
+    if (cursor().isEmpty()) {
+      if (!command.hasStart()) {
+        return refusal(ErrorReason.NOT_READY, "Mail has not started yet; try again.");
+      }
+      startBehind(Math.clamp(command.getStart().getLedgerNumber(), 0, ledger.lastNumber()));
+    }
+    switch (command.getCommandCase()) {
+      case ADVANCE -> advance(timeMs, command.getAdvance());
+      case SKIP -> skip();
+      case QUEUE_TICKETS -> {
+        return queue(index, timeMs, command.getQueueTickets());
+      }
+      case QUEUE_MESSAGE -> {
+        return queue(index, timeMs, command.getQueueMessage());
+      }
+      case START, COMMAND_NOT_SET -> {}
+    }
+    return Optional.empty();
+  }
+
+  private static boolean isWellFormed(MailCommand command) {
+    var message = command.getQueueMessage();
+    var advance = command.getAdvance();
+    return command.getCommandCase() != MailCommand.CommandCase.COMMAND_NOT_SET
+        && areIds(command.getQueueTickets().getEventId(), command.getQueueTickets().getBookingId())
+        && areIds(message.getEventId(), advance.getNotice().getToBookingId())
+        && message.getSubject().codePoints().count() <= MAX_SUBJECT_LENGTH
+        && message.getText().codePoints().count() <= MAX_TEXT_LENGTH
+        && advance.getLedger().getNoticesList().stream()
+            .allMatch(notice -> notice.getSerializedSize() <= 2 * MAX_ID_LENGTH)
+        && advance.getOutcomesList().stream()
+            .allMatch(
+                outcome ->
+                    outcome.getStatus().length() <= MAX_STATUS_LENGTH
+                        && areIds(outcome.getJob().getEventId(), outcome.getJob().getBookingId()));
+  }
+
+  private static boolean areIds(String first, String second) {
+    return Math.max(first.length(), second.length()) <= MAX_ID_LENGTH;
+  }
+
+  private static Optional<Refusal> refusal(ErrorReason reason, String message) {
+    return Optional.of(Refusal.newBuilder().setReason(reason.name()).setMessage(message).build());
+  }
+
+  private void startBehind(long number) {
+    update(row -> row.setLedgerNumber(number).setStartNumber(number).clearLedgerMailCount());
+  }
+
+  private void update(UnaryOperator<MailCursor.Builder> change) {
+    cursor.put(change.apply(cursor().orElse(MailCursor.getDefaultInstance()).toBuilder()).build());
+  }
+
+  private void skip() {
+    startBehind(ledger.lastNumber());
+    notices().forEach(notice -> notices.remove(notice.getJob().getRevision()));
+    List.copyOf(waiting.all()).forEach(mail -> waiting.remove(keyOf(mail.getJob())));
+  }
+
+  /** Takes the place of the tickets that wait for the booking, and of its failure. */
+  private Optional<Refusal> queue(long index, long timeMs, QueueTickets command) {
+    var job =
+        MailJob.newBuilder()
+            .setKind(MailJob.Kind.KIND_TICKETS)
+            .setRevision(index)
+            .setEventId(command.getEventId())
+            .setBookingId(command.getBookingId())
+            .build();
+    waitingByBooking
+        .find(bookingOf(job))
+        .filter(mail -> mail.getJob().getKind() == job.getKind())
+        .toList()
+        .forEach(mail -> waiting.remove(keyOf(mail.getJob())));
+    if (waiting.size() >= MAX_WAITING) {
+      return refusal(ErrorReason.OVERLOADED, "Too many mails wait; see usher mail status.");
+    }
+    failures.remove(bookingOf(job));
+    waiting.put(WaitingMail.newBuilder().setJob(job).setSinceMillis(timeMs).build());
+    return Optional.empty();
+  }
+
+  private Optional<Refusal> queue(long index, long timeMs, QueueMessage command) {
+    if (notices.size() >= MAX_MESSAGES) {
+      return refusal(
+          ErrorReason.OVERLOADED, "Too many notices are being sent; see usher mail status.");
+    }
+    notices.put(
+        MailNotice.newBuilder()
+            .setJob(
+                MailJob.newBuilder()
+                    .setKind(MailJob.Kind.KIND_MESSAGE)
+                    .setRevision(index)
+                    .setEventId(command.getEventId()))
+            .setTimeMillis(timeMs)
+            .setSubject(command.getSubject())
+            .setText(command.getText())
+            .build());
+    return Optional.empty();
+  }
+
+  private void advance(long timeMs, AdvanceMail command) {
+    switch (command.getStepCase()) {
+      case LEDGER -> advanceCursor(timeMs, command.getLedger(), command.getOutcomesList());
+      case NOTICE -> advanceWalk(timeMs, command.getNotice(), command.getOutcomesList());
+      case STEP_NOT_SET -> command.getOutcomesList().forEach(outcome -> retried(timeMs, outcome));
+    }
+  }
+
+  private void advanceCursor(long timeMs, AdvanceMail.LedgerStep step, List<MailOutcome> outcomes) {
+    if (step.getFromNumber() != cursor.get("").getLedgerNumber()
+        || step.getToNumber() <= step.getFromNumber()
+        || step.getToNumber() > ledger.lastNumber()
+        || notices.size() + step.getNoticesCount() > MAX_NOTICES) {
+      return;
+    }
+    update(
+        row ->
+            row.setLedgerNumber(step.getToNumber())
+                .setLedgerMailCount(row.getLedgerMailCount() + outcomes.size()));
+    step.getNoticesList().forEach(notices::put);
+    outcomes.forEach(outcome -> record(timeMs, outcome, timeMs));
+  }
+
+  private void advanceWalk(long timeMs, AdvanceMail.NoticeStep step, List<MailOutcome> outcomes) {
+    var notice = notices.find(step.getRevision()).orElse(null);
+    if (notice == null
+        || notice.getComplete()
+        || !notice.getAfterBookingId().equals(step.getFromBookingId())) {
+      return;
+    }
+    outcomes.forEach(outcome -> record(timeMs, outcome, timeMs));
+    notices.put(
+        notice.toBuilder()
+            .setAfterBookingId(step.getToBookingId())
+            .setComplete(step.getToBookingId().isEmpty())
+            .build());
+    removeIfUnused(step.getRevision());
+  }
+
+  private void retried(long timeMs, MailOutcome outcome) {
+    var key = keyOf(outcome.getJob());
+    var mail = waiting.find(key).orElse(null);
+    if (mail != null && mail.getTries() == outcome.getTries()) {
+      waiting.remove(key);
+      record(timeMs, outcome, mail.getSinceMillis());
+      removeIfUnused(outcome.getJob().getRevision());
+    }
+  }
+
+  private void removeIfUnused(long revision) {
+    notices
+        .find(revision)
+        .filter(MailNotice::getComplete)
+        .filter(notice -> notice.getText().isEmpty() || waitingByRevision.count(revision) == 0)
+        .ifPresent(notice -> notices.remove(revision));
+  }
+
+  /**
+   * @param sinceMs log time of the first try
+   */
+  private void record(long timeMs, MailOutcome outcome, long sinceMs) {
+    switch (outcome.getResult()) {
+      case RESULT_ACCEPTED -> update(row -> row.setAcceptedCount(row.getAcceptedCount() + 1));
+      case RESULT_NO_RECIPIENT, RESULT_UNSPECIFIED, UNRECOGNIZED ->
+          update(row -> row.setNoRecipientCount(row.getNoRecipientCount() + 1));
+      case RESULT_FAILED -> fail(timeMs, outcome);
+      case RESULT_DEFERRED -> defer(timeMs, outcome, sinceMs);
+    }
+  }
+
+  private void defer(long timeMs, MailOutcome outcome, long sinceMs) {
+    if (timeMs - sinceMs >= MAX_WAIT.toMillis() || waiting.size() >= MAX_WAITING) {
+      fail(timeMs, outcome);
+      return;
+    }
+    long pauseMs = FIRST_PAUSE.toMillis() << Math.clamp(outcome.getTries(), 0, MAX_DOUBLINGS);
+    waiting.put(
+        WaitingMail.newBuilder()
+            .setJob(outcome.getJob())
+            .setSinceMillis(sinceMs)
+            .setNextTryMillis(timeMs + pauseMs)
+            .setTries(outcome.getTries() + 1)
+            .setStatus(outcome.getStatus())
+            .build());
+  }
+
+  private void fail(long timeMs, MailOutcome outcome) {
+    update(row -> row.setFailedCount(row.getFailedCount() + 1));
+    failures.put(
+        FailedMail.newBuilder()
+            .setJob(outcome.getJob())
+            .setTimeMillis(timeMs)
+            .setStatus(outcome.getStatus())
+            .build());
+    failuresByAge.removeExcess();
+  }
+
+  @Override
+  public Optional<MailCursor> cursor() {
+    return cursor.find("");
+  }
+
+  @Override
+  public List<MailNotice> notices() {
+    return List.copyOf(notices.all());
+  }
+
+  @Override
+  public Optional<MailNotice> notice(long revision) {
+    return notices.find(revision);
+  }
+
+  @Override
+  public int waitingCount() {
+    return waiting.size();
+  }
+
+  @Override
+  public List<WaitingMail> due(long timeMs, int limit) {
+    return nextTries.firstDue(timeMs).isEmpty()
+        ? List.of()
+        : nextTries.inOrder().stream()
+            .limit(limit)
+            .filter(mail -> mail.getNextTryMillis() <= timeMs)
+            .toList();
+  }
+
+  @Override
+  public Optional<WaitingMail> deferred(String eventId, String bookingId) {
+    return waitingByBooking
+        .find(bookingKey(eventId, bookingId))
+        .filter(mail -> mail.getTries() > 0)
+        .min(Comparator.comparingLong(mail -> mail.getJob().getRevision()));
+  }
+
+  @Override
+  public Optional<FailedMail> failure(String eventId, String bookingId) {
+    return failures.find(bookingKey(eventId, bookingId));
+  }
+
+  @Override
+  public List<FailedMail> failures(int limit) {
+    return failuresByAge.inOrder().reversed().stream().limit(limit).toList();
+  }
+}

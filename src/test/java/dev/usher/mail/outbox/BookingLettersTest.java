@@ -1,0 +1,241 @@
+package dev.usher.mail.outbox;
+
+import static dev.usher.grpc.testing.TestAuthActor.ALICE;
+import static dev.usher.grpc.testing.TestAuthActor.BOB;
+import static dev.usher.grpc.testing.TestAuthActor.BOX_OFFICE;
+import static dev.usher.grpc.testing.TestAuthActor.ORGANIZER;
+import static dev.usher.mail.outbox.OutboxFixture.EVENT;
+import static dev.usher.mail.outbox.OutboxFixture.drain;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.GetBookingPdfRequest;
+import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.house.v1.House;
+import dev.usher.api.house.v1.SetHouseLogoRequest;
+import dev.usher.api.mail.v1.MessageHoldersRequest;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.SetContact;
+import dev.usher.document.TestPdfs;
+import dev.usher.mail.TestInbox;
+import dev.usher.mail.TestMailServer;
+import dev.usher.mail.transport.Mail;
+import dev.usher.seats.proto.CancelEvent;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.ReturnTickets;
+import dev.usher.seats.proto.SeatCommand;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BookingLettersTest {
+  private static final String TO = "alice@example.org";
+  private static final String PDF = "booking.v1.BookingService/GetBookingPdf";
+
+  @AutoClose private final OutboxFixture box = new OutboxFixture();
+  @AutoClose private final TestMailServer server = new TestMailServer();
+  private final OutboxSender sender = box.sender(server.relay());
+
+  private Mail next(String kind) {
+    drain(sender);
+    var found = server.to(TO).stream().filter(mail -> mail.id().startsWith(kind + ".")).toList();
+    assertThat(found).as(kind).hasSize(1);
+    return found.getFirst();
+  }
+
+  private void giveBack(String... seats) {
+    box.propose(
+        SeatCommand.newBuilder()
+            .setReturnTickets(
+                ReturnTickets.newBuilder()
+                    .setEventId(EVENT)
+                    .setBookingId(OutboxFixture.id(1))
+                    .setUserId(ALICE)
+                    .addAllSeatIds(List.of(seats))));
+  }
+
+  private void cancelEvent() {
+    box.propose(
+        SeatCommand.newBuilder()
+            .setCancelEvent(
+                CancelEvent.newBuilder().setEventId(EVENT).setReason("Storm <warning>")));
+    for (int i = 0; i < 3; i++) {
+      box.group.setTime(box.group.time());
+    }
+  }
+
+  @Test
+  void theTicketsMailHasScannableTicketsTheReceiptACalendarFileAndALink() throws IOException {
+    var logo = ByteString.newOutput();
+    ImageIO.write(new BufferedImage(1200, 400, BufferedImage.TYPE_INT_ARGB), "png", logo);
+    box.call(
+        "house.v1.HouseService/SetHouseLogo",
+        SetHouseLogoRequest.newBuilder().setContent(logo.toByteString()),
+        House.getDefaultInstance(),
+        ORGANIZER);
+    box.sellTwo(ALICE);
+
+    var mail = next("tickets");
+
+    var booking = box.booking(1);
+    assertThat(mail.subject()).isEqualTo("Your tickets: Hamlet, 5 March 2027");
+    assertThat(mail.from())
+        .isEqualTo(
+            new Mail.Sender("The Playhouse", "tickets@example.org", "box-office@example.org"));
+    assertThat(mail.html()).contains("cid:logo.png");
+    var pdf = TestPdfs.attachment(mail, ".pdf");
+    assertThat(pdf.toString(StandardCharsets.ISO_8859_1)).contains("/Subtype /Image");
+    assertThat(TestPdfs.qrCodes(pdf))
+        .isEqualTo(booking.getTicketsList().stream().map(Ticket::getCode).toList());
+    assertThat(TestPdfs.text(pdf))
+        .contains(
+            "The Playhouse",
+            "Hamlet",
+            "Friday, 5 March 2027, 19:30 CET",
+            "Doors open at 18:45",
+            "2 hours 45 minutes",
+            "Canal Street 12, Amsterdam",
+            "Wheelchair space",
+            "Student",
+            "bring proof",
+            "€23.50",
+            "Playhouse Ltd",
+            booking.getNumber())
+        .contains(
+            booking.getReceipts(0).getNumber(),
+            "NL123456789B01",
+            "Stalls, Row F, Seat 2",
+            "Total €57.00",
+            "Includes 7% VAT on a net amount of €50.47 €3.53");
+    assertThat(TestPdfs.attachment(mail, ".ics").toStringUtf8().replace("\r\n ", ""))
+        .contains(
+            "DTSTART:20270305T183000Z",
+            "DTEND:20270305T211500Z",
+            "Canal Street 12\\, Amsterdam",
+            "Row F\\, Seat 1\\n");
+
+    var link = TestInbox.links(mail.text()).getFirst();
+    assertThat(link)
+        .startsWith("https://shop.example.org/tickets/hamlet/" + OutboxFixture.id(1) + "#");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          en | Your tickets | €23.50 will go back | 12 March 2027, 19:30 CET, instead of Friday, 5 March | Hamlet is cancelled | Credit note
+          de | Ihre Karten | 23,50 € gehen | 12. März 2027, 19:30 Uhr MEZ statt, nicht am Freitag, 5. März | Hamlet fällt aus | Stornobeleg
+          """)
+  void everyKindIsWrittenInTheBuyersLanguage(
+      String language, String tickets, String refund, String moved, String cancelled, String note) {
+    box.propose(
+        DirectoryCommand.newBuilder()
+            .setSetContact(SetContact.newBuilder().setUserId(ALICE).setLanguage(language)));
+    box.sellTwo(ALICE);
+    assertThat(next("tickets").subject()).startsWith(tickets);
+
+    giveBack("F-2");
+    assertThat(next("refund").text().replace('\u00a0', ' ')).contains(refund);
+    assertThat(TestPdfs.text(TestPdfs.attachment(next("refund"), ".pdf")))
+        .contains(note, box.booking(1).getReceipts(1).getNumber());
+
+    box.moveByAWeek();
+    assertThat(next("moved").text()).contains(moved);
+    assertThat(TestPdfs.attachment(next("moved"), ".ics").toStringUtf8())
+        .contains("DTSTART:20270312T183000Z")
+        .doesNotContain("SEQUENCE:0");
+
+    var message =
+        MessageHoldersRequest.newBuilder()
+            .setName("events/" + EVENT)
+            .setSubject("Side door")
+            .setText("Use <it>.\r\nThanks");
+    box.call(
+        "mail.v1.MailService/MessageHolders",
+        message,
+        MessageHoldersResponse.getDefaultInstance(),
+        ORGANIZER);
+    assertThat(next("message").html()).contains("Use &lt;it&gt;.<br>Thanks");
+
+    cancelEvent();
+    assertThat(next("cancelled").text())
+        .contains(cancelled, "Storm <warning>")
+        .containsPattern("33[.,]50");
+    assertThat(TestPdfs.text(TestPdfs.attachment(next("cancelled"), ".pdf"))).contains(note);
+    assertThat(server.to(TO))
+        .hasSize(5)
+        .allSatisfy(mail -> assertThat(mail.text()).doesNotContain("{"));
+  }
+
+  @Test
+  void aBookingThatEndedBeforeItsMailGetsTheReceiptButNoTicket() {
+    box.sellTwo(ALICE);
+    giveBack();
+    cancelEvent();
+
+    var mail = next("tickets");
+
+    assertThat(mail.text()).contains("no longer valid");
+    assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf")))
+        .contains("Receipt")
+        .doesNotContain("Ticket 1 of");
+    assertThat(server.to(TO)).as("tickets and refund; nothing was left to cancel").hasSize(2);
+  }
+
+  @Test
+  void aBuyerWhoseCaptureWasPendingLearnsOfTheCancellation() {
+    box.propose(
+        SeatCommand.newBuilder()
+            .setCommitBooking(OutboxFixture.order(ALICE, 1).setTotalMinor(3350)));
+    cancelEvent();
+
+    assertThat(next("cancelled").text()).contains("will not be charged");
+  }
+
+  @Test
+  void namesOfAnyLengthAndScriptStayText() {
+    var name = "山の音 🎭 Żółć Жизнь مسرح שלום (<b>\\) " + "W".repeat(150);
+    box.update("display_name", EventRecord.newBuilder().setDisplayName(name));
+    box.setHouse(House.newBuilder().setDisplayName(name));
+    box.sellTwo(ALICE);
+
+    var mail = next("tickets");
+
+    assertThat(mail.text()).contains(name);
+    assertThat(mail.html()).doesNotContain("<b>");
+    var pdf = TestPdfs.attachment(mail, ".pdf");
+    assertThat(TestPdfs.text(pdf)).contains("山の音", "Żółć Жизнь", "(<b>\\)");
+    assertThat(TestPdfs.qrCodes(pdf)).hasSize(2);
+    assertThat(TestPdfs.attachment(mail, ".ics").toStringUtf8().split("\r\n"))
+        .allSatisfy(
+            line ->
+                assertThat(line.getBytes(StandardCharsets.UTF_8).length).isLessThanOrEqualTo(75));
+  }
+
+  @Test
+  void thePdfIsForTheBuyerAndStaffOnly() {
+    box.sellTwo(ALICE);
+    var request = GetBookingPdfRequest.newBuilder().setName(OutboxFixture.name(1));
+
+    var own = box.call(PDF, request, BookingPdf.getDefaultInstance(), ALICE);
+    giveBack("F-1");
+    var german =
+        box.call(PDF, request.setLanguage("de"), BookingPdf.getDefaultInstance(), BOX_OFFICE);
+
+    assertThat(own.getFileName()).isEqualTo("tickets-" + box.booking(1).getNumber() + ".pdf");
+    assertThat(own.getTicketCount()).isEqualTo(2);
+    assertThat(TestPdfs.text(german.getContent()))
+        .contains("Karte 1 von 1", "Beleg", "Stornobeleg");
+    assertThat(box.edge.client.callExpectingError("usher." + PDF, request.build(), BOB).reason())
+        .isEqualTo("RESOURCE_NOT_FOUND");
+  }
+}

@@ -1,0 +1,251 @@
+package dev.usher.mail.outbox;
+
+import static dev.usher.grpc.testing.TestAuthActor.ALICE;
+import static dev.usher.grpc.testing.TestAuthActor.BOB;
+import static dev.usher.grpc.testing.TestAuthActor.BOX_OFFICE;
+import static dev.usher.grpc.testing.TestAuthActor.OPERATOR;
+import static dev.usher.grpc.testing.TestAuthActor.ORGANIZER;
+import static dev.usher.mail.outbox.OutboxFixture.EVENT;
+import static dev.usher.mail.outbox.OutboxFixture.drain;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.mail.v1.MailStatus;
+import dev.usher.api.mail.v1.MessageHoldersRequest;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
+import dev.usher.api.mail.v1.ResendTicketsRequest;
+import dev.usher.api.mail.v1.ResendTicketsResponse;
+import dev.usher.api.mail.v1.SkipMailBacklogRequest;
+import dev.usher.api.mail.v1.UndeliveredMail;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.EraseUser;
+import dev.usher.mail.RefusingProxy;
+import dev.usher.mail.TestInbox;
+import dev.usher.mail.TestMailServer;
+import dev.usher.mail.transport.Mail;
+import dev.usher.mail.transport.MailTransport;
+import dev.usher.seats.state.SeatGroupState;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class OutboxSenderTest {
+  private static final String TO_ALICE = "alice@example.org";
+  private static final String TO_BOB = "bob@example.org";
+
+  @AutoClose private final OutboxFixture box = new OutboxFixture();
+  @AutoClose private final TestMailServer server = new TestMailServer();
+  @AutoClose private final RefusingProxy proxy = new RefusingProxy(server);
+
+  private MessageHoldersResponse message(boolean validateOnly) {
+    return box.call(
+        "mail.v1.MailService/MessageHolders",
+        MessageHoldersRequest.newBuilder()
+            .setName("events/" + EVENT)
+            .setSubject("Side door")
+            .setText("Use it.")
+            .setRequestId("once")
+            .setValidateOnly(validateOnly),
+        MessageHoldersResponse.getDefaultInstance(),
+        ORGANIZER);
+  }
+
+  @Test
+  void mailBeginsWithWhatIsSoldAfterItIsSwitchedOnEvenBeforeItsFirstTurn() {
+    box.sell(ALICE, 1);
+    box.group.advanceTime(Duration.ofSeconds(1));
+    var sender = box.sender(server.relay());
+    box.sell(BOB, 3);
+
+    drain(sender);
+
+    assertThat(server.mails()).extracting(Mail::to).containsExactly(TO_BOB);
+  }
+
+  @Test
+  void anOutageStopsTheCursorAndLosesNothing() {
+    var sender = box.sender(server.relay());
+    server.stop();
+    box.sell(ALICE, 1);
+    box.sell(BOB, 3);
+    drain(sender);
+    assertThat(sender.problem()).contains("the mail server 127.0.0.1");
+    assertThat(box.progress().backlog()).isEqualTo(2);
+    assertThat(box.progress().delayMs(box.group.time())).isEqualTo(2_000);
+
+    box.group.advanceTime(Duration.ofDays(10));
+    server.start();
+    drain(sender);
+
+    assertThat(server.mails()).extracting(Mail::to).containsExactlyInAnyOrder(TO_ALICE, TO_BOB);
+    assertThat(sender.problem()).isEmpty();
+    assertThat(box.progress().backlog()).isZero();
+  }
+
+  @Test
+  void aLeadersDeathRepeatsAtMostOneBatchUnderTheSameIds() {
+    var count = new AtomicInteger();
+    MailTransport dying =
+        () -> {
+          var connection = server.relay().open();
+          return mail -> {
+            box.group.setAvailable(count.incrementAndGet() < OutboxSender.BATCH + 3);
+            return connection.send(mail);
+          };
+        };
+    var first = box.sender(dying);
+    IntStream.rangeClosed(3, 27).forEach(seat -> box.sell(ALICE, seat));
+    drain(first);
+    assertThat(server.messages()).hasSize(OutboxSender.BATCH + 3);
+
+    box.group.setAvailable(true);
+    box.group.reinstall(new SeatGroupState());
+    drain(box.sender(server.relay()));
+    drain(first);
+
+    assertThat(server.messages()).hasSize(25 + 3);
+    assertThat(server.mails().stream().map(Mail::id).distinct()).hasSize(25);
+    assertThat(box.progress().cursor().orElseThrow().getAcceptedCount()).isEqualTo(25);
+  }
+
+  @Test
+  void aRefusedAddressFailsShowsOnItsBookingAndCanBeSentAgain() {
+    var sender = box.sender(proxy.relay());
+    proxy.refuse(TO_ALICE, "550 5.1.1 <alice@example.org>: no such user");
+    box.sell(ALICE, 1);
+    box.sell(BOB, 3);
+    drain(sender);
+
+    assertThat(server.mails()).extracting(Mail::to).containsExactly(TO_BOB);
+    assertThat(box.booking(1).getMailProblem().getFailed()).isTrue();
+    assertThat(box.booking(1).getMailProblem().getStatus()).isEqualTo("550 5.1.1");
+    assertThat(box.status().getFailuresList())
+        .extracting(UndeliveredMail::getBooking)
+        .containsExactly(OutboxFixture.name(1));
+    assertThat(box.group.applied())
+        .noneMatch(
+            entry -> new String(entry.toArray(), StandardCharsets.UTF_8).contains("@example"));
+
+    proxy.answers.clear();
+    for (int seat : new int[] {1, 3}) {
+      box.call(
+          "mail.v1.MailService/ResendTickets",
+          ResendTicketsRequest.newBuilder().setName(OutboxFixture.name(seat)),
+          ResendTicketsResponse.getDefaultInstance(),
+          BOX_OFFICE);
+    }
+    drain(sender);
+
+    assertThat(server.to(TO_ALICE)).hasSize(1);
+    assertThat(server.to(TO_BOB).stream().map(Mail::id).distinct()).hasSize(2);
+    assertThat(box.booking(1).hasMailProblem()).isFalse();
+  }
+
+  @Test
+  void aDeferredMailIsSetAsideAndRetriedForThreeDays() {
+    var sender = box.sender(proxy.relay());
+    sender.takeTurn();
+    box.sell(ALICE, 1);
+    box.sell(BOB, 3);
+    proxy.refuse(TO_ALICE, "451 4.7.1 greylisted");
+    proxy.refuse(TO_BOB, "452 4.2.2 mailbox full");
+    message(false);
+    drain(sender);
+    assertThat(box.progress().waiting()).isEqualTo(4);
+    assertThat(box.booking(1).getMailProblem().getStatus()).isEqualTo("451 4.7.1");
+
+    proxy.answers.remove("RCPT TO:<" + TO_ALICE + ">");
+    box.group.advanceTime(Duration.ofHours(71));
+    drain(sender);
+    assertThat(server.to(TO_ALICE)).extracting(Mail::subject).hasSize(2).contains("Side door");
+    assertThat(box.booking(3).getMailProblem().getFailed()).isFalse();
+
+    box.group.advanceTime(Duration.ofHours(2));
+    drain(sender);
+    assertThat(box.booking(3).getMailProblem().getFailed()).isTrue();
+    assertThat(box.progress().waiting()).isZero();
+    var notices = JobMailer.await(box.group.readStale(view -> view.mail().notices()));
+    assertThat(notices).isEmpty();
+  }
+
+  @Test
+  void refusalsThatAreAboutTheSenderFailNoMail() {
+    var sender = box.sender(proxy.relay());
+    box.sell(ALICE, 1);
+    proxy.answers.put(
+        "MAIL FROM:<tickets@example.org>", "550 5.7.1 tickets@example.org may not send");
+    drain(sender);
+    assertThat(sender.problem()).contains("550 5.7.1").doesNotContain("@");
+    assertThat(box.progress().backlog()).isEqualTo(1);
+
+    proxy.answers.clear();
+    proxy.refuse(TO_ALICE, "554 5.7.1 <alice@example.org>: Relay access denied");
+    drain(sender);
+    assertThat(box.progress().waiting()).isEqualTo(1);
+    assertThat(box.status().getFailuresList()).isEmpty();
+  }
+
+  @Test
+  void anErasedBuyerGetsNothingAndHoldsNobodyUp() {
+    var sender = box.sender(server.relay());
+    box.sell(ALICE, 1);
+    box.sell(BOB, 3);
+    box.propose(
+        DirectoryCommand.newBuilder().setEraseUser(EraseUser.newBuilder().setUserId(ALICE)));
+
+    drain(sender);
+
+    assertThat(server.mails()).extracting(Mail::to).containsExactly(TO_BOB);
+    assertThat(box.progress().cursor().orElseThrow().getNoRecipientCount()).isEqualTo(1);
+    var resend = ResendTicketsRequest.newBuilder().setName(OutboxFixture.name(1)).build();
+    assertThat(
+            box.edge
+                .client
+                .callExpectingError("usher.mail.v1.MailService/ResendTickets", resend, BOX_OFFICE)
+                .reason())
+        .isEqualTo("EMAIL_REQUIRED");
+  }
+
+  @Test
+  void aWalkReachesEachHolderOnceAndDelaysNoSale() {
+    var inbox = new TestInbox();
+    IntStream.rangeClosed(3, 532)
+        .forEach(seat -> box.sell(seat % 10 == 0 ? ALICE : "gone-" + seat, seat));
+    box.group.advanceTime(Duration.ofSeconds(1));
+    var sender = box.sender(inbox);
+    sender.takeTurn();
+    assertThat(message(true).getRecipientCount()).isEqualTo(53);
+    assertThat(box.progress().walks()).isZero();
+    message(false);
+    assertThat(message(false).getUnreachableCount()).isEqualTo(477);
+    box.sell(BOB, 1);
+
+    sender.takeTurn();
+    assertThat(inbox.to(TO_BOB)).hasSize(1);
+    assertThat(inbox.to(TO_ALICE)).hasSizeBetween(1, OutboxSender.BATCH);
+    drain(sender);
+
+    assertThat(inbox.to(TO_ALICE)).extracting(Mail::id).hasSize(53).doesNotHaveDuplicates();
+    assertThat(inbox.to(TO_BOB)).as("bought after the message").hasSize(1);
+  }
+
+  @Test
+  void anOperatorCanDropTheBacklog() {
+    var sender = box.sender(server.relay());
+    sender.takeTurn();
+    box.sell(ALICE, 1);
+    message(false);
+
+    box.call(
+        "mail.v1.MailService/SkipMailBacklog",
+        SkipMailBacklogRequest.newBuilder(),
+        MailStatus.getDefaultInstance(),
+        OPERATOR);
+    box.sell(BOB, 3);
+    drain(sender);
+
+    assertThat(server.mails()).extracting(Mail::to).containsExactly(TO_BOB);
+  }
+}
