@@ -59,5 +59,6 @@ export function Title({ children }) {
   useEffect(() => {
     document.title = `${text} · ${siteName()}`;
   }, [text]);
-  return html`<h1><bdi>${text}</bdi></h1>`;
+  const size = text.length > 80 ? 'very-long' : text.length > 50 || /\S{13}/.test(text) ? 'long' : undefined;
+  return html`<h1 data-size=${size}><bdi>${text}</bdi></h1>`;
 }
