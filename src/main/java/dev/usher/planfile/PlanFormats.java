@@ -1,6 +1,7 @@
 package dev.usher.planfile;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.planfile.sheet.CsvSheets;
@@ -131,6 +132,11 @@ final class PlanFormats {
 
   private static String decode(byte[] file, String encoding, PlanReport report) {
     if (encoding.isEmpty()) {
+      // Nearly every file is UTF-8, which needs no buffer of characters this way.
+      var utf8 = new String(file, UTF_8);
+      if (utf8.indexOf(0xFFFD) < 0 && utf8.indexOf(0) < 0) {
+        return utf8.startsWith("\uFEFF") ? utf8.substring(1) : utf8;
+      }
       var text = TextFiles.decode(file);
       // Only a single-byte encoding gives a character for each byte that is not ASCII.
       if (text.length() == file.length && text.chars().anyMatch(c -> c > 0x7F)) {

@@ -19,6 +19,9 @@ public final class CsvSheets {
   private static final int SAMPLE_LINES = 100;
   private static final int MAX_LINE_LENGTH = 256 * 1024;
 
+  /** With empty ones, of which a spreadsheet saves up to 1,048,576. */
+  private static final int MAX_RECORDS = 1_100_000;
+
   private CsvSheets() {}
 
   /**
@@ -89,6 +92,10 @@ public final class CsvSheets {
         lines.add(number, List.of(record.values()));
         number = parser.getCurrentLineNumber() + 1;
         reader.length = 0;
+        if (record.getRecordNumber() > MAX_RECORDS) {
+          throw new InvalidTextException(
+              "has more than " + MAX_RECORDS + " lines; remove the empty ones");
+        }
         if (record.getRecordNumber() >= limit) {
           return;
         }

@@ -16,6 +16,7 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.dhatim.fastexcel.reader.Cell;
+import org.dhatim.fastexcel.reader.CellAddress;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
@@ -37,6 +38,9 @@ public final class XlsxSheets {
 
   /** Excel's own limits. The library allocates a row up to its last column. */
   private static final int MAX_CELLS_IN_A_ROW = 16_384;
+
+  /** Rows times columns. The library allocates every row as wide as the widest. */
+  private static final long MAX_AREA = 25_000_000;
 
   private static final Pattern ADDRESS = Pattern.compile("[A-Z]{1,3}[0-9]{1,7}");
   private static final MathContext EXCEL_PRECISION = new MathContext(15);
@@ -150,6 +154,7 @@ public final class XlsxSheets {
     int rows = 0;
     int cells = 0;
     int arrays = 0;
+    long widest = 0;
     while (xml.hasNext()) {
       int event = xml.next();
       if (event == XMLStreamConstants.DTD) {
@@ -161,6 +166,7 @@ public final class XlsxSheets {
         var name = xml.getLocalName();
         if (name.equals("row")) {
           require(++rows <= MAX_ROWS, MAX_ROWS + " rows in a sheet");
+          require(rows * widest <= MAX_AREA, MAX_AREA + " cells, with the empty ones");
           cells = 0;
         } else if (name.equals("c") && rows > 0) {
           var address = xml.getAttributeValue(null, "r");
@@ -168,6 +174,7 @@ public final class XlsxSheets {
               ++cells <= MAX_CELLS_IN_A_ROW
                   && (address == null || ADDRESS.matcher(address).matches()),
               MAX_CELLS_IN_A_ROW + " columns");
+          widest = Math.max(widest, address == null ? cells : new CellAddress(address).getColumn());
         } else if (name.equals("f") && "array".equals(xml.getAttributeValue(null, "t"))) {
           require(++arrays <= MAX_ARRAY_FORMULAS, MAX_ARRAY_FORMULAS + " array formulas");
         }
