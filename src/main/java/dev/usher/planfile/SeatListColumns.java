@@ -137,12 +137,16 @@ final class SeatListColumns {
   /** By heading, or by position from 1. */
   private Optional<Integer> locate(String heading) {
     var key = Names.key(heading);
+    if (key.isEmpty() || isPosition(key)) {
+      return key.isEmpty() ? Optional.empty() : Optional.of(Integer.parseInt(key) - 1);
+    }
     for (int i = 0; i < header.cells().size(); i++) {
-      if (!key.isEmpty() && !isPosition(key) && Names.key(header.cell(i)).equals(key)) {
+      if (header.cell(i).length() <= 2 * key.length() + 10
+          && Names.key(header.cell(i)).equals(key)) {
         return Optional.of(i);
       }
     }
-    return isPosition(key) ? Optional.of(Integer.parseInt(key) - 1) : Optional.empty();
+    return Optional.empty();
   }
 
   private static boolean isPosition(String heading) {

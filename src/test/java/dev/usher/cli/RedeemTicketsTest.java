@@ -163,6 +163,19 @@ class RedeemTicketsTest {
   }
 
   @Test
+  void aTicketNamesItsSeatWithThePlansLabels() throws IOException {
+    var booking = Booking.newBuilder().setName(BOOKING);
+    var ticket = booking.addTicketsBuilder().setName(BOOKING + "/tickets/a-1").setCode("1ABC");
+    ticket.getSeatBuilder().setSection("Hall").setRow("7").setRowLabel("Table 7").setNumber("1");
+    try (var node =
+        FakeNode.start(
+            new Answering<>(BookingServiceGrpc.getGetBookingMethod(), get -> booking.build()))) {
+      assertThat(run(node, "", "tickets", BOOKING).out())
+          .isEqualTo("a-1: valid · Hall, Table 7, seat 1\n1ABC\n");
+    }
+  }
+
+  @Test
   void stopsAtARejectedTicketAndPrintsTheRedeemedOnes() throws IOException {
     try (var node = redeeming()) {
       var ran = run(node, "", "redeem", BOOKING, "a-1", "a-2", "a-3", "-o", "json");

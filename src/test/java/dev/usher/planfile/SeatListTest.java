@@ -158,7 +158,7 @@ class SeatListTest {
     assertThat(imported("Row,Seat\nA,1-20000").plan().getSeatsCount()).isEqualTo(20_000);
     assertThat(faults("Row,Seat\nA,1-20000\nB,1")).contains("line 3", "maximum of 20000 seats");
     assertThat(faults("Row,Seat\n" + "A,1\n".repeat(50_000))).contains("more than 50000 lines");
-assertThat(faults("Row,Seat" + "\n".repeat(1_100_001))).contains("more than 1100000 lines");
+    assertThat(faults("Row,Seat" + "\n".repeat(1_100_001))).contains("more than 1100000 lines");
     assertThat(faults("Row,Seat\nA,1" + ",".repeat(300_000))).contains("line 2", "too long");
     assertThat(faults("Section,Row,Seat\n" + "ü".repeat(100) + ",A,1-20000"))
         .contains("shorten the names");

@@ -63,7 +63,8 @@ class SeatWorkbookTest {
     assertThat(faults(workbook(filler), options())).contains("32 MiB when it is unpacked");
     assertThat(faults(gzip.toByteArray(), options())).contains("larger than 32 MiB");
     assertThat(faults(workbook(row("<c r='ZZZZZZ1'/>")), options())).contains("16384 columns");
-assertThat(faults(workbook(row("<c r='XFD1'/>").repeat(2000)), options())).contains("25000000 cells");
+    assertThat(faults(workbook(row("<c r='XFD1'/>").repeat(2000)), options()))
+        .contains("25000000 cells");
   }
 
   @Test

@@ -101,6 +101,15 @@ class VenueImportTest {
   }
 
   @Test
+  void aNameWithAControlCharacterIsRefused() {
+    var request = request("loud", CLUB);
+    request.getVenueBuilder().setDisplayName("Club\u001b[31m").setCity("Delft\nZuid");
+
+    assertThat(refused("CreateVenue", request.build()).fields())
+        .containsExactly("venue.display_name", "venue.city");
+  }
+
+  @Test
   void validateOnlyStoresNothing() {
     var request = request("sketch", "Row;Seat\nA;1-9").setValidateOnly(true);
 
