@@ -288,6 +288,26 @@ export const de = {
       title: 'Einen Begleitplatz gibt es nur mit seinem Rollstuhlplatz',
       text: 'Bitte wählen Sie beide zusammen, geben Sie beide zusammen zurück oder fragen Sie an der Kasse.',
     },
+    PROMO_CODE_UNKNOWN: {
+      title: 'Dieser Code gilt nicht für diese Vorstellung',
+      text: 'Bitte prüfen Sie die Schreibweise und den Termin.',
+    },
+    PROMO_CODE_USED_UP: {
+      title: 'Dieser Code ist aufgebraucht oder reicht nur für weniger Karten',
+      text: 'Bitte wählen Sie weniger Karten oder buchen Sie ohne Code.',
+    },
+    PROMO_CODE_NOT_VALID_NOW: {
+      title: 'Dieser Code gilt zurzeit nicht',
+      text: 'Bitte prüfen Sie seinen Zeitraum oder buchen Sie ohne Code.',
+    },
+    PROMO_CODE_NEEDED: {
+      title: 'Diese Plätze gibt es nur mit Ihrem Code',
+      text: 'Bitte behalten Sie den Code oder wählen Sie andere Plätze.',
+    },
+    TOTAL_BELOW_MINIMUM: {
+      title: 'Dieser Betrag ist für eine Kartenzahlung zu klein',
+      text: 'Abgebucht wurde nichts. Bitte nehmen Sie eine Karte dazu oder fragen Sie an der Kasse.',
+    },
     KIND_NOT_SOLD: {
       title: 'Diese Kartenart gibt es für diesen Platz nicht',
       text: 'Bitte wählen Sie eine andere.',

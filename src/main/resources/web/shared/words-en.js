@@ -277,6 +277,26 @@ export const en = {
       title: 'A companion seat comes only with its wheelchair space',
       text: 'Please choose or return both together, or ask the box office.',
     },
+    PROMO_CODE_UNKNOWN: {
+      title: 'This code is not valid for this performance',
+      text: 'Please check the spelling and the date.',
+    },
+    PROMO_CODE_USED_UP: {
+      title: 'This code is used up, or covers fewer tickets',
+      text: 'Please choose fewer tickets, or go on without the code.',
+    },
+    PROMO_CODE_NOT_VALID_NOW: {
+      title: 'This code is not valid at the moment',
+      text: 'Please check its dates, or go on without the code.',
+    },
+    PROMO_CODE_NEEDED: {
+      title: 'These seats come only with your code',
+      text: 'Please keep the code, or choose other seats.',
+    },
+    TOTAL_BELOW_MINIMUM: {
+      title: 'This amount is too small to pay by card',
+      text: 'Nothing was charged. Please add a ticket, or ask the box office.',
+    },
     KIND_NOT_SOLD: {
       title: 'This kind of ticket is not sold for this seat',
       text: 'Please choose another kind.',

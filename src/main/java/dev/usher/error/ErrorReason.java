@@ -40,6 +40,18 @@ public enum ErrorReason {
   COMPANION_NEEDS_SPACE(Code.FAILED_PRECONDITION),
   /** The event has as many blocks of seats as it can have; name, limit. */
   BLOCK_LIMIT(Code.FAILED_PRECONDITION),
+  /** The event has no such promo code. */
+  PROMO_CODE_UNKNOWN(Code.FAILED_PRECONDITION),
+  /** The promo code is good for fewer tickets than were asked for; left. */
+  PROMO_CODE_USED_UP(Code.FAILED_PRECONDITION),
+  /** It is too early or too late for the promo code; startTime or endTime. */
+  PROMO_CODE_NOT_VALID_NOW(Code.FAILED_PRECONDITION),
+  /** The hold's promo code has opened the presale or a block, so it stays; name. */
+  PROMO_CODE_NEEDED(Code.FAILED_PRECONDITION),
+  /** The event has as many promo codes as it can have; name, limit. */
+  PROMO_CODE_LIMIT(Code.FAILED_PRECONDITION),
+  /** The payment provider does not charge so little; total, minimum, currency. */
+  TOTAL_BELOW_MINIMUM(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */
   PRICE_CHANGED(Code.FAILED_PRECONDITION),
   PAYMENT_DECLINED(Code.FAILED_PRECONDITION),
@@ -150,6 +162,8 @@ public enum ErrorReason {
   VENUE_EXISTS(Code.ALREADY_EXISTS),
   /** The event id is in use for another event; name. */
   EVENT_EXISTS(Code.ALREADY_EXISTS),
+  /** The event has this promo code with other terms; name. */
+  PROMO_CODE_EXISTS(Code.ALREADY_EXISTS),
   USER_EXISTS(Code.ALREADY_EXISTS),
   SESSION_EXISTS(Code.ALREADY_EXISTS),
   PAYMENT_METHOD_EXISTS(Code.ALREADY_EXISTS),
@@ -189,6 +203,11 @@ public enum ErrorReason {
           HOLD_PAYING,
           KIND_NOT_SOLD,
           COMPANION_NEEDS_SPACE,
+          PROMO_CODE_UNKNOWN,
+          PROMO_CODE_USED_UP,
+          PROMO_CODE_NOT_VALID_NOW,
+          PROMO_CODE_NEEDED,
+          TOTAL_BELOW_MINIMUM,
           PRICE_CHANGED,
           PAYMENT_DECLINED,
           PAYMENT_REJECTED,

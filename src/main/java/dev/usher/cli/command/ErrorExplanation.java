@@ -43,6 +43,13 @@ public record ErrorExplanation(
           Map.entry("HOLD_PAYING", "Finish or cancel its payment first: usher bookings"),
           Map.entry(
               "COMPANION_NEEDS_SPACE", "Name both seats in one command, or ask the box office"),
+          Map.entry("PROMO_CODE_UNKNOWN", "Check the spelling and the event, or leave --code out"),
+          Map.entry("PROMO_CODE_USED_UP", "Ask for fewer seats, or leave --code out"),
+          Map.entry("PROMO_CODE_NOT_VALID_NOW", "Check the code's dates, or leave --code out"),
+          Map.entry("PROMO_CODE_NEEDED", "Keep the code, or release the hold and hold other seats"),
+          Map.entry("PROMO_CODE_LIMIT", "Delete codes that are no longer needed"),
+          Map.entry("PROMO_CODE_EXISTS", "Choose another code, or delete that one first"),
+          Map.entry("TOTAL_BELOW_MINIMUM", "Book more seats together, or ask the box office"),
           Map.entry("BLOCK_LIMIT", "See the labels that it has: usher event show EVENT"),
           Map.entry("KIND_NOT_SOLD", "See the kinds and their prices: usher event show EVENT"),
           Map.entry("PRICE_CHANGED", "Check the new price: usher seats EVENT --list"),

@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.BookingServicePowerApi;
 import dev.usher.api.booking.v1.CancelBookingRequest;
+import dev.usher.api.booking.v1.CheckPromoCodeRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
@@ -28,6 +29,7 @@ import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
+import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
@@ -233,6 +235,17 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   @Override
   public CompletionStage<ListBlocksResponse> listBlocks(ListBlocksRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> blocks.list(in, call));
+  }
+
+  @Override
+  public CompletionStage<PromoCodeOffer> checkPromoCode(
+      CheckPromoCodeRequest in, Metadata metadata) {
+    return authorizer.unary(
+        in,
+        metadata,
+        call -> {
+          throw ApiErrors.of(ErrorReason.PROMO_CODE_UNKNOWN, "This event has no promo codes.");
+        });
   }
 
   @Override
