@@ -110,7 +110,7 @@ export class SeatLayer {
     context.lineJoin = 'round';
     if (floor === 0) paintShapes(context, shapes, { ...colours, scale });
     context.fillStyle = context.strokeStyle = colours.stage;
-    context.lineWidth = (8 * this.#ratio) / scale;
+    context.lineWidth = (3 * this.#ratio) / scale;
     context.fill(pathOf(stage.outline));
     context.stroke(pathOf(stage.outline));
     context.lineWidth = (2 * this.#ratio) / scale;

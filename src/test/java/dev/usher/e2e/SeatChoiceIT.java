@@ -1,0 +1,191 @@
+package dev.usher.e2e;
+
+import static dev.usher.e2e.BrowserBuyer.click;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import com.google.type.Money;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.CreateVenueRequest;
+import dev.usher.api.catalog.v1.PublishEventRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Offers, the map's signs, wheelchair spaces and standing areas, in a phone's browser. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class SeatChoiceIT {
+  private static final Map<String, Integer> EUROS =
+      Map.of(
+          "Stalls", 60, "Circle", 45, "Balcony", 30, "Wheelchair", 25, "Companion", 0, "Yard", 10);
+
+  /** Collects the texts that are written on the map. */
+  private static final String RECORD_TEXTS =
+      """
+      window.written = [];
+      const { fillText } = CanvasRenderingContext2D.prototype;
+      CanvasRenderingContext2D.prototype.fillText = function (text, x, y, ...rest) {
+        const { isConnected, clientWidth, clientHeight } = this.canvas;
+        if (isConnected && x >= 0 && y >= 0 && x <= clientWidth && y <= clientHeight) written.push(text);
+        fillText.call(this, text, x, y, ...rest);
+      };
+      """;
+
+  private static @Nullable Chromium browser;
+
+  @BeforeAll
+  static void findBrowser() {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    browser = found.get();
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    Optional.ofNullable(browser).ifPresent(Chromium::close);
+  }
+
+  @Test
+  void threeOffersFollowTheWishAndTheMapKeepsItsSigns(EndToEndFixture fixture) throws IOException {
+    var event = publish(fixture, theatre("offers"));
+    try (var buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser))) {
+      buyer.window.addInitScript(RECORD_TEXTS);
+      var tab = buyer.openTab(event);
+      tab.locator("canvas").waitFor();
+      awaitOnMap(tab, "€60", "€45", "€30");
+      assertThat(bottom(tab, ".legend li:has-text('€30')")).isLessThan(tab.viewportSize().height);
+      assertThat(tab.locator(".wish option").allInnerTexts())
+          .containsExactly("at any price", "up to €45", "up to €30");
+      assertThat(tab.locator(".wish select").boundingBox().height)
+          .isEqualTo(tab.locator(".stepper").boundingBox().height);
+
+      click(tab, "Find the best seats");
+      tab.getByText("Reserve 2 seats · €120").waitFor();
+      assertThat(tab.locator(".offers b").allInnerTexts()).containsExactly("€120", "€90", "€60");
+      tab.waitForCondition(() -> bottom(tab, ".tools") < tab.locator(".choice").boundingBox().y);
+
+      tab.evaluate("written.length = 0");
+      tab.locator(".offers button").last().click();
+      awaitOnMap(tab, "↑ Stage", "A", "B", "C");
+
+      click(tab, "One seat more");
+      tab.getByText("Reserve 3 seats · €90").waitFor();
+      var before = tab.locator(".choice li").allInnerTexts();
+      click(tab, "Show other seats");
+      tab.waitForCondition(() -> !tab.locator(".choice li").allInnerTexts().equals(before));
+      assertThat(tab.locator(".choice li").allInnerTexts())
+          .hasSize(3)
+          .doesNotContainAnyElementsOf(before);
+      assertThat(buyer.scriptErrors).isEmpty();
+    }
+  }
+
+  @Test
+  void aCompanionSeatComesWithItsSpaceAfterAQuestion(EndToEndFixture fixture) throws IOException {
+    var event = publish(fixture, theatre("companion"));
+    try (var buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser))) {
+      var tab = buyer.openTab(event);
+      click(tab, "List");
+      tab.locator(".opener").getByText("Stalls").click();
+      tab.locator(".opener").getByText("Row K").click();
+
+      tab.locator(".seats").getByText("wheelchair space").first().click();
+      click(tab, "No, choose another seat");
+      awaitGone(tab.getByText("Is this for a wheelchair user?"));
+      assertThat(tab.locator(".choice").count()).isZero();
+
+      tab.locator(".seats").getByText("companion seat").first().click();
+      tab.getByText("Is this for a wheelchair user?").waitFor();
+      assertThat(Chromium.barriers(tab)).isEmpty();
+      click(tab, "Yes, take both");
+      tab.getByText("Reserve 2 seats · €25").waitFor();
+
+      click(tab, "Remove Stalls, row K, seat 1");
+      awaitGone(tab.locator(".choice"));
+      assertThat(buyer.scriptErrors).isEmpty();
+    }
+  }
+
+  @Test
+  void aHallWithOnlyStandingRoomHasNoMap(EndToEndFixture fixture) throws IOException {
+    var venue = CreateVenueRequest.newBuilder().setVenueId("standing-room");
+    venue.getPlanOptionsBuilder().addStandingBuilder().setDisplayName("Yard").setCapacity(3);
+    var event = publish(fixture, venue);
+    try (var buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser))) {
+      var tab = buyer.openTab(event);
+      tab.getByText("3 places left").waitFor();
+      click(tab, "One place more");
+      click(tab, "One place more");
+      assertThat(tab.locator("canvas, .wish").count()).isZero();
+      assertThat(Chromium.barriers(tab)).isEmpty();
+      click(tab, "Reserve 2 tickets · €20");
+      tab.locator(".countdown").waitFor();
+      tab.getByText("Yard, 2 standing places").waitFor();
+
+      buyer.openTab(event).getByText("1 place left").waitFor();
+      assertThat(buyer.scriptErrors).isEmpty();
+    }
+  }
+
+  private static void awaitOnMap(Page tab, String... texts) {
+    var areWritten = "(texts) => texts.every((text) => written.includes(text))";
+    tab.waitForCondition(() -> (boolean) tab.evaluate(areWritten, List.of(texts)));
+  }
+
+  private static double bottom(Page tab, String selector) {
+    var box = tab.locator(selector).boundingBox();
+    return box.y + box.height;
+  }
+
+  private static void awaitGone(Locator element) {
+    element.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+  }
+
+  private static CreateVenueRequest.Builder theatre(String id) throws IOException {
+    var plan = Files.readAllBytes(Path.of("conf", "venues", "theatre.json"));
+    return CreateVenueRequest.newBuilder().setVenueId(id).setSeatingPlan(ByteString.copyFrom(plan));
+  }
+
+  /** Returns the name of an event at this venue, with the prices of {@link #EUROS}. */
+  private static String publish(EndToEndFixture fixture, CreateVenueRequest.Builder request) {
+    var operator = fixture.sale().operator();
+    var venue = operator.call(CatalogServiceGrpc.getCreateVenueMethod(), request.build());
+    var create = CreateEventRequest.newBuilder().setEventId(request.getVenueId());
+    var event =
+        create
+            .getEventBuilder()
+            .setDisplayName("Tosca")
+            .setVenue(venue.getName())
+            .setStartTime(
+                Timestamps.fromSeconds(Instant.now().plus(Duration.ofDays(95)).getEpochSecond()));
+    for (var category : venue.getCategoriesList()) {
+      var price =
+          Money.newBuilder()
+              .setCurrencyCode("EUR")
+              .setUnits(Objects.requireNonNull(EUROS.get(category)));
+      event.addPricesBuilder().setCategory(category).setPrice(price);
+    }
+    var name = operator.call(CatalogServiceGrpc.getCreateEventMethod(), create.build()).getName();
+    operator.call(
+        CatalogServiceGrpc.getPublishEventMethod(),
+        PublishEventRequest.newBuilder().setName(name).build());
+    return name;
+  }
+}
