@@ -13,12 +13,17 @@ import dev.usher.booking.BookingTestData;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.replica.Replica;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.proto.AdvanceMail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.StartMail;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -153,6 +158,23 @@ class LedgerReconciliationTest {
     assertThat(broken()).containsExactly(Promise.CANCELLED_MEANS_CREDITED);
   }
 
+  @Test
+  void aCursorThatPassesASaleWithoutItsMailBreaksG19() {
+    mail(MailCommand.newBuilder().setStart(StartMail.getDefaultInstance()));
+    assertThat(broken()).isEmpty();
+
+    var step = AdvanceMail.LedgerStep.newBuilder().setToNumber(1);
+    mail(MailCommand.newBuilder().setAdvance(AdvanceMail.newBuilder().setLedger(step)));
+
+    assertThat(broken()).containsOnly(Promise.NO_MAIL_IS_LOST);
+  }
+
+  private void mail(MailCommand.Builder mail) {
+    var command = SeatCommand.newBuilder().setMail(mail).build();
+    await(
+        fixture.seats.proposeTo(fixture.seats.groupOf(EVENT), command, fixture.backend.timeout()));
+  }
+
   private void cancelEvent(String key) {
     BookingTestData.propose(fixture.seats, key, SeatGroupStateFixture.cancelEvent(EVENT).build());
   }
@@ -220,6 +242,7 @@ class LedgerReconciliationTest {
             (proxy, method, arguments) ->
                 switch (method.invoke(view, arguments)) {
                   case LedgerView ledger -> faulty(LedgerView.class, ledger);
+                  case EventSeatList seats -> seats;
                   case List<?> list -> list.stream().map(fault).toList();
                   case Stream<?> stream -> stream.map(fault);
                   case Optional<?> found -> found.map(fault);
