@@ -111,7 +111,7 @@ class TicketPricesTest {
         .containsExactly("event.fee");
     assertThat(invalidFields(e -> e.addPrices(stalls(MoneyCodec.toProto(2000, "USD")))))
         .containsExactly("event.prices");
-    assertThat(invalidFields(e -> e.setVatPercent("7%").setFeeVatPercent("101")))
+    assertThat(invalidFields(e -> e.setVatPercent("seven").setFeeVatPercent("101")))
         .containsExactly("event.vat_percent", "event.fee_vat_percent");
   }
 
