@@ -31,12 +31,14 @@ import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
+import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.api.booking.v1.UpdateHoldRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
@@ -464,6 +466,20 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   public CompletionStage<CreditTicketsResponse> creditTickets(
       CreditTicketsRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> credits.creditTickets(in, call));
+  }
+
+  @Override
+  public CompletionStage<Booking> transferTicket(TransferTicketRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> noTransfers());
+  }
+
+  @Override
+  public CompletionStage<Booking> reissueTicket(ReissueTicketRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> noTransfers());
+  }
+
+  private static CompletionStage<Booking> noTransfers() {
+    throw ApiErrors.of(ErrorReason.NOT_READY, "This node cannot transfer tickets yet.");
   }
 
   @Override
