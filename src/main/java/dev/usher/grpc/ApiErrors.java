@@ -131,6 +131,14 @@ public final class ApiErrors {
     return build(ErrorReason.RATE_LIMITED, refusal.message(), Map.of(), refusal.retryAfter());
   }
 
+  /**
+   * @param limit names it in the metadata, for a page that can offer a way around it
+   */
+  public static CallException rateLimited(CallLimiter.Refusal refusal, String limit) {
+    return build(
+        ErrorReason.RATE_LIMITED, refusal.message(), Map.of("limit", limit), refusal.retryAfter());
+  }
+
   public static CallException compressed() {
     return of(ErrorReason.ENCODING_UNSUPPORTED, "Send messages uncompressed (identity).");
   }

@@ -38,7 +38,7 @@ final class BuyerRules {
       return propose.apply(hold.build());
     }
     var guests = limits.guests();
-    require(guests.countSeats(call.client(), seatCount));
+    require(guests.countSeats(call.client(), seatCount), "guestSeats");
     hold.setTtlMillis(Math.min(hold.getTtlMillis(), SeatLimits.MAX_GUEST_HOLD_TTL.toMillis()));
     return propose
         .apply(hold.setGuestSharePercent(guests.sharePercent()).build())
@@ -73,7 +73,7 @@ final class BuyerRules {
           "The tickets need an address to go to; call UpdateContact first.");
     }
     if (!in.getProviderPaymentMethod().isEmpty() && !limits.isUnfinished(bookingId)) {
-      require(limits.guests().checkDeclines(call.client()));
+      require(limits.guests().checkDeclines(call.client()), "guestDeclines");
     }
   }
 
@@ -114,9 +114,9 @@ final class BuyerRules {
                     .toList());
   }
 
-  private static void require(Optional<CallLimiter.Refusal> refusal) {
+  private static void require(Optional<CallLimiter.Refusal> refusal, String limit) {
     if (refusal.isPresent()) {
-      throw ApiErrors.rateLimited(refusal.get());
+      throw ApiErrors.rateLimited(refusal.get(), limit);
     }
   }
 }

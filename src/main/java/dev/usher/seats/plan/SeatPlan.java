@@ -10,7 +10,10 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +33,7 @@ public final class SeatPlan {
   private final SeatPlanGeometry rows;
   private volatile @Nullable SeatPlanGeometry version4Rows;
   private final SortedMap<Integer, Integer> spaces;
+  private final Set<String> categoriesSoldAlone;
 
   private SeatPlan(Plan definition) {
     this.definition = definition;
@@ -42,6 +46,11 @@ public final class SeatPlan {
     this.layout = new SeatLayout(definition);
     this.rows = new SeatPlanGeometry(definition, layout.blocks(), layout::cost);
     this.spaces = CompanionSeats.spaces(definition, layout);
+    this.categoriesSoldAlone =
+        IntStream.range(0, definition.getSeatsCount())
+            .filter(position -> !spaces.containsKey(position))
+            .mapToObj(position -> definition.getSeats(position).getCategory())
+            .collect(Collectors.toUnmodifiableSet());
   }
 
   public Plan definition() {
@@ -91,6 +100,11 @@ public final class SeatPlan {
   /** The position of each companion seat's wheelchair space, by the position of the seat. */
   public SortedMap<Integer, Integer> companionSpaces() {
     return spaces;
+  }
+
+  /** Whether the category has a seat that does not come with a wheelchair space only. */
+  public boolean isSoldAlone(String category) {
+    return categoriesSoldAlone.contains(category);
   }
 
   /** Whether each companion seat in a range of ranks has its wheelchair space in the range. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /** How the price lists of an event follow from its commands. */
 public final class PriceLists {
@@ -83,12 +84,18 @@ public final class PriceLists {
 
   /** Whether a customer can get some seat for nothing. */
   public static boolean hasFreeTicket(PriceList list) {
-    return hasFree(list.getPricesList())
-        || list.getKindsList().stream()
-            .anyMatch(kind -> !kind.getStaffOnly() && hasFree(kind.getPricesList()));
+    return hasFreeTicket(list, category -> true);
   }
 
-  private static boolean hasFree(List<PriceRecord> prices) {
-    return prices.stream().anyMatch(price -> price.getPriceMinor() == 0);
+  /** Whether a customer can get a seat of one of these categories for nothing. */
+  public static boolean hasFreeTicket(PriceList list, Predicate<String> categories) {
+    return hasFree(list.getPricesList(), categories)
+        || list.getKindsList().stream()
+            .anyMatch(kind -> !kind.getStaffOnly() && hasFree(kind.getPricesList(), categories));
+  }
+
+  private static boolean hasFree(List<PriceRecord> prices, Predicate<String> categories) {
+    return prices.stream()
+        .anyMatch(price -> price.getPriceMinor() == 0 && categories.test(price.getCategory()));
   }
 }

@@ -2,6 +2,7 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.price.PriceLists;
 import dev.usher.seats.proto.AdoptHolds;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
@@ -43,7 +44,7 @@ final class GuestHolds {
 
   private Optional<Refusal> check(EventTable.LiveEvent event, CreateHold command) {
     var name = SeatResourceName.event(event.id());
-    if (event.userSeatLimit() != EventTable.LiveEvent.NO_LIMIT) {
+    if (needsAccount(event)) {
       return Optional.of(
           SeatResults.refusal(
               ErrorReason.ACCOUNT_REQUIRED,
@@ -63,6 +64,12 @@ final class GuestHolds {
             "Guests hold most of the unsold seats. Log in, or try again in a few minutes.",
             "name",
             name));
+  }
+
+  /** Free seats for companions are no reason: each comes only with a space, which is paid for. */
+  private static boolean needsAccount(EventTable.LiveEvent event) {
+    return event.row().getSeatLimitPerUser() > 0
+        || PriceLists.hasFreeTicket(event.priceList(), event.plan()::isSoldAlone);
   }
 
   /**

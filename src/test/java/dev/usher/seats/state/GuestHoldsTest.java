@@ -66,6 +66,23 @@ class GuestHoldsTest {
   }
 
   @Test
+  void freeSeatsNeedAnAccountUnlessTheyAreAllForCompanions() {
+    withFreeSeats(1).done(guest("g", "a-1", "a-2"));
+    withFreeSeats(1, 2).refused(ErrorReason.ACCOUNT_REQUIRED, guest("g", "b-1"));
+  }
+
+  /** The seat at position 1 is a companion's. */
+  private static SeatGroupStateFixture withFreeSeats(int... positions) {
+    var plan = TestSeats.accessiblePlan().toBuilder();
+    for (int position : positions) {
+      plan.getSeatsBuilder(position).setCategory("Free");
+    }
+    var event = TestSeats.event(plan.build());
+    event.getCreateEventBuilder().addPricesBuilder().setCategory("Free");
+    return SeatGroupStateFixture.withEvent(event);
+  }
+
+  @Test
   void expiredHoldsDoNotCount() {
     fillShare();
 
