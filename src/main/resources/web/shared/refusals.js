@@ -12,6 +12,7 @@ export function explain(error) {
   if (reason === 'PAYMENT_DECLINED') {
     return { title: w.declined.title, text: [w.declined[metadata.declineCode], w.declined.next].filter(Boolean).join(' ') };
   }
+  if (metadata.limit === 'guestDeclines') return w.guestDeclines;
   if (error instanceof SessionDeclined) return w.refusals.unauthenticated;
   return w.refusals[reason] ?? w.refusals[code] ?? { title: w.refusals.other.title, text: error.message };
 }

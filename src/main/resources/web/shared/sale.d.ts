@@ -15,6 +15,7 @@ export class Sale {
   prices: { amount: Money; categories: string[]; isForAll: boolean }[];
   states: Uint8Array;
   subscribe(listener: (changed: number[] | null, change?: SeatMapChangeJson) => void): () => void;
+  open(seats: number[]): void;
   close(): void;
   isFree(seat: number): boolean;
   freeCount(seats?: Iterable<number>): number;

@@ -7,7 +7,7 @@
  *   sale.close();
  */
 import { lastPart } from './ids.js';
-import { FREE, Plan, changeStates, seatStates } from './plan.js';
+import { FREE, HELD, Plan, changeStates, seatStates } from './plan.js';
 import { call, stream } from './rpc.js';
 import { nanos } from './words.js';
 
@@ -27,6 +27,9 @@ export class Sale {
   states = new Uint8Array();
   #revision = '0';
   #early = [];
+  /** The last argument of `open`, and those of its seats that have not changed since. */
+  #offered = [];
+  #opened = new Set();
   #listeners = new Set();
   #closeStream = () => {};
 
@@ -76,7 +79,27 @@ export class Sale {
   #apply({ map, mapChange }) {
     if (map) this.states.set(seatStates(map, this.states.length));
     const changed = map ? null : changeStates(this.states, mapChange ?? {});
+    if (map) this.#freeOpened();
+    else changed.forEach((seat) => this.#opened.delete(seat));
     if (map || changed.length > 0) this.#listeners.forEach((listener) => listener(changed, mapChange));
+  }
+
+  /** Shows the blocked seats that a promo code opens as free, instead of those of the last call. */
+  open(seats) {
+    if (seats === this.#offered || seats.length + this.#offered.length === 0) return;
+    this.#opened.forEach((seat) => (this.states[seat] = HELD));
+    this.#offered = seats;
+    this.#opened = new Set(seats);
+    this.#freeOpened();
+    // The caller may be rendering.
+    queueMicrotask(() => this.#listeners.forEach((listener) => listener(null)));
+  }
+
+  #freeOpened() {
+    for (const seat of this.#opened) {
+      if (this.states[seat] === HELD) this.states[seat] = FREE;
+      else this.#opened.delete(seat);
+    }
   }
 
   subscribe(listener) {

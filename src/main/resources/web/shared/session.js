@@ -1,59 +1,117 @@
 /**
- * Who is logged in. The session itself is in a cookie that no script can read.
+ * Who is logged in, or buys as a guest. The session itself is in a cookie that no script can read.
  *
- *   const hold = await withSession(() => call('booking.BookingService', 'CreateHold', …));
+ *   const booking = await withSession(() => call('booking.BookingService', 'GetBooking', …));
+ *   const hold = await withBuyer(() => call('booking.BookingService', 'CreateHold', …));
  *
- * If the buyer is not logged in, this opens the login, and then makes the call: nothing has to be entered
- * or chosen again. It throws SessionDeclined if the buyer closes the login.
+ * Without a session, withSession opens the login, and then makes the call: nothing has to be entered
+ * or chosen again. It throws SessionDeclined if the buyer closes the login. withBuyer makes a guest instead.
  */
+import { loadConfig } from './config.js';
+import { newRequestId } from './ids.js';
 import { call } from './rpc.js';
 import { Store } from './store.js';
+import { language } from './words.js';
 
-/** Tells this device that asking for the user is worth a call. */
+/** Tells this device that asking for the user is worth a call, and its other tabs that the user has changed. */
 const KEY = 'usher.logged-in';
+const AUTH = 'auth.AuthService';
 
+/** An account, or a guest if `user.value.guest`. */
 export const user = new Store(null);
-/** Set while the login is open: `{ done(isLoggedIn), end }`. */
+/** Set while the login is open: `{ done(isLoggedIn), end, why }`. */
 export const pendingLogin = new Store(null);
 
 export class SessionDeclined extends Error {}
 
+export const isAccount = (person) => Boolean(person && !person.guest);
+
+/** Whether guests can buy, and links can be mailed. */
+export const sendsMail = async () => Boolean((await loadConfig().catch(() => ({}))).guestCheckout);
+
+/** A wrong password or code has the same status as a session that has ended. */
+const isSessionOver = ({ code, reason }) => code === 'unauthenticated' && !/^(CREDENTIALS|TOTP)_/.test(reason ?? '');
+
+let changes = 0;
+
+/** @param person null after the session has ended */
+export function setUser(person) {
+  changes++;
+  if (person) localStorage.setItem(KEY, `${person.name} ${isAccount(person)}`);
+  else localStorage.removeItem(KEY);
+  user.set(person);
+}
+
 export async function loadUser() {
   if (!localStorage.getItem(KEY)) return;
+  const before = changes;
   try {
-    user.set(await call('auth.AuthService', 'GetUser', { name: 'users/me' }));
+    const person = await call(AUTH, 'GetUser', { name: 'users/me' });
+    if (changes === before) user.set(person);
   } catch (error) {
-    if (error.code === 'unauthenticated') localStorage.removeItem(KEY);
+    if (changes === before && isSessionOver(error)) setUser(null);
   }
 }
 
-/** @param totpCode of the authenticator app, for accounts with a second factor */
+addEventListener('storage', ({ key, newValue }) => {
+  if (key !== KEY) return;
+  changes++;
+  if (newValue) loadUser();
+  else user.set(null);
+});
+
+/** Resolves once `user` is set. */
+export async function requireUser() {
+  if (!user.value) setUser(await withSession(() => call(AUTH, 'GetUser', { name: 'users/me' })));
+}
+
+/**
+ * A guest's holds pass to the account.
+ *
+ * @param totpCode of the authenticator app, for accounts with a second factor
+ */
 export async function logIn(email, password, totpCode) {
-  const session = await call('auth.AuthService', 'CreateSession', { email, password, totpCode });
-  localStorage.setItem(KEY, '1');
-  user.set(session.user);
+  setUser((await call(AUTH, 'CreateSession', { email, password, totpCode })).user);
 }
 
-export async function signUp(displayName, email, password, requestId) {
-  await call('auth.AuthService', 'CreateUser', { user: { email, displayName }, password, requestId });
-  await logIn(email, password);
+/** A guest becomes the account, with its holds and bookings. */
+export async function signUp(displayName, email, password) {
+  if (!user.value?.guest && !(await sendsMail())) {
+    // Also works during an upgrade, when SignUp does not yet.
+    await call(AUTH, 'CreateUser', { user: { email, displayName }, password, requestId: newRequestId() });
+    return logIn(email, password);
+  }
+  let isRepeated = false;
+  try {
+    const request = { email, password, displayName, language: language.value };
+    setUser((await call(AUTH, 'SignUp', request, { onRetry: () => (isRepeated = true) })).user);
+  } catch (error) {
+    if (!isRepeated || error.reason !== 'USER_EXISTS') throw error;
+    // The account may be that of the attempt whose answer was lost.
+    await logIn(email, password).catch(() => Promise.reject(error));
+  }
 }
 
-/** Replaces a temporary password, which is good for nothing else. */
+/** Also replaces a temporary password, which is good for nothing else. */
 export async function changePassword(email, password, newPassword, totpCode) {
-  await call('auth.AuthService', 'ChangePassword', { email, password, newPassword, totpCode });
+  await call(AUTH, 'ChangePassword', { email, password, newPassword, totpCode });
 }
 
 export async function logOut() {
-  await call('auth.AuthService', 'DeleteSession', { name: 'users/me/sessions/current' });
-  localStorage.removeItem(KEY);
-  user.set(null);
+  await call(AUTH, 'DeleteSession', { name: 'users/me/sessions/current' }).catch((error) => {
+    if (!isSessionOver(error)) throw error;
+  });
+  setUser(null);
 }
 
-/** Resolves once the buyer is logged in, or with false if the login was closed. */
-export function askForLogin() {
+/**
+ * Resolves once the buyer is logged in, or with false if the login was closed.
+ *
+ * @param options `why`: a key of `w.accountNeeded`; `mode`: 'signUp' or 'forgot'
+ */
+export function askForLogin({ why, mode } = {}) {
   if (!pendingLogin.value) {
-    const login = {};
+    const login = { why, mode };
     login.end = new Promise((resolve) => {
       login.done = (isLoggedIn) => {
         pendingLogin.set(null);
@@ -65,16 +123,60 @@ export function askForLogin() {
   return pendingLogin.value.end;
 }
 
+const hasSession = () => Boolean(user.value || localStorage.getItem(KEY));
+
+async function requireLogin(why) {
+  if (!(await askForLogin({ why }))) throw new SessionDeclined();
+}
+
 export async function withSession(action) {
-  const isKnown = user.value || localStorage.getItem(KEY);
-  if (!isKnown && !(await askForLogin())) throw new SessionDeclined();
+  if (!hasSession()) await requireLogin();
   for (;;) {
+    const before = changes;
     try {
       return await action();
     } catch (error) {
-      if (error.code !== 'unauthenticated') throw error;
-      user.set(null);
-      if (!(await askForLogin())) throw new SessionDeclined();
+      if (!isSessionOver(error)) throw error;
+      // The call went out with the session that a login has just replaced.
+      if (changes !== before && hasSession()) continue;
+      setUser(null);
+      await requireLogin();
     }
+  }
+}
+
+/**
+ * For making a hold. Opens the login only if this shop or event sells to accounts only, or a limit for guests is
+ * reached, and says so there.
+ */
+export async function withBuyer(action) {
+  for (let attempt = 0; ; attempt++) {
+    // A browser that refuses cookies loses each new session.
+    if (!hasSession()) await (attempt < 2 ? becomeGuest() : requireLogin());
+    try {
+      return await action();
+    } catch (error) {
+      const why = error.metadata?.limit === 'guestSeats' ? 'network' : GUEST_REFUSALS[error.reason];
+      if (isSessionOver(error)) setUser(null);
+      else if (why) await requireLogin(why);
+      else throw error;
+    }
+  }
+}
+
+const GUEST_REFUSALS = { ACCOUNT_REQUIRED: 'event', GUEST_HOLD_LIMIT: 'crowd' };
+const NO_NEW_GUEST = { RATE_LIMITED: 'network', ACCOUNT_REQUIRED: 'shop', MAIL_UNAVAILABLE: 'shop' };
+
+async function becomeGuest() {
+  if (!(await sendsMail())) return requireLogin('shop');
+  const create = async () => {
+    if (!hasSession()) setUser((await call(AUTH, 'CreateGuestSession', { language: language.value })).user);
+  };
+  try {
+    // A second tab's guest would replace the cookie, and with it the first tab's seats. Locks need HTTPS.
+    await (navigator.locks?.request(KEY, create) ?? create());
+  } catch (error) {
+    if (!NO_NEW_GUEST[error.reason]) throw error;
+    await requireLogin(NO_NEW_GUEST[error.reason]);
   }
 }

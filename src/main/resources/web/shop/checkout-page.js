@@ -6,17 +6,20 @@ import { html, useEffect, useMemo, useState } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { withSession } from '../shared/session.js';
-import { useStore } from '../shared/store.js';
+import { requireUser, user, withBuyer, withSession } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, w } from '../shared/words.js';
+import { t } from './checkout-words.js';
 import { EventFacts, useSale } from './event-facts.js';
 import { isUnfinished, timeLeftMs, useTimeLeft } from './holds.js';
+import { setPromoCode } from './kept-code.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { Purchase } from './purchase.js';
-import { HeldTickets } from './ticket-kinds.js';
+import { HeldCode, HeldTickets, Included } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Method, PurchaseState } from './purchase.js' */
 
@@ -28,20 +31,27 @@ export function CheckoutPage({ id, hold: holdId }) {
   const purchase = useMemo(() => new Purchase(`events/${id}/holds/${holdId}`), [id, holdId]);
   useEffect(() => () => purchase.close(), [purchase]);
   const { hold, error, answer } = useStore(purchase);
+  const buyer = useStore(user);
+  const session = useLoaded(requireUser, []);
+  // After a login the hold may be the account's, or no longer this buyer's to see.
+  useEffect(() => user.subscribe((next) => next && purchase.refresh()), [purchase]);
   const booking = hold?.state === 'STATE_BOOKED' ? hold.booking : answer && !isUnfinished(answer) && answer;
   useEffect(() => {
-    if (booking) navigate(`/${booking.name}`, { replace: true });
+    if (!booking) return;
+    if (booking.promoCode) setPromoCode('');
+    navigate(`/${booking.name}`, { replace: true });
   }, [booking]);
 
   const retry = () => {
     sale.reload();
+    session.reload();
     purchase.refresh();
   };
   /** @type {(Error & { code?: string }) | undefined} */
-  const problem = error ?? sale.error;
+  const problem = error ?? sale.error ?? (buyer ? undefined : session.error);
   if (!booking && problem?.code === 'not_found') return html`<div class="narrow"><${Unknown} /></div>`;
   if (!booking && problem) return html`<div class="narrow"><${Refusal} error=${problem} retry=${retry} /></div>`;
-  if (booking || !hold || !sale.value) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  if (booking || !hold || !sale.value || !buyer) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
   if (hold.state === 'STATE_ENDED') return html`<div class="narrow"><${Ended} sale=${sale.value} hold=${hold} /></div>`;
   return html`<div class="narrow checkout"><${Checkout} sale=${sale.value} hold=${hold} purchase=${purchase} /></div>`;
 }
@@ -52,30 +62,33 @@ function Checkout({ sale, hold, purchase }) {
     const { state } = await purchase.giveBack();
     if (state !== 'STATE_BOOKED') navigate(`/${sale.name}`);
   });
+  const isLocked = Boolean(hold.booking || purchase.value.isOrdering);
   return html`
     <${Title}>${w.yourSeatsAreReserved}<//>
     <${Countdown} hold=${hold} onExtended=${() => purchase.refresh()} />
     <section class="order">
       <h2>${sale.event.displayName}</h2>
       <${EventFacts} event=${sale.event} />
-      <${HeldTickets} sale=${sale} hold=${hold} isLocked=${Boolean(hold.booking || purchase.value.isOrdering)}
-        onChange=${() => purchase.refresh()} />
+      <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
+      <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
       <p class="total"><span>${w.total}</span><b>${price(hold.total)}</b></p>
+      <${Included} hold=${hold} />
     </section>
-    <${Payment} purchase=${purchase} ...${purchase.value} />
+    <${Payment} event=${sale.event} purchase=${purchase} ...${purchase.value} />
     ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
     <p class="aside"><button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBack}</button></p>`;
 }
 
-/** @param {PurchaseState & { hold: HoldJson, purchase: Purchase }} props */
-function Payment({ purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
+/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase }} props */
+function Payment({ event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
   const payment = hold.booking ?? answer;
   const payAnotherWay = () => purchase.payAnotherWay();
   if (payment) {
     return html`<${UnfinishedPayment} payment=${payment} cancelLabel=${w.payAnotherWay} onCancel=${payAnotherWay} />`;
   }
   return html`
-    <${PaymentForm} hold=${hold} isOrdering=${isOrdering} onPay=${(/** @type {Method} */ method) => purchase.pay(method)}>
+    <${PaymentForm} event=${event} hold=${hold} isOrdering=${isOrdering}
+      onPay=${(/** @type {Method} */ method) => purchase.pay(method)}>
       ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
       ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} />`}
     <//>`;
@@ -114,8 +127,9 @@ function Ended({ sale, hold }) {
   const seats = sale.indexesOf(hold.seats ?? []);
   const areFree = seats.length > 0 && seats.every((seat) => sale.isFree(seat));
   const again = useAction(async () => {
-    const request = { parent: sale.name, hold: { seats: hold.seats }, requestId: newRequestId() };
-    const next = await withSession(() => call('booking.BookingService', 'CreateHold', request));
+    const { promoCode } = hold;
+    const request = { parent: sale.name, hold: { seats: hold.seats }, promoCode, requestId: newRequestId() };
+    const next = await withBuyer(() => call('booking.BookingService', 'CreateHold', request));
     navigate(`/${next.name}`, { replace: true });
   });
   return html`
@@ -131,5 +145,5 @@ function Ended({ sale, hold }) {
 
 const Unknown = () => html`
   <${Title}>${w.holdUnknown}<//>
-  <p>${w.holdUnknownText}</p>
+  <p>${w.holdUnknownText} ${t.paidAsGuest}</p>
   <p class="actions"><a class="button primary" href="/bookings">${w.myTickets}</a></p>`;

@@ -69,10 +69,13 @@ export function Prices({ event }) {
     </section>`;
 }
 
-/** @param {{ event: EventJson }} props */
-export function Returns({ event }) {
+/**
+ * Until when tickets can be returned, and what is refunded, as sentences.
+ *
+ * @param {EventJson} event
+ */
+export function returnRule(event) {
   const { startTime = '', refundEndTime = startTime, timeZone, keepFeeOnReturn, fee } = event;
-  if (event.saleState === 'SALE_STATE_ENDED') return null;
   const isOpen = Date.parse(refundEndTime) > serverNow();
   const until = refundEndTime === startTime ? t.returnUntilStart : t.returnUntil(dateAndTime(refundEndTime, timeZone));
   const rule = [
@@ -80,7 +83,13 @@ export function Returns({ event }) {
     isOpen && keepFeeOnReturn && !isFree(fee) && t.feeStays,
     paidPrices([event]).length > 0 && t.ifCancelled,
   ];
-  return html`<section><h2>${t.returns}</h2><p>${rule.filter(Boolean).join(' ')}</p></section>`;
+  return rule.filter(Boolean).join(' ');
+}
+
+/** @param {{ event: EventJson }} props */
+export function Returns({ event }) {
+  if (event.saleState === 'SALE_STATE_ENDED') return null;
+  return html`<section><h2>${t.returns}</h2><p>${returnRule(event)}</p></section>`;
 }
 
 /** @param {{ name: string }} props the venue's */

@@ -9,7 +9,8 @@ import { useSale } from './event-facts.js';
 import { EventFrame } from './event-intro.js';
 import { ClosedSale, isOnSale } from './event-status.js';
 import { NotFound } from './pages.js';
-import { refreshReservations, releaseHold } from './holds.js';
+import { refreshReservations, releaseHold, reservations } from './holds.js';
+import { CodeNote, EventCodeField, priceWith, usePromo } from './promo-code.js';
 import { StandingAreas } from './standing.js';
 import { WheelchairQuestion } from './wheelchair-question.js';
 import { HallView, Legend } from '../shared/hall-view.js';
@@ -20,23 +21,35 @@ import { Note, Receipt, Refusal, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { SeatList } from '../shared/seat-list.js';
-import { SessionDeclined, withSession } from '../shared/session.js';
+import { SessionDeclined, withBuyer } from '../shared/session.js';
 import { describeSeats, isFree, price, sum, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 
 export function EventPage({ id }) {
   const { value: sale, error, reload } = useSale(`events/${id}`);
+  const promo = usePromo(`events/${id}`, sale);
   if (['not_found', 'invalid_argument'].includes(error?.code)) return html`<${NotFound} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
-  if (sale && !isOnSale(sale.event)) return html`<${NotOnSale} event=${sale.event} onChange=${reload} />`;
-  return sale ? html`<${EventFrame} event=${sale.event}><${Choosing} sale=${sale} /><//>` : html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  if (!sale || promo.isChecking) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  const { event } = sale;
+  const isEarly = event.saleState === 'SALE_STATE_NOT_STARTED';
+  const open = html`
+    <${Choosing} sale=${sale} promo=${promo} />
+    ${!promo.offer && html`<div class="wide code-entry"><${EventCodeField} event=${sale.name} /></div>`}`;
+  const closed = html`
+    <div class="wide closed-sale">
+      <${ClosedSale} event=${event} onChange=${reload} />
+      ${isEarly && html`<${EventCodeField} event=${sale.name} isPresale />`}
+    </div>`;
+  return html`
+    <${EventFrame} event=${event}>
+      <${CodeNote} sale=${sale} promo=${promo} />
+      ${isOnSale(event) || promo.offer?.opensPresale ? open : closed}
+    <//>`;
 }
 
-const NotOnSale = ({ event, onChange }) => html`
-  <${EventFrame} event=${event}><div class="wide closed-sale"><${ClosedSale} event=${event} onChange=${onChange} /></div><//>`;
-
-function Choosing({ sale }) {
+function Choosing({ sale, promo }) {
   const { chosen, setChosen, standing, setStanding, count, own, replaces, isAvailable } = useChoice(sale);
   /** A wheelchair space, and perhaps its companion's seat, that wait for the buyer's yes. */
   const [asked, setAsked] = useState(null);
@@ -44,7 +57,7 @@ function Choosing({ sale }) {
   const [focus, setFocus] = useState([]);
   // Reserved seats are not free either, and the stream may say so before the answer arrives.
   const isReserving = useRef(false);
-  const limit = sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
+  const limit = promo.offer?.ticketLimit || sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
 
   // A seat that is taken leaves the choice, with an offer in its place. That may have been before a reload.
   useEffect(() => {
@@ -93,6 +106,8 @@ function Choosing({ sale }) {
     const accessible = chosen.some((seat) => plan.access[seat]);
     setChosen(without(lost));
     setProblem(told);
+    // The stream does not say when somebody takes a seat that the code opens.
+    if (promo.offer?.openedSeats) promo.reload();
     refreshReservations();
     // A refusal can arrive before this node's replica knows that these seats are taken.
     const wish = { count: chosen.length, near: lost[0], accessible, except: lost };
@@ -113,7 +128,7 @@ function Choosing({ sale }) {
         }
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
-        <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} replaces=${replaces}
+        <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} replaces=${replaces} promo=${promo}
           isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
       </section>
       ${
@@ -160,7 +175,10 @@ function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }
 }
 
 /** Returns the new hold, or the booking if the reservation that it should replace was paid meanwhile. */
-async function createHold(sale, { chosen, standing, replaces, requestId }) {
+async function createHold(sale, { chosen, standing, replaces, promo, requestId }) {
+  // A code can look used up because the reservation that is being changed has its last uses.
+  const heldCode = promo.code && reservations.value.find(({ name }) => name === replaces)?.promoCode;
+  const promoCode = promo.offer?.promoCode ?? heldCode;
   const replaced = replaces && (await releaseHold(replaces));
   if (replaced?.state === 'STATE_BOOKED') return replaced.booking;
   const places = Object.entries(standing).map(([areaId, count]) => ({ areaId, count }));
@@ -168,27 +186,28 @@ async function createHold(sale, { chosen, standing, replaces, requestId }) {
     parent: sale.name,
     hold: { seats: chosen.map((seat) => sale.seatName(seat)) },
     ...(places.length > 0 && { standing: places }),
+    ...(promoCode && { promoCode }),
     requestId,
   });
 }
 
-function Choice({ sale, chosen, standing, count, replaces, isReserving, onRemove, onRemoveArea, onLost }) {
+function Choice({ sale, chosen, standing, count, replaces, promo, isReserving, onRemove, onRemoveArea, onLost }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const requestId = useRef('');
   useEffect(() => {
     requestId.current = newRequestId();
     setError(null);
-  }, [chosen]);
+  }, [chosen, promo.code]);
   if (count === 0) return null;
 
   const reserve = async () => {
     setBusy(true);
     setError(null);
     try {
-      const { name } = await withSession(() => {
+      const { name } = await withBuyer(() => {
         isReserving.current = true;
-        return createHold(sale, { chosen, standing, replaces, requestId: requestId.current });
+        return createHold(sale, { chosen, standing, replaces, promo, requestId: requestId.current });
       });
       setChoice(null);
       navigate(`/${name}`);
@@ -208,7 +227,7 @@ function Choice({ sale, chosen, standing, count, replaces, isReserving, onRemove
       .filter(({ areaId }) => standing[areaId])
       .map((area) => ({ seats: area.seats.slice(0, standing[area.areaId]), remove: () => onRemoveArea(area) })),
   ];
-  const totalOf = (seats) => sum(seats.map((seat) => sale.price(seat)));
+  const totalOf = (seats) => sum(seats.map((seat) => priceWith(sale, seat, promo.offer)));
   const total = totalOf(lines.flatMap(({ seats }) => seats));
   return html`
     <div class="choice">

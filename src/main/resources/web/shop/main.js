@@ -2,13 +2,14 @@
 import { html, render, useEffect, useState } from '../shared/preact.js';
 import { loadConfig } from '../shared/config.js';
 import { Footer } from './footer.js';
+import { takeCodeFromAddress } from './kept-code.js';
 import { LoginDialog } from '../shared/login-dialog.js';
 import { Lazy, Page, loadAhead, loadPage } from './pages.js';
 import { Announcer } from '../shared/parts.js';
 import { ReservationsBar } from './reservations-bar.js';
-import { navigate, path } from '../shared/router.js';
+import { path } from '../shared/router.js';
 import { onConnection, setNodes } from '../shared/rpc.js';
-import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
+import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
@@ -38,8 +39,6 @@ function App() {
 
 function Header({ onAssistant, isAssistantOpen }) {
   const person = useStore(user);
-  // Tickets must not stay on the screen of a shared device.
-  const leave = () => logOut().then(() => navigate('/'));
   const current = (address) => (path.value === address ? 'page' : undefined);
   const other = Object.keys(LANGUAGES).find((code) => code !== language.value);
   return html`
@@ -50,9 +49,9 @@ function Header({ onAssistant, isAssistantOpen }) {
         <button class="link" aria-expanded=${isAssistantOpen} onClick=${onAssistant}>${w.help}</button>
         <a href="/bookings" aria-current=${current('/bookings')}>${w.myTickets}</a>
         ${
-          person
-            ? html`<button class="link" title=${person.email} onClick=${leave}>${w.logOut}</button>`
-            : html`<button class="link" onClick=${askForLogin}>${w.logIn}</button>`
+          isAccount(person)
+            ? html`<a href="/account" aria-current=${current('/account')}>${w.account}</a>`
+            : html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`
         }
         <button class="link" lang=${other} aria-label=${LANGUAGES[other].languageName} onClick=${() => setLanguage(other)}>
           ${other.toUpperCase()}
@@ -88,6 +87,7 @@ loadConfig().then(
   },
   () => {}, // The page goes on with this node, and asks again when a card is entered.
 );
+takeCodeFromAddress();
 loadUser();
 loadPage(path.value).then(() => {
   const root = document.getElementById('app');

@@ -1,17 +1,23 @@
-/** The ways to pay for a hold: a wallet, a saved card, a new card, or nothing if the seats are free of charge. */
+/** The order of a hold: the address, and a wallet, a saved card, a new card, or none if the seats are free of charge. */
 import { useAction } from '../shared/action.js';
 import { loadConfig } from '../shared/config.js';
-import { Refusal, Waiting } from '../shared/parts.js';
-import { html, useState } from '../shared/preact.js';
-import { call } from '../shared/rpc.js';
-import { withSession } from '../shared/session.js';
+import { Note, Refusal, Waiting } from '../shared/parts.js';
+import { html, useRef, useState } from '../shared/preact.js';
+import { CallError } from '../shared/rpc.js';
+import { isAccount } from '../shared/session.js';
+import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, money, w } from '../shared/words.js';
 import { SandboxForm } from './card-form.js';
+import { t } from './checkout-words.js';
+import { Contact, useContact } from './contact.js';
+import { returnRule } from './event-details.js';
+import { listCards, removeCard } from './saved-cards.js';
 import { StripeCard, StripeWallets } from './stripe-form.js';
 
 /** @import { ComponentChildren } from '../shared/preact.js' */
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { PaymentMethodJson } from '@api/payment/v1/payment_service_pb.js' */
 /** @import { Method } from './purchase.js' */
 
@@ -25,6 +31,7 @@ import { StripeCard, StripeWallets } from './stripe-form.js';
 
 /**
  * @typedef {object} Props
+ * @property {EventJson} event
  * @property {HoldJson} hold
  * @property {boolean} isOrdering
  * @property {(method: Method) => void} onPay
@@ -32,67 +39,96 @@ import { StripeCard, StripeWallets } from './stripe-form.js';
  */
 
 /** @param {Props} props */
-export function PaymentForm(props) {
-  const { hold, isOrdering, onPay, children } = props;
-  if (!isFree(hold.total)) return html`<${CardPayment} ...${props} />`;
-  return html`
-    <section class="payment">
-      ${children}
-      <button class="primary" disabled=${isOrdering} onClick=${() => onPay({})}>${w.getTickets}</button>
-      <p class="hint">${w.noCardNeeded}</p>
-    </section>`;
-}
-
-/** @param {Props} props */
-function CardPayment({ hold, isOrdering, onPay, children }) {
+export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
+  const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const config = useLoaded(loadConfig, []);
-  const cards = useLoaded(() => withSession(() => call('payment.PaymentService', 'ListPaymentMethods', {})), []);
+  const contact = useContact();
+  const mayKeepCards = isAccount(contact.person);
+  const needsCard = !isFree(hold.total);
+  const cards = useLoaded(async () => (mayKeepCards && needsCard ? listCards() : []), [mayKeepCards, needsCard]);
   const [picked, setPicked] = useState(/** @type {string | null} */ (null));
   const [entry, setEntry] = useState(/** @type {CardEntry | null} */ (null));
   const [isSaving, setSaving] = useState(false);
-  const saved = cards.value?.paymentMethods ?? [];
+  const saved = cards.value ?? [];
   const selected = picked ?? saved[0]?.name ?? '';
   const provider = config.value?.cardForm;
   const isStripe = provider?.kind === 'stripe';
-  const isLoaded = Boolean(cards.value || cards.error);
+  // A card that was typed before a login stays.
+  const isLoaded = Boolean(cards.value || cards.error || entry);
 
   const pay = useAction(async () => {
-    if (selected) onPay({ paymentMethod: selected });
-    else if (entry) onPay({ providerPaymentMethod: await entry.submit(), savePaymentMethod: isSaving });
+    await contact.save();
+    if (!needsCard) onPay({});
+    else if (selected) onPay({ paymentMethod: selected });
+    else if (entry) onPay({ providerPaymentMethod: await entry.submit(), savePaymentMethod: mayKeepCards && isSaving });
   });
   const isBusy = isOrdering || pay.isBusy;
-  const canPay = !isBusy && Boolean(selected || entry);
+  const canPay = !isBusy && Boolean(!needsCard || selected || entry);
   // Stripe's element submits the form around it when the buyer presses Enter.
-  const submit = (/** @type {Event | undefined} */ event) => {
-    event?.preventDefault();
+  const submit = (/** @type {Event} */ submitted) => {
+    submitted.preventDefault();
     if (canPay) pay.run();
   };
   const onRemoved = () => {
     setPicked(null);
     cards.reload();
   };
-  const newCard = html`
-    <${isStripe ? StripeCard : SandboxForm} ...${provider} onEntry=${setEntry} onEnter=${submit} />
+  const saveCard = html`
     <label class="check">
       <input type="checkbox" checked=${isSaving} onChange=${() => setSaving(!isSaving)} /> ${w.saveCard}
     </label>
     ${isSaving && html`<p class="hint">${w.saveCardTerms}</p>`}`;
+  const newCard = html`
+    <${isStripe ? StripeCard : SandboxForm} ...${provider} onEntry=${setEntry}
+      onEnter=${() => form.current?.requestSubmit()} />
+    ${mayKeepCards && saveCard}`;
+  const ways = html`
+    <h2>${w.payment}</h2>
+    ${
+      isStripe &&
+      html`<${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} needsEmail=${!mayKeepCards}
+        onEmail=${contact.save} onPay=${onPay} />`
+    }
+    ${
+      saved.length > 0 &&
+      html`<${SavedCards} cards=${saved} selected=${selected} isBusy=${isBusy} onSelect=${setPicked}
+        onRemoved=${onRemoved} />`
+    }
+    ${!selected && config.error && html`<${Refusal} error=${config.error} retry=${config.reload} />`}
+    ${!selected && !config.error && (isLoaded && provider ? newCard : html`<${Waiting} lines=${2} />`)}`;
+  const problem =
+    pay.error instanceof CallError
+      ? html`<${Refusal} error=${pay.error} />`
+      : pay.error && html`<${Note}><p>${pay.error.message}</p><//>`;
   return html`
-    <form class="payment" onSubmit=${submit}>
-      <h2>${w.payment}</h2>
+    <form class="payment" ref=${form} onSubmit=${submit}>
+      <${Contact} contact=${contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)} />
+      ${needsCard && ways}
       ${children}
-      ${isStripe && html`<${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} onPay=${onPay} />`}
-      ${
-        saved.length > 0 &&
-        html`<${SavedCards} cards=${saved} selected=${selected} isBusy=${isBusy} onSelect=${setPicked}
-          onRemoved=${onRemoved} />`
-      }
-      ${!selected && config.error && html`<${Refusal} error=${config.error} retry=${config.reload} />`}
-      ${!selected && !config.error && (isLoaded && provider ? newCard : html`<${Waiting} lines=${2} />`)}
-      ${pay.error && html`<p class="note" role="alert">${pay.error.message}</p>`}
-      <button class="primary" disabled=${!canPay}>${isBusy ? w.paying : w.pay(money(hold.total))}</button>
-      <p class="hint">${w.chargedOnce}</p>
+      ${problem}
+      <${Conditions} event=${event} />
+      <button class="primary" disabled=${!canPay}>
+        ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : w.getTickets}
+      </button>
+      <p class="hint assurance">${needsCard ? w.chargedOnce : w.noCardNeeded}</p>
     </form>`;
+}
+
+/**
+ * The links open a new tab, because leaving the page would lose the typed card.
+ *
+ * @param {{ event: EventJson }} props
+ */
+function Conditions({ event }) {
+  const { texts = [] } = site.house;
+  return html`
+    <div class="conditions hint">
+      <p>${returnRule(event)}</p>
+      <p>
+        ${texts.includes('terms') && html`${t.accept} <a href="/terms" target="_blank">${t.terms}</a>. `}
+        ${texts.includes('privacy_policy') && html`<a href="/privacy" target="_blank">${t.privacy}</a>`}
+      </p>
+    </div>`;
 }
 
 /**
@@ -105,7 +141,7 @@ function CardPayment({ hold, isOrdering, onPay, children }) {
  */
 function SavedCards({ cards, selected, isBusy, onSelect, onRemoved }) {
   const remove = useAction(async (/** @type {string} */ name) => {
-    await withSession(() => call('payment.PaymentService', 'DeletePaymentMethod', { name }));
+    await removeCard(name);
     onRemoved();
   });
   const option = (/** @type {string} */ name, /** @type {string} */ text) => html`

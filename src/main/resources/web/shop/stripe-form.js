@@ -12,7 +12,8 @@ import { language, nanos, w } from '../shared/words.js';
  * The part of Stripe.js that is used here (docs.stripe.com/js).
  *
  * @typedef {{ error?: { message?: string } }} Result
- * @typedef {Result & { availablePaymentMethods?: object, paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
+ * @typedef {Result & { availablePaymentMethods?: object, billingDetails?: { email?: string },
+ *   paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
  * @typedef {object} StripeElement
  * @property {(place: HTMLElement) => void} mount
  * @property {() => void} destroy
@@ -92,10 +93,12 @@ export function StripeCard({ publishableKey, onEntry }) {
  * @param {Record<string, number>} props.decimals of Stripe's amounts, for the currencies that do not have two
  * @param {Money} props.total
  * @param {boolean} props.isBusy
+ * @param {boolean} props.needsEmail the wallet then asks for an address too
+ * @param {(email?: string) => Promise<void>} props.onEmail called with it before `onPay`
  * @param {(method: Method) => void} props.onPay
  */
 export function StripeWallets(props) {
-  const { publishableKey, decimals, total, isBusy } = props;
+  const { publishableKey, decimals, total, isBusy, needsEmail } = props;
   const { currencyCode = '' } = total;
   const amount = Math.round(nanos(total) / 10 ** (9 - (decimals[currencyCode] ?? 2)));
   const place = useRef(/** @type {HTMLElement | null} */ (null));
@@ -115,12 +118,16 @@ export function StripeWallets(props) {
       paymentMethodCreation: 'manual',
       paymentMethodTypes: ['card'],
     });
-    const wallets = elements.create('expressCheckout', { paymentMethods: { link: 'never' } });
+    const wallets = elements.create('expressCheckout', {
+      paymentMethods: { link: 'never' },
+      emailRequired: needsEmail,
+    });
     wallets.on('ready', ({ availablePaymentMethods }) => setOffered(Boolean(availablePaymentMethods)));
     wallets.on('confirm', async (event) => {
       try {
         const { error } = await elements.submit();
         if (error) throw new Error(error.message);
+        await latest.current.onEmail(event.billingDetails?.email);
         latest.current.onPay({ providerPaymentMethod: await createPaymentMethod(stripe, { elements }) });
         setProblem('');
       } catch (error) {
@@ -130,7 +137,7 @@ export function StripeWallets(props) {
     });
     wallets.mount(place.current);
     return () => wallets.destroy();
-  }, [stripe, amount, currencyCode]);
+  }, [stripe, amount, currencyCode, needsEmail]);
   return html`
     <div class=${isOffered ? 'wallets' : 'wallets none'} inert=${isBusy}>
       <div ref=${place}></div>

@@ -4,12 +4,17 @@ import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
-import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
+import { describeSeats, isFree, money, number, price, sum, w } from '../shared/words.js';
+import { t } from './checkout-words.js';
+import { setPromoCode } from './kept-code.js';
+import { AppliedCode, CodeField } from './promo-code.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 
 const FULL = 'full';
+/** In the order of `w.access`. */
+const ACCESS = ['', 'ACCESS_WHEELCHAIR', 'ACCESS_COMPANION'];
 
 /**
  * The prices are the hold's, so the choice names none: the event's may have changed since.
@@ -26,14 +31,11 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
       onChange,
     );
   });
-  const fees = sum(tickets.flatMap(({ fee }) => fee ?? []));
-  const feeHint = !isFree(fees) && html`<p class="hint">${w.includesFees(money(fees))}</p>`;
-  if (kinds.length === 0 || tickets.length !== seats.length) {
-    return html`<ul>${describeSeats(seats).map((text) => html`<li>${text}</li>`)}</ul>${feeHint}`;
-  }
+  if (tickets.length !== seats.length)
+    return html`<ul>${describeSeats(seats).map((text) => html`<li>${text}</li>`)}</ul>`;
   const lines = seats.map((seat, index) => {
-    const [name] = describeSeats([seat]);
-    const { kindId = FULL, needsProof, price: amount } = tickets[index] ?? {};
+    const name = seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0];
+    const { kindId = FULL, kindDisplayName, needsProof, price: amount, fee, discount } = tickets[index] ?? {};
     const offered = kinds.filter(({ prices = [] }) => prices.some(({ category }) => category === seat.category));
     const onPick = (/** @type {{ target: HTMLSelectElement }} */ { target }) => choose.run(index, target.value);
     const choice = html`
@@ -44,16 +46,58 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
           ${offered.map((kind) => html`<option value=${kind.kindId}>${kind.displayName}</option>`)}
         </select>
       </label>`;
+    const notes = [
+      offered.length === 0 && kindDisplayName,
+      w.access[ACCESS.indexOf(seat.access ?? '')],
+      !isFree(fee) && t.withFee(money(fee)),
+    ].filter(Boolean);
     return html`
-      <li key=${name}>
+      <li key=${index}>
         <span>${name}</span>
-        <span>${price(amount)}</span>
+        <span>${amount && discount && html`<s><span class="unseen">${t.before} </span>${money(sum([amount, discount]))}</s> `}${price(amount)}</span>
+        ${notes.length > 0 && html`<small>${notes.join(' · ')}</small>`}
         ${offered.length > 0 && choice}
         ${needsProof && html`<small>${w.bringProof}</small>`}
       </li>`;
   });
   return html`
     <ul class="kinds">${lines}</ul>
-    ${choose.error && html`<${Refusal} error=${choose.error} />`}
-    ${feeHint}`;
+    ${choose.error && html`<${Refusal} error=${choose.error} />`}`;
+}
+
+/** @param {{ hold: HoldJson, isLocked: boolean, onChange: () => Promise<void> }} props */
+export function HeldCode({ hold: { name, promoCode, ticketPrices = [] }, isLocked, onChange }) {
+  const apply = async (/** @type {string} */ code) => {
+    const request = { name, kindIds: ticketPrices.map(({ kindId = FULL }) => kindId), promoCode: code };
+    const changed = await withSession(() => call('booking.BookingService', 'UpdateHold', request)).finally(onChange);
+    setPromoCode(changed.promoCode ?? '');
+  };
+  const remove = useAction(() => apply(''));
+  if (!promoCode) {
+    const isOfUse = ticketPrices.some(({ price: amount }) => !isFree(amount));
+    return isOfUse && html`<${CodeField} isLocked=${isLocked} onApply=${apply} />`;
+  }
+  const saved = sum(ticketPrices.flatMap(({ discount }) => discount ?? []));
+  return html`
+    <${AppliedCode} code=${promoCode} isLocked=${isLocked || remove.isBusy} onRemove=${remove.run}>
+      ${!isFree(saved) && t.saves(money(saved))}
+    <//>
+    ${remove.error && html`<${Refusal} error=${remove.error} />`}`;
+}
+
+/**
+ * The fees and the VAT inside a hold's total.
+ *
+ * @param {{ hold: HoldJson }} props
+ */
+export function Included({ hold: { total, ticketPrices = [] } }) {
+  if (isFree(total) || ticketPrices.length === 0) return null;
+  const fees = sum(ticketPrices.flatMap(({ fee }) => fee ?? []));
+  const taxes = ticketPrices.flatMap(({ vat, feeVat }) => [vat ?? [], feeVat ?? []].flat());
+  const vats = [...new Set(taxes.map(({ percent }) => Number(percent ?? 0)))].map((rate) => {
+    const amounts = taxes.flatMap(({ percent, amount }) => (Number(percent ?? 0) === rate && amount) || []);
+    return rate > 0 && t.vat(number(rate), money({ ...sum(amounts), currencyCode: total?.currencyCode }));
+  });
+  const sentences = [isFree(fees) ? t.noFees : w.includesFees(money(fees)), ...vats];
+  return html`<p class="hint included">${sentences.filter(Boolean).join(' ')}</p>`;
 }

@@ -9,6 +9,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.Proxy;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
+import dev.usher.api.auth.v1.CreateGuestSessionRequest;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.Session;
@@ -24,7 +25,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A new account, logged in in a phone's browser window of its own, behind a {@link ClientProxy}.
+ * A new account or guest, with its session in a phone's browser window of its own, behind a {@link
+ * ClientProxy}.
  */
 final class BrowserBuyer implements AutoCloseable {
   static final String GOOD_CARD = "4242424242424242";
@@ -52,7 +54,24 @@ final class BrowserBuyer implements AutoCloseable {
 
   BrowserBuyer(EndToEndFixture fixture, Chromium browser, Browser.NewContextOptions options)
       throws IOException {
-    var session = signUp(fixture.sale().anonymous());
+    this(fixture, browser, options, signUp(fixture.sale().anonymous()));
+  }
+
+  /** One who has not given an address yet. */
+  static BrowserBuyer guest(EndToEndFixture fixture, Chromium browser) throws IOException {
+    var session =
+        fixture
+            .sale()
+            .anonymous()
+            .call(
+                AuthServiceGrpc.getCreateGuestSessionMethod(),
+                CreateGuestSessionRequest.getDefaultInstance());
+    return new BrowserBuyer(fixture, browser, new Browser.NewContextOptions(), session);
+  }
+
+  private BrowserBuyer(
+      EndToEndFixture fixture, Chromium browser, Browser.NewContextOptions options, Session session)
+      throws IOException {
     userId = session.getUser().getName().substring("users/".length());
     client = fixture.sale().anonymous().withToken(session.getToken());
     site = "http://" + fixture.node(NODE).clientAddress();
@@ -127,11 +146,16 @@ final class BrowserBuyer implements AutoCloseable {
     tab.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button)).first().click();
   }
 
+  /** A guest who is asked for an address enters one too. */
   static void enterCard(Page tab, String number) {
     var form = tab.frameLocator(".card-form[aria-busy=false]");
     form.locator("#number").fill(number);
     form.locator("#expiry").fill("1239");
     form.locator("#cvc").fill("123");
+    var email = tab.locator(".contact input");
+    if (email.isVisible() && email.inputValue().isEmpty()) {
+      email.fill(UUID.randomUUID() + "@example.org");
+    }
   }
 
   static void pay(Page tab, String cardNumber) {

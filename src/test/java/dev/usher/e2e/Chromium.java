@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** The system's Chromium. Playwright drives it with the system's Node.js. */
@@ -35,6 +36,7 @@ final class Chromium implements AutoCloseable {
               + "DestroyProfileOnBrowserClose");
 
   private static final int TIMEOUT_MS = 60_000;
+  private static final AtomicInteger PICTURES = new AtomicInteger();
 
   private final Playwright playwright;
   private final Browser browser;
@@ -98,9 +100,17 @@ final class Chromium implements AutoCloseable {
     browser.contexts().forEach(BrowserContext::close);
   }
 
-  /** What axe-core finds on the page that keeps people out, one text for each kind of fault. */
+  /**
+   * What axe-core finds on the page that keeps people out, one text for each kind of fault. With
+   * {@code -Dusher.test.pictures=DIR} it also saves a picture of the page.
+   */
   @SuppressWarnings("unchecked")
   static List<String> barriers(Page page) {
+    var directory = System.getProperty("usher.test.pictures");
+    if (directory != null) {
+      var file = Path.of(directory, "%03d.png".formatted(PICTURES.incrementAndGet()));
+      page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(file));
+    }
     page.evaluate(Axe.SCRIPT);
     return (List<String>)
         page.evaluate(

@@ -96,7 +96,8 @@ final class ClientProxy implements AutoCloseable {
       }
       var response = forward(exchange, body);
       try (var content = response.body()) {
-        if (isCall && delay == Delay.ANSWERS) {
+        // A guest's order is sent only after the answer about the address.
+        if (isCall && delay == Delay.ANSWERS && !uri.getPath().endsWith("/UpdateContact")) {
           delivery.await();
         }
         answer(exchange, response, content);

@@ -9,7 +9,6 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.e2e.ClientProxy.Delay;
 import dev.usher.tools.scenario.Poll;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Whatever a buyer does during a payment, there is one charge, and the page says what the
  * provider's ledger says. Each pair of a {@link Step} and an {@link Interruption} has a buyer of
  * its own, in a real browser behind a proxy. The buyers are impatient: they pay wherever a page
- * offers it.
+ * offers it. Each pair is played by a guest in one of the two tests, and by an account in the
+ * other.
  */
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 class InterruptedPurchaseIT {
@@ -119,7 +119,7 @@ class InterruptedPurchaseIT {
   @ParameterizedTest
   @EnumSource
   void aBuyerIsChargedOnceAndToldSo(Payment payment, EndToEndFixture fixture) throws Exception {
-    prepare(payment, fixture);
+    prepare(payment, fixture, true);
     for (var purchase : purchases) {
       purchase.reachStep();
       purchase.interrupt();
@@ -130,24 +130,31 @@ class InterruptedPurchaseIT {
   @ParameterizedTest
   @EnumSource
   void alsoWhenTheServingNodeIsKilled(Payment payment, EndToEndFixture fixture) throws Exception {
-    prepare(payment, fixture);
+    prepare(payment, fixture, false);
     purchases.forEach(Purchase::reachStep);
     fixture.cluster().kill(fixture.node(BrowserBuyer.NODE));
     purchases.forEach(Purchase::interrupt);
     finish(payment, fixture);
   }
 
-  private void prepare(Payment payment, EndToEndFixture fixture) throws Exception {
+  private void prepare(Payment payment, EndToEndFixture fixture, boolean isFirstAGuest)
+      throws Exception {
     var id = "interrupted-" + UUID.randomUUID().toString().substring(0, 8);
     var event = DemoPageIT.saleOfTheatre(fixture, id).event().getName();
     var card =
         payment == Payment.THREE_D_SECURE
             ? BrowserBuyer.CARD_WITH_3D_SECURE
             : BrowserBuyer.GOOD_CARD;
+    boolean isGuest = isFirstAGuest;
     for (var step : payment.steps) {
       for (var interruption : Interruption.values()) {
-        purchases.add(new Purchase(fixture, event, card, step, interruption));
+        var chromium = Objects.requireNonNull(browser);
+        var buyer =
+            isGuest ? BrowserBuyer.guest(fixture, chromium) : new BrowserBuyer(fixture, chromium);
+        purchases.add(new Purchase(buyer, event, card, step, interruption));
+        isGuest = !isGuest;
       }
+      isGuest = !isGuest;
     }
     if (payment == Payment.SILENT_PROVIDER) {
       var fault = Map.of("on", "authorize,query", "times", "100000", "millis", "15000");
@@ -192,10 +199,8 @@ class InterruptedPurchaseIT {
     private final List<Page> tabs = new ArrayList<>();
     private int furtherPayments;
 
-    Purchase(
-        EndToEndFixture fixture, String event, String card, Step step, Interruption interruption)
-        throws IOException {
-      this.buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser));
+    Purchase(BrowserBuyer buyer, String event, String card, Step step, Interruption interruption) {
+      this.buyer = buyer;
       this.card = card;
       this.step = step;
       this.interruption = interruption;

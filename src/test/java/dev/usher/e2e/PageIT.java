@@ -82,6 +82,7 @@ class PageIT {
     page.getByText("Opening night").click();
     clickFreeSeatOnMap(page);
     click(page, "Reserve 1 seat");
+    page.locator(".contact").getByText("Log in").click();
     signUp(page);
     pay(page, GOOD_CARD);
 
@@ -97,8 +98,10 @@ class PageIT {
       assertThat(readQrCode(page.locator(".qr"))).as("dark %s", media).isEqualTo(booking.code());
     }
 
+    page.locator("header a[href='/account']").click();
     click(page, "Log out");
-    tickets.waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+    page.waitForCondition(() -> !page.url().endsWith("/account"));
+    page.goBack();
     page.goBack();
     click(page, "Close");
     page.getByText("Please log in").waitFor();
@@ -113,12 +116,8 @@ class PageIT {
     press(page, "Row C");
     press(page, "Seat ");
     press(page, "Reserve 1 seat");
-    press(page, "Create an account");
-    typeInto(page, "name", "Ada");
     typeInto(page, "email", newEmail());
-    typeInto(page, "password", "correct horse battery");
-    page.keyboard().press("Enter");
-    var form = cardForm(page);
+    var form = page.frameLocator(".card-form[aria-busy=false]");
     tabTo(page, () -> isFocused(form.locator("#number")), "the card number");
     page.keyboard().type(GOOD_CARD);
     page.keyboard().press("Tab");
@@ -212,7 +211,7 @@ class PageIT {
     var page = openEvent(fixture, "node-3");
     click(page, "Find the best seats");
     click(page, "Reserve 2 seats");
-    signUp(page);
+    cardForm(page).locator("#number").waitFor();
     page.getByText("Your seats are reserved").first().waitFor();
     fixture.cluster().kill(fixture.node("node-3"));
 
@@ -254,6 +253,7 @@ class PageIT {
     page.locator(".opener").getByText("Row H").click();
     assertOpenToAll(page);
     click(page, "Reserve 2 seats");
+    page.locator(".contact").getByText("Log in").click();
     page.getByRole(AriaRole.DIALOG).waitFor();
     assertOpenToAll(page);
     signUp(page);
@@ -343,7 +343,6 @@ class PageIT {
   private static Page reserveBest(Page page) {
     click(page, "Find the best seats");
     click(page, "Reserve 2 seats");
-    signUp(page);
     return page;
   }
 
@@ -374,10 +373,7 @@ class PageIT {
   }
 
   private static void pay(Page page, String card) {
-    var form = cardForm(page);
-    form.locator("#number").fill(card);
-    form.locator("#expiry").fill("1230");
-    form.locator("#cvc").fill("123");
+    BrowserBuyer.enterCard(page, card);
     page.getByRole(AriaRole.BUTTON, name("Pay ")).click();
   }
 

@@ -1,0 +1,108 @@
+/** The texts of the account's page, and of the pages that send or open mailed links. */
+import { ownWords } from '../shared/own-words.js';
+
+export const t = ownWords({
+  en: {
+    title: 'Your account',
+    why: 'An account keeps your tickets in one place, and your card if you wish. You can also buy without one.',
+    guest: 'You are buying without an account',
+    guestMails: (/** @type {string} */ email) => `Your tickets go to ${email}.`,
+    guestSignUp: 'If you create an account now, it keeps what you have bought in this browser.',
+    forget: 'Forget me on this device',
+    forgetText: 'The links in your emails keep working. Seats that you have only reserved are lost.',
+    confirmed: 'Confirmed',
+    unconfirmed: 'Not confirmed yet. Please open the link that we sent you.',
+    sendAgain: 'Send the link again',
+    linkSent: (/** @type {string} */ email) => `A link is on its way to ${email}.`,
+    changeEmail: 'Change the address',
+    newEmail: 'New email address',
+    currentPassword: 'Current password',
+    wrongPassword: 'This is not your current password.',
+    save: 'Save',
+    emailChanged: 'Your address is changed.',
+    mailLanguage: 'Language of our emails',
+    houseLanguage: 'As the box office writes',
+    saved: 'Saved.',
+    cards: 'Saved cards',
+    noCards: 'You have saved no card. You can save one when you pay.',
+    expires: (/** @type {string} */ month) => `expires ${month}`,
+    changePassword: 'Change the password',
+    passwordChanged: 'Your password is changed. Your other devices are logged out.',
+    erase: 'Delete your account',
+    eraseText:
+      'We erase your name, address, password and saved cards. This cannot be undone. Bookings and receipts stay in ' +
+      'our books, without your name.',
+    eraseTickets:
+      'Nothing is cancelled or refunded. Tickets that you have printed or saved stay valid, but you can no longer ' +
+      'open or return them here or by a link, and we cannot tell you if a date changes.',
+    eraseSure: 'I have saved the tickets that I still need',
+    eraseYes: 'Delete my account for good',
+    erased: 'Your account is deleted',
+
+    find: 'Find your tickets',
+    findText: 'Enter the address that you gave when you bought. We send it the links to your upcoming bookings.',
+    findSend: 'Send me my tickets',
+    findSent: (/** @type {string} */ email) =>
+      `If there are upcoming bookings for ${email}, the links are on their way. If nothing arrives in a few ` +
+      'minutes, look in your spam folder, try another address, or ask the box office.',
+    confirmDone: 'Your address is confirmed',
+    confirm: 'Confirm your address',
+    toAccount: 'Go to your account',
+    reset: 'Choose a new password',
+    resetText: 'You are then logged in here, and logged out on all other devices.',
+    resetDone: 'Your new password is set',
+    newLink: 'Get a new link',
+  },
+  de: {
+    title: 'Ihr Konto',
+    why: 'Ein Konto sammelt Ihre Karten und merkt sich auf Wunsch Ihre Kreditkarte. Kaufen können Sie auch ohne.',
+    guest: 'Sie kaufen ohne Konto',
+    guestMails: (email) => `Ihre Karten gehen an ${email}.`,
+    guestSignUp: 'Wenn Sie jetzt ein Konto anlegen, übernimmt es, was Sie in diesem Browser gekauft haben.',
+    forget: 'Auf diesem Gerät vergessen',
+    forgetText: 'Die Links in Ihren E-Mails gelten weiter. Nur reservierte Plätze gehen verloren.',
+    confirmed: 'Bestätigt',
+    unconfirmed: 'Noch nicht bestätigt. Bitte öffnen Sie den Link, den wir Ihnen geschickt haben.',
+    sendAgain: 'Link noch einmal senden',
+    linkSent: (email) => `Ein Link ist unterwegs an ${email}.`,
+    changeEmail: 'Adresse ändern',
+    newEmail: 'Neue E-Mail-Adresse',
+    currentPassword: 'Bisheriges Passwort',
+    wrongPassword: 'Das ist nicht Ihr bisheriges Passwort.',
+    save: 'Speichern',
+    emailChanged: 'Ihre Adresse ist geändert.',
+    mailLanguage: 'Sprache unserer E-Mails',
+    houseLanguage: 'Wie die Kasse schreibt',
+    saved: 'Gespeichert.',
+    cards: 'Gespeicherte Zahlungskarten',
+    noCards: 'Sie haben keine Zahlungskarte gespeichert. Das geht beim Bezahlen.',
+    expires: (month) => `gültig bis ${month}`,
+    changePassword: 'Passwort ändern',
+    passwordChanged: 'Ihr Passwort ist geändert. Ihre anderen Geräte sind abgemeldet.',
+    erase: 'Konto löschen',
+    eraseText:
+      'Wir löschen Namen, Adresse, Passwort und gespeicherte Zahlungskarten. Das lässt sich nicht zurücknehmen. ' +
+      'Buchungen und Belege bleiben ohne Ihren Namen in unseren Büchern.',
+    eraseTickets:
+      'Nichts wird storniert oder erstattet. Gedruckte oder gespeicherte Karten bleiben gültig, aber Sie können sie ' +
+      'weder hier noch per Link öffnen oder zurückgeben, und wir können Ihnen keine Terminänderung mehr mitteilen.',
+    eraseSure: 'Ich habe die Karten gespeichert, die ich noch brauche',
+    eraseYes: 'Mein Konto endgültig löschen',
+    erased: 'Ihr Konto ist gelöscht',
+
+    find: 'Karten wiederfinden',
+    findText:
+      'Geben Sie die Adresse ein, mit der Sie gekauft haben. Wir schicken die Links zu Ihren kommenden Buchungen.',
+    findSend: 'Karten zuschicken',
+    findSent: (email) =>
+      `Wenn es zu ${email} kommende Buchungen gibt, sind die Links unterwegs. Kommt in einigen Minuten nichts an, ` +
+      'sehen Sie im Spam-Ordner nach, versuchen Sie eine andere Adresse oder fragen Sie an der Kasse.',
+    confirmDone: 'Ihre Adresse ist bestätigt',
+    confirm: 'Adresse bestätigen',
+    toAccount: 'Zu Ihrem Konto',
+    reset: 'Neues Passwort wählen',
+    resetText: 'Danach sind Sie hier angemeldet und auf allen anderen Geräten abgemeldet.',
+    resetDone: 'Ihr neues Passwort gilt',
+    newLink: 'Neuen Link anfordern',
+  },
+});

@@ -1,0 +1,41 @@
+/** The texts of the checkout that no other page uses. */
+import { ownWords } from '../shared/own-words.js';
+
+export const t = ownWords({
+  en: {
+    yourTickets: 'Where to send your tickets',
+    emailHint: 'You need no account. Please check the spelling.',
+    haveAccount: 'Have an account?',
+    goesTo: 'Your tickets go to',
+    keptFor: 'Your tickets are kept in the account of',
+    earlierMails: 'Mails about the earlier bookings made in this browser will go to the new address too.',
+    paidAsGuest: 'If you paid as a guest, your tickets come by email.',
+    standing: 'standing',
+    withFee: (/** @type {string} */ amount) => `incl. ${amount} fee`,
+    before: 'without the code',
+    saves: (/** @type {string} */ amount) => `saves you ${amount}`,
+    noFees: 'No booking fee.',
+    vat: (/** @type {string} */ rate, /** @type {string} */ amount) => `Includes ${amount} VAT at ${rate}%.`,
+    accept: 'With your order you accept our',
+    terms: 'terms',
+    privacy: 'How we use your data',
+  },
+  de: {
+    yourTickets: 'Wohin wir Ihre Karten schicken',
+    emailHint: 'Sie brauchen kein Konto. Bitte prüfen Sie die Schreibweise.',
+    haveAccount: 'Sie haben ein Konto?',
+    goesTo: 'Ihre Karten gehen an',
+    keptFor: 'Ihre Karten liegen im Konto von',
+    earlierMails: 'Auch Nachrichten zu früheren Buchungen aus diesem Browser gehen dann an die neue Adresse.',
+    paidAsGuest: 'Wenn Sie als Gast bezahlt haben, kommen Ihre Karten per E-Mail.',
+    standing: 'Stehplatz',
+    withFee: (amount) => `inkl. ${amount} Gebühr`,
+    before: 'ohne Code',
+    saves: (amount) => `spart Ihnen ${amount}`,
+    noFees: 'Keine Buchungsgebühr.',
+    vat: (rate, amount) => `Enthält ${amount} MwSt. (${rate} %).`,
+    accept: 'Mit Ihrer Bestellung akzeptieren Sie unsere',
+    terms: 'AGB',
+    privacy: 'So verwenden wir Ihre Daten',
+  },
+});

@@ -1,0 +1,64 @@
+/** Where the tickets go: a guest's one field, or the address of the account. */
+import { Field } from '../shared/field.js';
+import { html, useState } from '../shared/preact.js';
+import { call } from '../shared/rpc.js';
+import { askForLogin, isAccount, setUser, user, withSession } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { language, w } from '../shared/words.js';
+import { t } from './checkout-words.js';
+import { listBookings } from './holds.js';
+
+/** What was typed and not sent yet. Kept for the tab, so that it survives a reload. */
+const KEY = 'usher.email';
+
+export function useContact() {
+  const person = useStore(user);
+  const [typed, setTyped] = useState(() => sessionStorage.getItem(KEY));
+  const email = typed ?? person?.email ?? '';
+  return {
+    person,
+    email,
+    /** @param {string} text */
+    type(text) {
+      sessionStorage.setItem(KEY, text);
+      setTyped(text);
+    },
+    /**
+     * Gives a guest its address. Call it before each order.
+     *
+     * @param {string} [ofWallet] used if nothing was typed
+     */
+    async save(ofWallet = '') {
+      const request = { name: 'users/me', email: email.trim() || ofWallet, language: language.value };
+      const isKnown = request.email.toLowerCase() === person?.email && request.language === person.language;
+      if (person?.guest && !isKnown) {
+        if (!request.email) throw new Error(w.refusals.EMAIL_REQUIRED.text);
+        // The buyer may have to log in meanwhile, and an account keeps its address.
+        await withSession(async () => {
+          if (user.value?.guest) setUser(await call('auth.AuthService', 'UpdateContact', request));
+        });
+      }
+      sessionStorage.removeItem(KEY);
+    },
+  };
+}
+
+/** @param {{ contact: ReturnType<typeof useContact>, isBusy: boolean, sendsMail: boolean }} props */
+export function Contact({ contact: { person, email, type }, isBusy, sendsMail }) {
+  const isOther = Boolean(person?.guest && person.email) && email.trim().toLowerCase() !== person?.email;
+  const earlier = useLoaded(async () => (isOther ? listBookings({ parent: 'events/-' }) : []), [isOther]);
+  if (isAccount(person))
+    return html`<p class="goes-to">${sendsMail ? t.goesTo : t.keptFor} <b>${person?.email}</b></p>`;
+  // With type="email" a browser refuses addresses that the server can read, such as one pasted with its name.
+  return html`
+    <div class="contact">
+      <h2>${t.yourTickets}</h2>
+      <${Field} name="email" label=${w.email} inputmode="email" autocomplete="email" autocapitalize="none"
+        spellcheck=${false} value=${email} readonly=${isBusy} hint=${earlier.value?.length ? t.earlierMails : t.emailHint}
+        onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => type(target.value)} />
+      <p class="hint">
+        ${t.haveAccount}${' '}
+        <button type="button" class="link" disabled=${isBusy} onClick=${() => askForLogin()}>${w.logIn}</button>
+      </p>
+    </div>`;
+}

@@ -1,0 +1,111 @@
+/** The pages that ask for a mailed link, or open one. A link's token follows the `#`, so it reaches no log. */
+import { Field } from '../shared/field.js';
+import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { html, useEffect, useState } from '../shared/preact.js';
+import { CallError, call } from '../shared/rpc.js';
+import { askForLogin, loadUser, setUser } from '../shared/session.js';
+import { useLoaded } from '../shared/store.js';
+import { language, w } from '../shared/words.js';
+import { AccountForm } from './account-form.js';
+import { t } from './account-words.js';
+
+const AUTH = 'auth.AuthService';
+
+/** A second link that is opened in the same tab changes only the `#`, and does not load the page. */
+function useToken() {
+  const [token, setToken] = useState(location.hash.slice(1));
+  useEffect(() => {
+    const read = () => setToken(location.hash.slice(1));
+    addEventListener('hashchange', read);
+    return () => removeEventListener('hashchange', read);
+  }, []);
+  return token;
+}
+
+/** @param {unknown} error */
+const isBadLink = (error) =>
+  error instanceof CallError &&
+  (error.reason === 'LINK_INVALID' || error.fields.some(({ field }) => field === 'token'));
+
+/** @param {{ title: string, text?: string, children: unknown }} props */
+export const Notice = ({ title, text, children }) => html`
+  <div class="narrow notice">
+    <${Title}>${title}<//>
+    ${text && html`<p>${text}</p>`}
+    <p class="actions">${children}</p>
+  </div>`;
+
+export function FindTicketsPage() {
+  const send = async (/** @type {Record<string, string>} */ { email = '' }) => {
+    await call(AUTH, 'SendBookingLinks', { email, language: language.value });
+    return t.findSent(email);
+  };
+  return html`
+    <div class="narrow account single">
+      <${Title}>${t.find}<//>
+      <p>${t.findText}</p>
+      <section>
+        <${AccountForm} button=${t.findSend} onSubmit=${send}>
+          <${Field} name="email" type="email" label=${w.email} autocomplete="email" />
+        <//>
+      </section>
+    </div>`;
+}
+
+export function ConfirmPage() {
+  const token = useToken();
+  const { value, error, reload } = useLoaded(async () => {
+    await call(AUTH, 'ConfirmEmail', { token });
+    await loadUser();
+    return true;
+  }, [token]);
+  const toAccount = html`<a class="button primary" href="/account">${t.toAccount}</a>`;
+  if (value) return html`<${Notice} title=${t.confirmDone}>${toAccount}<//>`;
+  if (isBadLink(error)) return html`<${Notice} ...${w.refusals.LINK_INVALID}>${toAccount}<//>`;
+  return html`
+    <div class="narrow">
+      <${Title}>${t.confirm}<//>
+      ${error ? html`<${Refusal} error=${error} retry=${reload} />` : html`<${Waiting} lines=${1} />`}
+    </div>`;
+}
+
+export function ResetPage() {
+  const token = useToken();
+  return html`<${Reset} key=${token} token=${token} />`;
+}
+
+/** @param {{ token: string }} props */
+function Reset({ token }) {
+  const [step, setStep] = useState(token ? 'password' : 'badLink');
+  const recover = async (/** @type {Record<string, string>} */ { newPassword, totpCode }) => {
+    try {
+      setUser((await call(AUTH, 'RecoverAccount', { token, newPassword, totpCode })).user ?? null);
+      setStep('done');
+    } catch (error) {
+      if (isBadLink(error)) setStep('badLink');
+      if (error instanceof CallError && error.reason === 'TOTP_CODE_REQUIRED') setStep('code');
+      throw error;
+    }
+  };
+  if (step === 'done') {
+    return html`<${Notice} title=${t.resetDone}><a class="button primary" href="/bookings">${w.myTickets}</a><//>`;
+  }
+  if (step === 'badLink') {
+    return html`
+      <${Notice} ...${w.refusals.LINK_INVALID}>
+        <button class="primary" onClick=${() => askForLogin({ mode: 'forgot' })}>${t.newLink}</button>
+      <//>`;
+  }
+  return html`
+    <div class="narrow account single">
+      <${Title}>${t.reset}<//>
+      <p>${t.resetText}</p>
+      <section>
+        <${AccountForm} button=${t.save} onSubmit=${recover}>
+          <${Field} name="newPassword" type="password" label=${w.newPassword} minlength="8"
+            autocomplete="new-password" hint=${w.passwordRule} />
+          ${step === 'code' && html`<${Field} name="totpCode" label=${w.code} autocomplete="one-time-code" />`}
+        <//>
+      </section>
+    </div>`;
+}

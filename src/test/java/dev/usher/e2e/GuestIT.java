@@ -1,0 +1,327 @@
+package dev.usher.e2e;
+
+import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
+import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.BrowserBuyer.pay;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dev.usher.api.auth.v1.AuthServiceGrpc;
+import dev.usher.api.auth.v1.CreateUserRequest;
+import dev.usher.api.auth.v1.Role;
+import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.RedeemTicketRequest;
+import dev.usher.cli.client.CallFailedException;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.term.Amounts;
+import dev.usher.document.TestPdfs;
+import dev.usher.mail.TestInbox;
+import dev.usher.tools.scenario.Buyer;
+import dev.usher.tools.scenario.OrganizerClient;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Buyers who come without an account, in a phone's browser, with a real SMTP server. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class GuestIT {
+  private static final String PASSWORD = "a foyer full of umbrellas";
+  private static final String NEW_PASSWORD = "three unusual words";
+
+  private static @Nullable Chromium browser;
+
+  private final String email = UUID.randomUUID() + "@example.org";
+  private final List<String> scriptErrors = new ArrayList<>();
+  private EndToEndFixture fixture;
+
+  @BeforeAll
+  static void findBrowser() {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    browser = found.get();
+  }
+
+  @BeforeEach
+  void findCluster(EndToEndFixture running) {
+    fixture = running;
+  }
+
+  @AfterEach
+  void closeWindows() {
+    Objects.requireNonNull(browser).closeWindows();
+    assertThat(scriptErrors).isEmpty();
+  }
+
+  @AfterAll
+  static void closeBrowser() {
+    Optional.ofNullable(browser).ifPresent(Chromium::close);
+  }
+
+  @Test
+  void aStrangerBuysWithAnAddressAndACardAndEntersWithTheMailedTicket() throws IOException {
+    var event = publish("stranger", "A Stranger Calls", "45");
+    var tab = open("/");
+    tab.getByText("A Stranger Calls").first().click();
+    reserve(tab);
+    tab.locator(".contact input").fill(email);
+    tab.reload();
+    BrowserBuyer.enterCard(tab, GOOD_CARD);
+
+    assertThat(tab.locator("main input").count()).isOne();
+    assertThat(tab.locator("header.site").innerText()).contains("Log in");
+    assertThat(tab.locator("main").innerText())
+        .contains("€45", "€90", "No booking fee", "You can return tickets online until");
+    assertFits(tab);
+    click(tab, "Pay €90");
+    tab.locator(".ticket").nth(1).waitFor();
+
+    var mail = fixture.mail().await(email, "tickets");
+    var codes = TestPdfs.qrCodes(TestPdfs.attachment(mail, ".pdf"));
+    assertThat(codes).hasSize(2).doesNotHaveDuplicates();
+    var gate = hireGate();
+    codes.forEach(code -> redeem(gate, event, code));
+    assertThat(
+            catchThrowableOfType(
+                    CallFailedException.class, () -> redeem(gate, event, codes.getFirst()))
+                .reason())
+        .isEqualTo("TICKET_ALREADY_REDEEMED");
+
+    var elsewhere = open("/");
+    click(elsewhere, "Log in");
+    elsewhere.getByRole(AriaRole.DIALOG).getByText("Bought without an account?").click();
+    elsewhere.locator("main").getByLabel("Email").fill(email);
+    click(elsewhere, "Send me my tickets");
+    elsewhere.getByText("the links are on their way").waitFor();
+    assertFits(elsewhere);
+    assertThat(mailedLink(email, "find")).isEqualTo(mailedLink(email, "tickets"));
+  }
+
+  @Test
+  void aGuestWhoLogsInAtTheCheckoutKeepsTheSeatsInEveryTab() {
+    signUp(open("/account"));
+    var tab = open("/" + fixture.event());
+    reserve(tab);
+    var other = tab.context().newPage();
+    other.navigate(tab.url());
+    other.locator(".contact").waitFor();
+    tab.locator(".contact input").fill("ada@example");
+    pay(tab, GOOD_CARD);
+    tab.getByText("This is not an email address").waitFor();
+
+    tab.locator(".contact").getByText("Log in").click();
+    logIn(tab, "not the password");
+    tab.getByText("Email or password is wrong").waitFor();
+    assertFits(tab);
+    logIn(tab, PASSWORD);
+
+    other.locator(".goes-to").getByText(email).waitFor();
+    assertThat(tab.getByLabel("Save this card").isChecked()).isFalse();
+    click(tab, "Pay €90");
+    tab.locator(".ticket").nth(1).waitFor();
+    other.locator(".ticket").nth(1).waitFor();
+    fixture.mail().await(email, "tickets");
+  }
+
+  @Test
+  void anEventThatSellsToAccountsOnlySaysWhyAndKeepsTheChoice() throws IOException {
+    var tab = open("/" + publish("open-day", "Open day", "0"));
+    click(tab, "Find the best seats");
+    click(tab, "Reserve 2 seats");
+    tab.getByRole(AriaRole.DIALOG).getByText("tickets for each person is limited").waitFor();
+    assertFits(tab);
+
+    tab.getByText("New here?").click();
+    fillSignUp(tab);
+    click(tab, "Get tickets");
+
+    tab.locator(".ticket").nth(1).waitFor();
+  }
+
+  @Test
+  void anAccountIsConfirmedRecoveredChangedAndErased() {
+    var tab = open("/account");
+    signUp(tab);
+    tab.getByText("Not confirmed yet").waitFor();
+    tab.navigate(site() + mailedLink(email, "confirm"));
+    tab.getByText("Your address is confirmed").waitFor();
+    assertFits(tab);
+
+    tab = open("/");
+    tab.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+    click(tab, "Log in");
+    click(tab, "Forgot your password?");
+    tab.getByRole(AriaRole.DIALOG).getByLabel("Email").fill(email);
+    click(tab, "Send the link");
+    tab.getByText("a link is on its way").waitFor();
+    var reset = site() + mailedLink(email, "reset");
+    tab.navigate(reset);
+    tab.getByLabel("New password").fill(NEW_PASSWORD);
+    assertFits(tab);
+    click(tab, "Save");
+    tab.getByText("Your new password is set").waitFor();
+    tab.reload();
+    tab.getByLabel("New password").fill(PASSWORD);
+    click(tab, "Save");
+    tab.getByText("This link does not work").waitFor();
+
+    tab.navigate(site() + "/" + fixture.event());
+    reserve(tab);
+    tab.getByLabel("Save this card").check();
+    assertFits(tab);
+    pay(tab, GOOD_CARD);
+    tab.getByText("You paid").waitFor();
+    changeAndErase(tab);
+  }
+
+  private void changeAndErase(Page tab) {
+    tab.navigate(site() + "/account");
+    // The card is saved a moment after the booking.
+    tab.waitForCondition(
+        () -> {
+          tab.reload();
+          tab.locator(".saved-card").or(tab.getByText("You have saved no card")).waitFor();
+          return tab.locator(".saved-card").isVisible();
+        });
+    tab.getByLabel("Language of our emails").selectOption("de");
+    tab.getByText("Saved.").waitFor();
+
+    var password = unfold(tab, "Change the password");
+    password.getByLabel("Current password").fill(NEW_PASSWORD);
+    password.getByLabel("New password").fill(PASSWORD);
+    password.getByText("Save").click();
+    tab.getByText("Your password is changed").waitFor();
+
+    var address = unfold(tab, "Change the address");
+    address.getByLabel("New email address").fill("new-" + email);
+    address.getByLabel("Current password").fill(NEW_PASSWORD);
+    address.getByText("Save").click();
+    tab.getByText("This is not your current password").waitFor();
+    address.getByLabel("Current password").fill(PASSWORD);
+    address.getByText("Save").click();
+    tab.getByText("Not confirmed yet").waitFor();
+    assertThat(fixture.mail().await("new-" + email, "confirm").subject()).contains("E-Mail");
+
+    var erasure = unfold(tab, "Delete your account");
+    assertFits(tab);
+    click(tab, "Remove Visa ending in 4242");
+    tab.getByText("You have saved no card").waitFor();
+    erasure.getByRole(AriaRole.CHECKBOX).check();
+    click(tab, "Delete my account for good");
+    tab.getByText("Your account is deleted").waitFor();
+    click(tab, "Log in");
+    tab.getByRole(AriaRole.DIALOG).getByLabel("Email").fill("new-" + email);
+    tab.getByRole(AriaRole.DIALOG).getByLabel("Password").fill(PASSWORD);
+    tab.keyboard().press("Enter");
+    tab.getByText("Email or password is wrong").waitFor();
+  }
+
+  private String site() {
+    return "http://" + fixture.node("node-1").clientAddress();
+  }
+
+  /** In a window of its own, without a session. */
+  private Page open(String path) {
+    var window =
+        Objects.requireNonNull(browser)
+            .newWindow(new Browser.NewContextOptions().setViewportSize(360, 700));
+    window.onWebError(error -> scriptErrors.add(error.error()));
+    var tab = window.newPage();
+    tab.navigate(site() + path);
+    return tab;
+  }
+
+  private String publish(String id, String title, String euros) throws IOException {
+    var organizer = new OrganizerClient(fixture.sale().operator());
+    var venue = organizer.importVenue(id, Files.readAllBytes(Path.of("conf/venues/theatre.json")));
+    var start = Instant.now().plus(Duration.ofHours(2));
+    return organizer.publish(id, title, venue, Amounts.parse(euros, "EUR"), start).getName();
+  }
+
+  private static void reserve(Page tab) {
+    click(tab, "Find the best seats");
+    click(tab, "Reserve 2 seats");
+    tab.locator(".countdown").waitFor();
+  }
+
+  private void signUp(Page accountPage) {
+    click(accountPage, "Create an account");
+    fillSignUp(accountPage);
+    accountPage.getByText("Saved cards").first().waitFor();
+  }
+
+  private void fillSignUp(Page tab) {
+    tab.getByRole(AriaRole.DIALOG).getByLabel("Name").fill("Ada");
+    logIn(tab, PASSWORD);
+  }
+
+  private void logIn(Page tab, String password) {
+    var dialog = tab.getByRole(AriaRole.DIALOG);
+    dialog.getByLabel("Email").fill(email);
+    dialog.getByLabel("Password").fill(password);
+    dialog.locator(".primary").click();
+  }
+
+  private static Locator unfold(Page tab, String summary) {
+    var details = tab.locator("details").filter(hasText(summary));
+    details.locator("summary").click();
+    return details;
+  }
+
+  /** Path and fragment of the first link in a mail. */
+  private String mailedLink(String address, String kind) {
+    var link = URI.create(TestInbox.links(fixture.mail().await(address, kind).text()).getFirst());
+    return link.getPath() + "#" + link.getFragment();
+  }
+
+  private UsherClient hireGate() {
+    var user =
+        User.newBuilder().setEmail("gate-" + email).setDisplayName("Gate").addRoles(Role.ROLE_GATE);
+    var operator = fixture.sale().operator();
+    operator.call(
+        AuthServiceGrpc.getCreateUserMethod(),
+        CreateUserRequest.newBuilder().setUser(user).setPassword(PASSWORD).build());
+    return Buyer.logIn(operator, user.getEmail(), PASSWORD);
+  }
+
+  private static void redeem(UsherClient gate, String event, String code) {
+    var request =
+        RedeemTicketRequest.newBuilder()
+            .setEvent(event)
+            .setCode(code)
+            .setRequestId(UUID.randomUUID().toString());
+    gate.call(BookingServiceGrpc.getRedeemTicketMethod(), request.build());
+  }
+
+  private static Locator.FilterOptions hasText(String text) {
+    return new Locator.FilterOptions().setHasText(text);
+  }
+
+  private static void assertFits(Page tab) {
+    assertThat(tab.evaluate("document.documentElement.scrollWidth - innerWidth"))
+        .as(tab.url())
+        .isEqualTo(0);
+    assertThat(Chromium.barriers(tab)).as(tab.url()).isEmpty();
+  }
+}
