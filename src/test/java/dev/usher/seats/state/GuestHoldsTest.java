@@ -74,6 +74,7 @@ class GuestHoldsTest {
   /** The seat at position 1 is a companion's. */
   private static SeatGroupStateFixture withFreeSeats(int... positions) {
     var plan = TestSeats.accessiblePlan().toBuilder();
+    plan.addCategories("Free");
     for (int position : positions) {
       plan.getSeatsBuilder(position).setCategory("Free");
     }
