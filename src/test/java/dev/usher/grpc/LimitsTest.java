@@ -43,7 +43,7 @@ class LimitsTest {
 
   @Test
   void aFlooderIsToldToWaitWhileOthersGoOn() {
-    var server = edge.bind(limits("requests-per-address = { per-minute = 60, burst = 3 }"));
+    var server = edge.bind(limits("requests-per-address = { per-minute = 1, burst = 3 }"));
     try (var client = new GrpcTestClient(server.address())) {
       for (int i = 0; i < 3; i++) {
         client.call(LIST, HAMLET, ListSeatsResponse.getDefaultInstance(), from("203.0.113.7", ""));

@@ -13,19 +13,21 @@ import dev.usher.tools.scenario.Buyer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SeatRaceTest {
   private static SeatRace.Result race(int buyers, Code code, String reason) throws IOException {
-    var requests = new AtomicInteger();
+    var winner = new AtomicReference<>("");
     try (var node =
             FakeNode.start(
                 new Answering<>(
                     BookingServiceGrpc.getCreateBookingMethod(),
                     request -> {
-                      if (requests.getAndIncrement() == 0) {
+                      // A slow client repeats its request, and must get the same answer.
+                      winner.compareAndSet("", request.getRequestId());
+                      if (winner.get().equals(request.getRequestId())) {
                         return Booking.newBuilder().setState(Booking.State.STATE_CONFIRMED).build();
                       }
                       throw FakeNode.error(code, reason, "too late");
