@@ -76,10 +76,12 @@ class ArchitectureTest {
         "seats.storage");
     allow("seats.event", "seats.proto");
     allow("seats.price", "seats.proto");
+    allow("seats.promo", "seats", "seats.price", "seats.proto", "seats.table");
     allow("seats.table", "replica.statemachine", "seats.proto");
     allow("seats.storage", "raft");
     allow(
         "seats.state",
+        "seats.promo",
         "seats.mail",
         "seats.event",
         "seats.table",
@@ -142,7 +144,8 @@ class ArchitectureTest {
         "directory",
         "journal",
         "auth",
-        "payment");
+        "payment",
+        "payment.stripe");
     allow(
         "booking.recovery",
         "directory",
@@ -200,6 +203,8 @@ class ArchitectureTest {
         "grpc.policy");
     allow(
         "grpc.booking",
+        "seats.event",
+        "seats.promo",
         "seats.mail",
         "document..",
         "receipt",

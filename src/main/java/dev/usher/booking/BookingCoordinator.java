@@ -66,7 +66,8 @@ public interface BookingCoordinator {
       CardUse cardUse,
       List<String> kindIds,
       List<BookingOrder.Places> standing,
-      boolean byStaff) {
+      boolean byStaff,
+      String promoKey) {
     /** With a saved card, for full-price tickets or a hold. */
     public BookingRequest(
         Principal buyer,
@@ -93,7 +94,8 @@ public interface BookingCoordinator {
           CardUse.SAVED,
           List.of(),
           List.of(),
-          false);
+          false,
+          "");
     }
 
     /** For a customer, and without standing places. */
@@ -124,7 +126,8 @@ public interface BookingCoordinator {
           cardUse,
           kindIds,
           List.of(),
-          false);
+          false,
+          "");
     }
 
     public BookingRequest {

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
  * @param byStaff see {@code CommitBooking.by_staff}
  * @param standing places that follow {@code seatIds}, also in {@code kindIds}
+ * @param promoKey see {@code CommitBooking.promo_key}
  */
 public record BookingOrder(
     String userId,
@@ -40,11 +41,13 @@ public record BookingOrder(
     String expectedCurrency,
     List<String> kindIds,
     boolean byStaff,
-    List<Places> standing) {
-  /** A saga that an earlier release saved has no {@code kindIds} and no {@code standing}. */
+    List<Places> standing,
+    String promoKey) {
+  /** A saga that an earlier release saved has no kinds, standing places or promo code. */
   public BookingOrder {
     kindIds = Objects.requireNonNullElse(kindIds, List.of());
     standing = Objects.requireNonNullElse(standing, List.of());
+    promoKey = Objects.requireNonNullElse(promoKey, "");
   }
 
   /** A {@link StandingRequest} that can be saved with a saga. */
@@ -75,7 +78,8 @@ public record BookingOrder(
         expectedCurrency,
         List.of(),
         false,
-        List.of());
+        List.of(),
+        "");
   }
 
   /** The total of the seats, in minor units of the event's currency. */
@@ -189,7 +193,8 @@ public record BookingOrder(
                     kinds.stream().skip(seatIds.size()))
                 .toList(),
         request.byStaff(),
-        request.standing());
+        request.standing(),
+        request.promoKey());
   }
 
   public String name() {
@@ -205,6 +210,7 @@ public record BookingOrder(
         .addAllSeatIds(seatIds)
         .addAllKindIds(kindIds)
         .setByStaff(byStaff)
+        .setPromoKey(promoKey)
         .addAllStanding(standing.stream().map(Places::toProto).toList())
         .setHoldId(holdId)
         .build();
@@ -267,6 +273,9 @@ public record BookingOrder(
             .add(price.currency());
     kindIds.forEach(sha256::add);
     standing.forEach(places -> sha256.add(places.toProto()));
+    if (!promoKey.isEmpty()) {
+      sha256.add(promoKey);
+    }
     return ByteString.copyFrom(sha256.finish().unsafeArray(), 0, 16);
   }
 

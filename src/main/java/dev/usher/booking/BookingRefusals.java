@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import java.time.Duration;
@@ -102,6 +103,20 @@ public final class BookingRefusals {
   static Refusal captureFailed() {
     return declined(
         "capture_failed", "The payment could not be captured; the seats were released.");
+  }
+
+  static Refusal belowMinimum(BookingOrder.Price price, long minimumMinor) {
+    return of(
+        ErrorReason.TOTAL_BELOW_MINIMUM.name(),
+        "The total after the discount is too small to pay by card: "
+            + StripeCurrency.whyNotChargeable(price.totalMinor(), price.currency()).orElseThrow()
+            + ". Nothing was charged.",
+        "total",
+        Long.toString(price.totalMinor()),
+        "minimum",
+        Long.toString(minimumMinor),
+        "currency",
+        price.currency());
   }
 
   static Refusal priceChanged(BookingOrder.Price price) {

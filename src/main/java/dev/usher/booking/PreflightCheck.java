@@ -1,12 +1,16 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingOrder.Price;
+import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -39,6 +43,9 @@ final class PreflightCheck {
 
   /** The seats could not be read in time. */
   record PreflightUnavailable() implements PreflightResult {}
+
+  private static final Set<String> TOO_EARLY =
+      Set.of(ErrorReason.SALE_NOT_STARTED.name(), ErrorReason.PROMO_CODE_NOT_VALID_NOW.name());
 
   private final BookingDependencies backend;
   private final LongSupplier wallClock;
@@ -126,13 +133,37 @@ final class PreflightCheck {
     if (isBookedAtAnotherEvent(view, order)) {
       return new PreflightFailed(BookingRefusals.requestIdReused());
     }
-    return switch (view.quote(order.selection())) {
-      case SeatGroupView.Offer(var totalMinor, var currency, var holdExpireMs) ->
-          checkPrice(new Price(totalMinor, currency), holdExpireMs, order);
+    return switch (quote(view, order)) {
+      case SeatGroupView.Offer(var totalMinor, var currency, var holdExpireMs) -> {
+        var price = new Price(totalMinor, currency);
+        yield checkMinimum(view, order, price)
+            .orElseGet(() -> checkPrice(price, holdExpireMs, order));
+      }
       case SeatGroupView.Refused(var refusal) ->
           new PreflightFailed(
               BookingRefusals.beforeLog(refusal, wallClock.getAsLong() - view.timeMs()));
     };
+  }
+
+  /** Log time stands still in a quiet group, so a sale or a code may have started since. */
+  private SeatGroupView.Quote quote(SeatGroupView view, BookingOrder order) {
+    var quote = view.quote(order.selection());
+    return quote instanceof SeatGroupView.Refused(var refusal)
+            && TOO_EARLY.contains(refusal.getReason())
+        ? view.quote(order.selection(), wallClock.getAsLong())
+        : quote;
+  }
+
+  /** Listed prices are checked when they are set, so only a discount can lead below the minimum. */
+  private static Optional<PreflightResult> checkMinimum(
+      SeatGroupView view, BookingOrder order, Price price) {
+    boolean hasPromo =
+        !order.promoKey().isEmpty()
+            || view.hold(order.eventId(), order.holdId()).filter(HoldRecord::hasPromo).isPresent();
+    long minimum = hasPromo ? StripeCurrency.minimumMinor(price.currency()) : 0;
+    return price.totalMinor() > 0 && price.totalMinor() < minimum
+        ? Optional.of(new PreflightFailed(BookingRefusals.belowMinimum(price, minimum)))
+        : Optional.empty();
   }
 
   /**

@@ -32,6 +32,7 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
+import dev.usher.text.PromoCodeKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,8 @@ final class BookingCommands {
 
     @Mixin final KindOption kinds = new KindOption();
 
+    @Mixin final PromoCodeOption code = new PromoCodeOption();
+
     @Mixin final PaymentOptions payment = new PaymentOptions();
 
     @Option(
@@ -132,13 +135,13 @@ final class BookingCommands {
         request.setHold(requirePayable(client, holdBest(client, parent, best)).getName());
       } else if (selection.hold.isPresent()) {
         request.setHold(ShortNames.expandUnder(parent, "holds", selection.hold.get()));
-        if (kinds.isPresent()) {
-          setKinds(client, request.getHold());
+        if (kinds.isPresent() || code.typed.isPresent()) {
+          updateHold(client, request.getHold());
         }
       } else {
         request.getBookingBuilder().addAllSeats(wanted.seats());
         request.addAllStanding(wanted.standing());
-        request.addAllKindIds(kinds.forSeats(wanted.count()));
+        request.addAllKindIds(kinds.forSeats(wanted.count())).setPromoCode(code.orEmpty());
       }
       Booking booking = book(client, request.build());
       print(booking, () -> text(booking, lookup));
@@ -153,10 +156,21 @@ final class BookingCommands {
       return ExitCode.OK;
     }
 
-    /** Empty if none was given and the event has free tickets. */
+    /** Empty if none was given and the tickets may be free. */
     private String paymentMethod(UsherClient client, String parent) {
       if (payment.isPresent()) {
         return payment.resolve(cli, client, requestId.id());
+      }
+      boolean mayHaveDiscount =
+          code.typed.isPresent()
+              || selection
+                  .hold
+                  .flatMap(
+                      id -> HoldCommands.find(client, ShortNames.expandUnder(parent, "holds", id)))
+                  .filter(hold -> !hold.getPromoCode().isEmpty())
+                  .isPresent();
+      if (mayHaveDiscount) {
+        return "";
       }
       var found =
           client.call(
@@ -172,7 +186,7 @@ final class BookingCommands {
     }
 
     /** A hold that has ended or was booked is left to CreateBooking, which says what it means. */
-    private void setKinds(UsherClient client, String name) {
+    private void updateHold(UsherClient client, String name) {
       HoldCommands.find(client, name)
           .filter(
               hold ->
@@ -180,16 +194,20 @@ final class BookingCommands {
                       || hold.getState() == Hold.State.STATE_PAYING)
           .ifPresent(
               hold -> {
-                var wanted = kinds.forSeats(hold.getSeatsCount());
                 var has = hold.getTicketPricesList().stream().map(TicketPrice::getKindId).toList();
-                if (!wanted.equals(has)) {
-                  client.call(
-                      BookingServiceGrpc.getUpdateHoldMethod(),
-                      UpdateHoldRequest.newBuilder()
-                          .setName(name)
-                          .addAllKindIds(wanted)
-                          .setRequestId(newRequestId())
-                          .build());
+                var wanted = kinds.isPresent() ? kinds.forSeats(hold.getSeatsCount()) : has;
+                var update =
+                    UpdateHoldRequest.newBuilder()
+                        .setName(name)
+                        .addAllKindIds(wanted)
+                        .setRequestId(newRequestId());
+                code.typed
+                    .filter(
+                        typed ->
+                            !PromoCodeKeys.of(typed).equals(PromoCodeKeys.of(hold.getPromoCode())))
+                    .ifPresent(update::setPromoCode);
+                if (!wanted.equals(has) || update.hasPromoCode()) {
+                  client.call(BookingServiceGrpc.getUpdateHoldMethod(), update.build());
                 }
               });
     }
@@ -282,6 +300,7 @@ final class BookingCommands {
               .setParent(parent)
               .setBestAvailable(best)
               .addAllKindIds(kinds.forSeats(best.getCount()))
+              .setPromoCode(code.orEmpty())
               .setRequestId(requestId.id())
               .build();
       return requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request);
@@ -291,6 +310,7 @@ final class BookingCommands {
       if (BookingText.isUnfinished(booking)) {
         return ShortNames.label(booking.getState()) + ": " + booking.getName();
       }
+      var sold = booking.getLinesList().stream().map(BookingLine::getSold).toList();
       var line =
           "%s: %s for %s, %s"
                   .formatted(
@@ -299,7 +319,8 @@ final class BookingCommands {
                       price(booking.getTotal()),
                       booking.getName())
               + remarks(booking)
-              + KindOption.text(booking.getLinesList().stream().map(BookingLine::getSold).toList());
+              + KindOption.text(sold)
+              + PromoCodeOption.text(booking.getPromoCode(), sold);
       return booking.getTicketsCount() == 0
           ? line
           : line + "\n→ Tickets: usher tickets " + booking.getName();
@@ -352,7 +373,7 @@ final class BookingCommands {
             () ->
                 unfinished.isEmpty()
                     ? "No unfinished payments."
-                    : text(List.of(), unfinished, new EventClock(client)));
+                    : text(List.of(), unfinished, client));
       }
       var bookings = list(client, false);
       var names = bookings.stream().map(Booking::getName).collect(Collectors.toSet());
@@ -362,7 +383,7 @@ final class BookingCommands {
             .err()
             .println("Some payments have no outcome yet: usher bookings --unfinished");
       }
-      return print(bookings, () -> text(bookings, unfinished, new EventClock(client)));
+      return print(bookings, () -> text(bookings, unfinished, client));
     }
 
     private int listAll(UsherClient client) {
@@ -391,7 +412,10 @@ final class BookingCommands {
           ListBookingsResponse::getNextPageToken);
     }
 
-    private static String text(List<Booking> bookings, List<Booking> unfinished, EventClock clock) {
+    private static String text(
+        List<Booking> bookings, List<Booking> unfinished, UsherClient client) {
+      var clock = new EventClock(client);
+      var seats = new SeatTexts(client);
       var all = new ArrayList<>(bookings);
       all.addAll(unfinished);
       if (all.isEmpty()) {
@@ -404,7 +428,7 @@ final class BookingCommands {
         table.row(
             booking.getName(),
             clock.start(booking.getName()).orElse("-"),
-            seatIds(booking.getSeatsList(), ","),
+            seats.of(booking.getSeatsList(), ","),
             price(booking.getTotal()),
             Amounts.text(booking.getCaptured()),
             Amounts.text(booking.getRefunded()),

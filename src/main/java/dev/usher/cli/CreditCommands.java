@@ -94,7 +94,15 @@ final class CreditCommands {
       var response =
           dryRun ? client.call(method, request) : requestId.call(cli, client, method, request);
       var verb = dryRun ? "Would return" : "Returned";
-      return print(response, () -> text(verb, response.getCredit(), response.getBooking(), dryRun));
+      return print(
+          response,
+          () ->
+              text(
+                  verb,
+                  response.getCredit(),
+                  response.getBooking(),
+                  dryRun,
+                  new SeatTexts(client)));
     }
   }
 
@@ -177,19 +185,26 @@ final class CreditCommands {
       var verb =
           (dryRun ? "Would credit" : "Credited")
               + (full ? " in full" : " " + Amounts.text(request.getAmount()) + " each for");
-      return print(response, () -> text(verb, response.getCredit(), response.getBooking(), dryRun));
+      return print(
+          response,
+          () ->
+              text(
+                  verb,
+                  response.getCredit(),
+                  response.getBooking(),
+                  dryRun,
+                  new SeatTexts(client)));
     }
   }
 
-  private static String text(String verb, Credit credit, Booking booking, boolean dryRun) {
+  private static String text(
+      String verb, Credit credit, Booking booking, boolean dryRun, SeatTexts seats) {
     if (credit.getSeatsCount() == 0) {
       return "No tickets are left. State of the booking: " + BookingText.state(booking) + ".";
     }
     var lines = new ArrayList<String>();
     lines.add(
-        "%s %s of %s"
-            .formatted(
-                verb, BookingCommands.seatIds(credit.getSeatsList(), ", "), booking.getName()));
+        "%s %s of %s".formatted(verb, seats.of(credit.getSeatsList(), ", "), booking.getName()));
     lines.add("Refund: " + Amounts.text(credit.getRefund()) + whyLess(credit, booking));
     if (!BookingCommands.isFree(credit.getKeptFee())) {
       lines.add("Fee kept: " + Amounts.text(credit.getKeptFee()));
@@ -198,7 +213,9 @@ final class CreditCommands {
       lines.add("Credit note: " + credit.getCreditNote());
     }
     lines.add(
-        dryRun ? "Nothing was changed." : "Booking: " + BookingText.state(booking) + left(booking));
+        dryRun
+            ? "Nothing was changed."
+            : "Booking: " + BookingText.state(booking) + left(booking, seats));
     return String.join("\n", lines);
   }
 
@@ -211,9 +228,9 @@ final class CreditCommands {
         : " of " + Amounts.text(credit.getAmount()) + "; the rest has gone back before";
   }
 
-  private static String left(Booking booking) {
+  private static String left(Booking booking, SeatTexts seats) {
     return booking.getState() == Booking.State.STATE_CONFIRMED
-        ? "; seats " + BookingCommands.seatIds(booking.getSeatsList(), ", ")
+        ? "; seats " + seats.of(booking.getSeatsList(), ", ")
         : "";
   }
 }

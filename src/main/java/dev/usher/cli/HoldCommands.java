@@ -2,7 +2,6 @@ package dev.usher.cli;
 
 import static dev.usher.cli.BookingCommands.isFree;
 import static dev.usher.cli.BookingCommands.price;
-import static dev.usher.cli.BookingCommands.seatIds;
 
 import com.google.protobuf.Duration;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
@@ -53,6 +52,7 @@ final class HoldCommands {
         "  usher hold hamlet --best 2 --section Balcony",
         "  usher hold hamlet --standing Yard=2",
         "  usher hold hamlet --best 2 --kind full,reduced",
+        "  usher hold hamlet --best 2 --code SPRING",
         "  usher book hamlet --hold HOLD --test-card ok"
       })
   static final class PlaceHold extends ApiCommand {
@@ -71,6 +71,8 @@ final class HoldCommands {
     }
 
     @Mixin final KindOption kinds = new KindOption();
+
+    @Mixin final PromoCodeOption code = new PromoCodeOption();
 
     @Option(
         names = "--minutes",
@@ -103,7 +105,7 @@ final class HoldCommands {
         request.addAllStanding(wanted.standing());
       }
       int count = selection.best == null ? wanted.count() : request.getBestAvailable().getCount();
-      request.addAllKindIds(kinds.forSeats(count));
+      request.addAllKindIds(kinds.forSeats(count)).setPromoCode(code.orEmpty());
       minutes.ifPresent(m -> request.setTtl(Duration.newBuilder().setSeconds(60L * m)));
       Hold hold =
           requestId.call(cli, client, BookingServiceGrpc.getCreateHoldMethod(), request.build());
@@ -116,7 +118,8 @@ final class HoldCommands {
                       hold.getAdjacent() || !wanted.standing().isEmpty() ? "" : " (not adjacent)",
                       price(hold.getTotal()),
                       new EventClock(client).text(hold.getExpireTime(), parent),
-                      KindOption.text(hold.getTicketPricesList()),
+                      KindOption.text(hold.getTicketPricesList())
+                          + PromoCodeOption.text(hold.getPromoCode(), hold.getTicketPricesList()),
                       ShortNames.id(parent),
                       ShortNames.id(hold.getName()),
                       isFree(hold.getTotal()) ? "" : " --card"));
@@ -149,19 +152,21 @@ final class HoldCommands {
                       nodeTime::set),
               ListHoldsResponse::getHoldsList,
               ListHoldsResponse::getNextPageToken);
-      return print(holds, () -> text(holds, nodeTime.get(), new EventClock(client)));
+      return print(holds, () -> text(holds, nodeTime.get(), client));
     }
 
-    private static String text(List<Hold> holds, @Nullable Instant nodeTime, EventClock clock) {
+    private static String text(List<Hold> holds, @Nullable Instant nodeTime, UsherClient client) {
       if (holds.isEmpty()) {
         return "No holds.";
       }
       var table = Table.of("HOLD", "SEATS", "TOTAL", "UNTIL", "LEFT", "PAYMENT");
+      var clock = new EventClock(client);
+      var seats = new SeatTexts(client);
       var nextSteps = new StringBuilder();
       for (Hold hold : holds) {
         table.row(
             hold.getName(),
-            seatIds(hold.getSeatsList(), ","),
+            seats.of(hold.getSeatsList(), ","),
             price(hold.getTotal()),
             clock.text(hold.getExpireTime(), hold.getName()),
             nodeTime == null ? "-" : timeLeft(hold, nodeTime),

@@ -219,6 +219,7 @@ public final class UsherCli {
             CatalogCommands.eventGroup(cli),
             CatalogCommands.block(cli),
             CatalogCommands.unblock(cli),
+            CatalogCommands.codeGroup(cli),
             new TicketCommands.Redeem(cli),
             TicketCommands.group(cli),
             new PaymentCommands.ListPayments(cli),

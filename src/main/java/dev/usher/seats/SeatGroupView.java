@@ -14,6 +14,7 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
@@ -72,6 +73,11 @@ public interface SeatGroupView {
   /** The blocks of an event, by label. */
   List<SeatBlock> blocks(String eventId);
 
+  /** The promo codes of an event, by key. */
+  List<PromoCodeStatus> promoCodes(String eventId);
+
+  Optional<PromoCodeStatus> promoCode(String eventId, String key);
+
   /** The plan with this {@link SeatMap#planId}. */
   Optional<Plan> seatingPlan(String planId);
 
@@ -104,7 +110,14 @@ public interface SeatGroupView {
    * The current price of a commit's seats or hold, or the reason why it would be refused. The other
    * fields of the command are ignored.
    */
-  Quote quote(CommitBooking commit);
+  default Quote quote(CommitBooking commit) {
+    return quote(commit, 0);
+  }
+
+  /**
+   * @param nowMs counts if it is after log time, which stands still between entries
+   */
+  Quote quote(CommitBooking commit, long nowMs);
 
   /**
    * What a {@code ReturnTickets} or {@code CreditTickets} would answer, with the booking as it is.

@@ -183,6 +183,8 @@ public final class SeatGroups {
           CANCEL_EVENT,
           BLOCK_SEATS,
           UNBLOCK_SEATS,
+          SET_PROMO_CODE,
+          DELETE_PROMO_CODE,
           CREATE_HOLD,
           UPDATE_HOLD,
           EXTEND_HOLD,
@@ -210,6 +212,8 @@ public final class SeatGroups {
       case CANCEL_EVENT -> command.getCancelEvent().getEventId();
       case BLOCK_SEATS -> command.getBlockSeats().getEventId();
       case UNBLOCK_SEATS -> command.getUnblockSeats().getEventId();
+      case SET_PROMO_CODE -> command.getSetPromoCode().getCode().getEventId();
+      case DELETE_PROMO_CODE -> command.getDeletePromoCode().getEventId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();
       case DELETE_HOLD -> command.getDeleteHold().getEventId();
       case UPDATE_HOLD -> command.getUpdateHold().getEventId();

@@ -47,13 +47,14 @@ class BookingSerializationTest {
         JacksonObjectMapperProvider.get(kit.system()).getOrCreate("jackson-cbor", Optional.empty());
     ObjectNode earlier = mapper.valueToTree(saga(9));
     ((ObjectNode) earlier.get("intent")).remove(List.of("holdExpireMs", "holdExtended"));
-    ((ObjectNode) earlier.at("/intent/order")).remove(List.of("kindIds", "byStaff", "standing"));
+    ((ObjectNode) earlier.at("/intent/order"))
+        .remove(List.of("kindIds", "byStaff", "standing", "promoKey"));
 
     assertThat(mapper.treeToValue(earlier, SavedSaga.class)).isEqualTo(saga(0));
   }
 
   @Test
-  void aSagaKeepsItsStandingPlaces() {
+  void aSagaKeepsItsStandingPlacesAndItsPromoCode() {
     var places = List.of(new BookingOrder.Places("yard", 2, "guests"));
     var order =
         new BookingOrder(
@@ -67,7 +68,8 @@ class BookingSerializationTest {
             "",
             List.of(),
             true,
-            places);
+            places,
+            "SPRING");
     var intent = new BookingOrder.BookingIntent(order, new BookingOrder.Price(5000, "EUR"));
     var stored = new PersistentSaga.Stored(Optional.of(SavedSaga.pending(intent)));
 

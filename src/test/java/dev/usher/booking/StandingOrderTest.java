@@ -74,7 +74,8 @@ class StandingOrderTest {
             CardUse.SAVED,
             List.of(kindIds),
             List.of(new BookingOrder.Places("yard", places, "")),
-            false);
+            false,
+            "");
     return node.book(request, BookingFixture.TIMEOUT).toCompletableFuture().join();
   }
 

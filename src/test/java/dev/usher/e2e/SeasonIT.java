@@ -14,8 +14,11 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.ListPromoCodesRequest;
+import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.ReceiptSummary;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
@@ -38,6 +41,7 @@ import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.SandboxClient;
@@ -54,6 +58,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -128,7 +133,8 @@ class SeasonIT {
   @Test
   @Order(1)
   void aSeasonAddsUp() throws Exception {
-    var first = soldOutWithReturns();
+    var first = new ArrayList<>(soldOutWithReturns());
+    first.addAll(racedForACode());
     var second = repricedAndMoved();
     var third = cancelled();
 
@@ -136,20 +142,20 @@ class SeasonIT {
     var bookings = Stream.of(first, second, third).map(SeasonIT::read).toList();
     assertThat(bookings)
         .map(each -> receipts(each).stream().mapToLong(SeasonIT::signed).sum())
-        .containsExactly(3236_00L, 2405_00L, 0L);
+        .containsExactly(3889_92L, 2405_00L, 0L);
     assertThat(bookings)
         .map(each -> each.stream().flatMap(b -> b.getLinesList().stream()))
         .map(lines -> lines.filter(line -> !line.getReturned()).count())
-        .containsExactly(100L, 70L, 0L);
+        .containsExactly(116L, 70L, 0L);
     var all = bookings.stream().flatMap(List::stream).toList();
     assertThat(receipts(all)).filteredOn(ReceiptSummary::getCreditNote).hasSize(59);
-    // A has 92 receipts and 8 credit notes, B 50 and 51.
+    // A has 100 receipts and 8 credit notes, B 50 and 51.
     assertThat(receipts(all).stream().map(ReceiptSummary::getNumber).sorted())
-        .containsExactlyElementsOf(Stream.concat(series("A", 100), series("B", 101)).toList());
+        .containsExactlyElementsOf(Stream.concat(series("A", 108), series("B", 101)).toList());
     // 3,813.00 were sent, and a bank has returned 67.00.
     assertThat(all.stream().map(Booking::getRefunded).mapToLong(Amounts::minor).sum())
         .isEqualTo(3746_00);
-    assertAtProvider(142, 9454_00, 59, 3746_00);
+    assertAtProvider(150, 10107_92, 59, 3746_00);
     assertLedgerTotals();
     var listed = ListEventBookingsRequest.newBuilder().setParent("events/hamlet-3").build();
     assertThat(staff.call(LedgerServiceGrpc.getListEventBookingsMethod(), listed).getBookingsList())
@@ -163,7 +169,8 @@ class SeasonIT {
 
   /**
    * The tickets that are left, less their fees: 138 of 32.00 with 2.09 of VAT, 12 of 22.00 with
-   * 1.44 and 20 of 35.00 with 2.29. Their 170 fees and 4 that were kept have 0.24 each.
+   * 1.44, 20 of 35.00 with 2.29 and 16 of 39.37 with 2.58. Their 186 fees and 4 that were kept have
+   * 0.24 each.
    */
   private static void assertLedgerTotals() {
     var summary = summarize(staff);
@@ -171,11 +178,11 @@ class SeasonIT {
     assertThat(totals.getVatTotalsList())
         .extracting(TaxedAmount::getVatPercent, TaxedAmount::getVat, TaxedAmount::getGross)
         .containsExactly(
-            tuple("7", eur("351.50"), eur("5380")), tuple("19", eur("41.76"), eur("261")));
-    assertThat(totals.getSales()).isEqualTo(eur("5641"));
+            tuple("7", eur("392.78"), eur("6009.92")), tuple("19", eur("45.60"), eur("285")));
+    assertThat(totals.getSales()).isEqualTo(eur("6294.92"));
     assertThat(totals.getMoneyList())
         .extracting(MoneyMovement::getMethod, each -> Amounts.minor(each.getAmount()))
-        .containsExactly(tuple("card", 9454_00L - 3746_00), tuple("other", -67_00L));
+        .containsExactly(tuple("card", 10107_92L - 3746_00), tuple("other", -67_00L));
     for (int node = 0; node < 3; node++) {
       assertThat(summarize(staff.startingAt(node))).isEqualTo(summary);
     }
@@ -201,6 +208,45 @@ class SeasonIT {
     } finally {
       provider.enableFault("none", Map.of());
     }
+    return sales;
+  }
+
+  /** Nine buyers want two tickets with a code for 16: 653.92 are sold, and one pays nothing. */
+  private static List<Sale> racedForACode() {
+    var event = "events/hamlet-1";
+    var create = CreatePromoCodeRequest.newBuilder().setParent(event).setRequestId(newId());
+    create
+        .getPromoCodeBuilder()
+        .setCode("Spring")
+        .setTicketLimit(16)
+        .getDiscountBuilder()
+        .setPercent("12.5");
+    staff.call(BookingServiceGrpc.getCreatePromoCodeMethod(), create.build());
+    var seats = seatsOf(event, "Premium");
+
+    List<Optional<Sale>> results =
+        Parallel.map(
+            9,
+            9,
+            i -> {
+              var request = CreateBookingRequest.newBuilder().setPromoCode("SPRING");
+              try {
+                return Optional.of(buy(buyers.get(i), seats.subList(2 * i, 2 * i + 2), request));
+              } catch (CallFailedException e) {
+                assertThat(e.reason()).isEqualTo("PROMO_CODE_USED_UP");
+                return Optional.empty();
+              }
+            });
+
+    var sales = results.stream().flatMap(Optional::stream).toList();
+    assertThat(read(sales).stream().flatMap(booking -> booking.getLinesList().stream()))
+        .map(line -> line.getSold().getPrice())
+        .hasSize(16)
+        .containsOnly(eur("40.87"));
+    var list = ListPromoCodesRequest.newBuilder().setParent(event).build();
+    assertThat(staff.call(BookingServiceGrpc.getListPromoCodesMethod(), list).getPromoCodesList())
+        .map(PromoCode::getSoldCount)
+        .containsExactly(16);
     return sales;
   }
 
@@ -354,7 +400,11 @@ class SeasonIT {
     var name = staff.call(CatalogServiceGrpc.getCreateEventMethod(), create.build()).getName();
     var publish = PublishEventRequest.newBuilder().setName(name).setRequestId(newId());
     staff.call(CatalogServiceGrpc.getPublishEventMethod(), publish.build());
-    return PageFetcher.seats(staff, name, false).stream()
+    return seatsOf(name, category);
+  }
+
+  private static List<String> seatsOf(String event, String category) {
+    return PageFetcher.seats(staff, event, false).stream()
         .filter(seat -> seat.getCategory().equals(category))
         .map(Seat::getName)
         .toList();
@@ -371,27 +421,27 @@ class SeasonIT {
 
   /** Sells the seats in their order, {@code each} to a booking. */
   private static List<Sale> sell(List<String> seats, int each, String... kindIds) {
-    var event = seats.getFirst().substring(0, seats.getFirst().indexOf("/seats/"));
     return Parallel.map(
         seats.size() / each,
         CONCURRENT_CALLS,
-        i -> {
-          var buyer = buyers.get(i % buyers.size());
-          var request =
-              CreateBookingRequest.newBuilder()
-                  .setParent(event)
-                  .setBooking(
-                      Booking.newBuilder().addAllSeats(seats.subList(i * each, (i + 1) * each)))
-                  .addAllKindIds(List.of(kindIds))
-                  .setPaymentMethod(buyer.paymentMethod())
-                  .setRequestId(newId());
-          var booking =
-              buyer.client().call(BookingServiceGrpc.getCreateBookingMethod(), request.build());
-          if (booking.getState() != Booking.State.STATE_CONFIRMED) {
-            fixture.confirmed(buyer, booking);
-          }
-          return new Sale(buyer, booking.getName());
-        });
+        i ->
+            buy(
+                buyers.get(i % buyers.size()),
+                seats.subList(i * each, (i + 1) * each),
+                CreateBookingRequest.newBuilder().addAllKindIds(List.of(kindIds))));
+  }
+
+  private static Sale buy(Buyer buyer, List<String> seats, CreateBookingRequest.Builder request) {
+    request
+        .setParent(seats.getFirst().substring(0, seats.getFirst().indexOf("/seats/")))
+        .setBooking(Booking.newBuilder().addAllSeats(seats))
+        .setPaymentMethod(buyer.paymentMethod())
+        .setRequestId(newId());
+    var booking = buyer.client().call(BookingServiceGrpc.getCreateBookingMethod(), request.build());
+    if (booking.getState() != Booking.State.STATE_CONFIRMED) {
+      fixture.confirmed(buyer, booking);
+    }
+    return new Sale(buyer, booking.getName());
   }
 
   private static List<Booking> read(List<Sale> sales) {

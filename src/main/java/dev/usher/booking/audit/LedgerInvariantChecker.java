@@ -13,6 +13,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.ReceiptNumber;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
@@ -227,6 +228,30 @@ final class LedgerInvariantChecker {
     }
     return List.of(
         new Difference(Promise.SEATS_AND_PRICES_STAY, "events/" + event.eventId(), problem));
+  }
+
+  /**
+   * Checks that a promo code has counted its bookings, and is within its limit (G14).
+   *
+   * @param booked tickets of the bookings with the code, which were read before it
+   */
+  static List<Difference> checkUses(PromoCodeStatus status, int booked) {
+    var code = status.getCode();
+    int uses = code.getSoldCount() + status.getHeldCount();
+    String problem;
+    if (booked > code.getSoldCount()) {
+      problem =
+          "counts %s sold tickets, but its bookings have %s".formatted(code.getSoldCount(), booked);
+    } else if (code.getTicketLimit() > 0 && uses > code.getTicketLimit()) {
+      problem = "has %s uses, but its limit is %s".formatted(uses, code.getTicketLimit());
+    } else {
+      return List.of();
+    }
+    return List.of(
+        new Difference(
+            Promise.SEATS_AND_PRICES_STAY,
+            "events/" + code.getEventId(),
+            "promo code " + code.getTerms().getSpelling() + " " + problem));
   }
 
   private void compare(Promise promise, String what, long stated, long sum) {

@@ -27,9 +27,11 @@ import dev.usher.seats.proto.ReceiptNumber;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -310,6 +312,7 @@ public final class PaymentReconciliation {
         }
       }
       var sold = new ArrayList<BookingRecord>();
+      var promoUses = new HashMap<Long, Integer>();
       var last = BookingRecord.getDefaultInstance();
       List<BookingRecord> page;
       do {
@@ -319,9 +322,14 @@ public final class PaymentReconciliation {
           if (!booking.getEventId().equals(last.getEventId())) {
             compareSeats(group, last.getEventId(), sold);
             sold.clear();
+            comparePromoCodes(group, last.getEventId(), promoUses);
+            promoUses.clear();
             eventsWithoutBookings.remove(booking.getEventId());
           }
           addBooking(booking);
+          if (booking.getPromoId() != 0) {
+            promoUses.merge(booking.getPromoId(), booking.getLinesCount(), Integer::sum);
+          }
           if (booking.getRevision() > ledgerRevision) {
             changed.add(BookingInvariantChecker.bookingName(booking));
           }
@@ -335,7 +343,22 @@ public final class PaymentReconciliation {
         }
       } while (page.size() == BOOKINGS_PER_READ);
       compareSeats(group, last.getEventId(), sold);
-      eventsWithoutBookings.forEach(eventId -> compareSeats(group, eventId, List.of()));
+      comparePromoCodes(group, last.getEventId(), promoUses);
+      for (var eventId : eventsWithoutBookings) {
+        compareSeats(group, eventId, List.of());
+        comparePromoCodes(group, eventId, Map.of());
+      }
+    }
+
+    /**
+     * @param booked tickets by the id of their promo code
+     */
+    private void comparePromoCodes(
+        Replica<SeatGroupView> group, String eventId, Map<Long, Integer> booked) {
+      for (var status : await(group.read(view -> view.promoCodes(eventId), timeout))) {
+        long id = status.getCode().getTerms().getId();
+        addDifferences(LedgerInvariantChecker.checkUses(status, booked.getOrDefault(id, 0)));
+      }
     }
 
     /** Returns the revision up to which the records were read. */

@@ -25,7 +25,7 @@ final class LedgerCsv {
           group record time type receipt event event_name event_start booking_number \
           seat category kind tickets currency \
           ticket_gross ticket_vat_percent ticket_vat fee_gross fee_vat_percent fee_vat \
-          method money reference actor staff_user reason booking\
+          method money reference actor staff_user reason booking promo_code discount\
           """
               .split(" ", -1));
 
@@ -60,6 +60,8 @@ final class LedgerCsv {
     cells.put("category", line.getCategory());
     cells.put("kind", line.getKindId());
     cells.put("tickets", line.getCount());
+    cells.put("promo_code", line.getPromoCode());
+    cells.put("discount", line.hasDiscount() ? line.getDiscount() : "");
     cells.put("currency", line.getTicket().getGross().getCurrencyCode());
     Map.of("ticket", line.getTicket(), "fee", line.getFee())
         .forEach(

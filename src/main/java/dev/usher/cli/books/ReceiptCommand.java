@@ -121,8 +121,13 @@ public final class ReceiptCommand extends ApiCommand {
     for (var line : receipt.getLinesList()) {
       var seat = ShortNames.id(line.getSeat());
       var kind = line.getKindDisplayName().isEmpty() ? "" : ", " + line.getKindDisplayName();
-      if (Amounts.minor(line.getTicket().getGross()) != 0 || !line.hasFee()) {
-        addItem(table, seat, "Ticket, " + line.getCategory() + kind, line.getTicket());
+      var discount =
+          line.hasDiscount()
+              ? ", after %s off with %s"
+                  .formatted(Amounts.text(line.getDiscount()), line.getPromoCode())
+              : "";
+      if (Amounts.minor(line.getTicket().getGross()) != 0 || !line.hasFee() || line.hasDiscount()) {
+        addItem(table, seat, "Ticket, " + line.getCategory() + kind + discount, line.getTicket());
       }
       if (line.hasFee()) {
         addItem(table, seat, "Fee", line.getFee());

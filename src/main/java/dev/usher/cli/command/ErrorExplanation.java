@@ -48,7 +48,7 @@ public record ErrorExplanation(
           Map.entry("PROMO_CODE_NOT_VALID_NOW", "Check the code's dates, or leave --code out"),
           Map.entry("PROMO_CODE_NEEDED", "Keep the code, or release the hold and hold other seats"),
           Map.entry("PROMO_CODE_LIMIT", "Delete codes that are no longer needed"),
-          Map.entry("PROMO_CODE_EXISTS", "Choose another code, or delete that one first"),
+          Map.entry("PROMO_CODE_EXISTS", "Choose another code, or add --replace to change it"),
           Map.entry("TOTAL_BELOW_MINIMUM", "Book more seats together, or ask the box office"),
           Map.entry("BLOCK_LIMIT", "See the labels that it has: usher event show EVENT"),
           Map.entry("KIND_NOT_SOLD", "See the kinds and their prices: usher event show EVENT"),
@@ -149,17 +149,18 @@ public record ErrorExplanation(
 
   /** The command that lists a collection. */
   private static final Map<String, String> LISTS =
-      Map.of(
-          "events", "events",
-          "venues", "venues",
-          "seats", "seats EVENT --list",
-          "holds", "holds",
-          "bookings", "bookings",
-          "tickets", "tickets BOOKING",
-          "payments", "payments",
-          "paymentMethods", "payment-methods",
-          "users", "user list",
-          "sessions", "user sessions");
+      Map.ofEntries(
+          Map.entry("events", "events"),
+          Map.entry("venues", "venues"),
+          Map.entry("seats", "seats EVENT --list"),
+          Map.entry("holds", "holds"),
+          Map.entry("promoCodes", "code list EVENT"),
+          Map.entry("bookings", "bookings"),
+          Map.entry("tickets", "tickets BOOKING"),
+          Map.entry("payments", "payments"),
+          Map.entry("paymentMethods", "payment-methods"),
+          Map.entry("users", "user list"),
+          Map.entry("sessions", "user sessions"));
 
   private static final Pattern RESOURCE = Pattern.compile("\\b[A-Za-z]+/[\\w/~-]+");
 
@@ -214,6 +215,9 @@ public record ErrorExplanation(
   }
 
   private static String nextStep(CallFailedException e) {
+    if (e.reason().equals("NOT_ENOUGH_ADJACENT_SEATS") && e.metadata().containsKey("area")) {
+      return "Ask for fewer places, or choose seats: usher seats EVENT";
+    }
     var known =
         e.reason().equals("RESOURCE_NOT_FOUND")
             ? listCommand(e).or(() -> nextStepFor(e.reason()))

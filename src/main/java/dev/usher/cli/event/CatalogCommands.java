@@ -24,6 +24,15 @@ public final class CatalogCommands {
     return new BlockCommands.Unblock(cli);
   }
 
+  public static CommandGroup codeGroup(CliContext cli) {
+    return CommandGroup.of(
+        "code",
+        "Create, list and delete discount and presale codes.",
+        new PromoCodeCommands.CreateCode(cli),
+        new PromoCodeCommands.ListCodes(cli),
+        new PromoCodeCommands.DeleteCode(cli));
+  }
+
   public static CommandGroup eventGroup(CliContext cli) {
     return CommandGroup.of(
         "event",

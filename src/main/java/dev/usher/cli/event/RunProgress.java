@@ -11,7 +11,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /** Does something for each event of a run, shows how far it is, and keeps the refusals. */
 final class RunProgress {
@@ -30,8 +30,8 @@ final class RunProgress {
   }
 
   /** Goes on after a refusal, and stops at any other error. Returns the results of the others. */
-  List<Event> each(String done, List<Event> events, UnaryOperator<Event> action) {
-    var results = new ArrayList<Event>();
+  <T> List<T> each(String done, List<Event> events, Function<Event, T> action) {
+    var results = new ArrayList<T>();
     for (int i = 0; i < events.size(); i++) {
       var name = events.get(i).getName();
       var step = "%s (%d of %d)".formatted(ShortNames.id(name), i + 1, events.size());

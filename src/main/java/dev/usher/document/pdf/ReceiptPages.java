@@ -49,6 +49,10 @@ final class ReceiptPages {
     for (var line : receipt.lines()) {
       var kind = papers.kind(line.getKindDisplayName());
       item(papers.seatName(line.getSeatId()) + " · " + kind, line.getTicket(), PLAIN);
+      if (line.getDiscountMinor() > 0) {
+        var discount = money(line.getDiscountMinor());
+        row(words.say("receipt.discount", discount, line.getPromoSpelling()), "", "", SMALL);
+      }
       if (line.hasFee()) {
         item(words.say("receipt.fee"), line.getFee(), SMALL);
       }

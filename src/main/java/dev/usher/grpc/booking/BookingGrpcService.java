@@ -11,9 +11,11 @@ import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CheckPromoCodeRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
+import dev.usher.api.booking.v1.DeletePromoCodeRequest;
 import dev.usher.api.booking.v1.ExtendHoldRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
@@ -25,10 +27,13 @@ import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.ListHoldsRequest;
 import dev.usher.api.booking.v1.ListHoldsResponse;
+import dev.usher.api.booking.v1.ListPromoCodesRequest;
+import dev.usher.api.booking.v1.ListPromoCodesResponse;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
+import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
@@ -41,6 +46,7 @@ import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.api.booking.v1.UpdateHoldRequest;
+import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.auth.Role;
@@ -89,6 +95,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final HoldRpcHandler holds;
   private final SeatOfferRpcHandler offers;
   private final BlockRpcHandler blocks;
+  private final PromoCodeRpcHandler promoCodes;
   private final BookingRpcHandler bookings;
   private final CreditRpcHandler credits;
   private final PdfRpcHandler pdfs;
@@ -118,6 +125,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.credits = credits;
     this.pdfs = pdfs;
     this.buyers = bookings.buyers();
+    this.promoCodes = new PromoCodeRpcHandler(seats, requestIds, buyers, credits.clock());
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
     this.watchSettings = watchSettings;
@@ -240,14 +248,30 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   }
 
   @Override
+  public CompletionStage<PromoCode> createPromoCode(CreatePromoCodeRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> promoCodes.create(in, call));
+  }
+
+  @Override
+  public CompletionStage<PromoCode> updatePromoCode(UpdatePromoCodeRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> promoCodes.update(in, call));
+  }
+
+  @Override
+  public CompletionStage<ListPromoCodesResponse> listPromoCodes(
+      ListPromoCodesRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> promoCodes.list(in, call));
+  }
+
+  @Override
+  public CompletionStage<PromoCode> deletePromoCode(DeletePromoCodeRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> promoCodes.delete(in, call));
+  }
+
+  @Override
   public CompletionStage<PromoCodeOffer> checkPromoCode(
       CheckPromoCodeRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          throw ApiErrors.of(ErrorReason.PROMO_CODE_UNKNOWN, "This event has no promo codes.");
-        });
+    return authorizer.unary(in, metadata, call -> promoCodes.check(in, call));
   }
 
   @Override
@@ -273,6 +297,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
             : in.getHold().getSeatsCount() + StandingRequests.count(standing);
     hold.addAllKindIds(TicketKinds.parse(in.getKindIdsList(), seatCount, violations));
     hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), violations));
+    hold.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     if (hold.getBest().getAccessible()
@@ -287,20 +312,25 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     }
     boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
     StandingRequests.requireAllowed(standing, isV5, call);
+    PromoCodeRpcHandler.requireSupported(hold.getPromoKey(), seats, eventId);
     hold.setByStaff(isV5 && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
     return buyers
-        .hold(
-            hold,
-            seatCount,
+        .tryCode(
+            hold.getPromoKey(),
             call,
-            command ->
-                propose(
+            () ->
+                buyers.hold(
+                    hold,
+                    seatCount,
                     call,
-                    "CreateHold",
-                    requestId,
-                    eventId,
-                    SeatCommand.newBuilder().setCreateHold(command).build()))
+                    command ->
+                        propose(
+                            call,
+                            "CreateHold",
+                            requestId,
+                            eventId,
+                            SeatCommand.newBuilder().setCreateHold(command).build())))
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
   }
 
@@ -367,11 +397,18 @@ public final class BookingGrpcService implements BookingServicePowerApi {
             .setUserId(call.userId())
             .addAllKindIds(TicketKinds.parse(in.getKindIdsList(), violations))
             .setByStaff(call.has(Role.BOX_OFFICE));
+    if (in.hasPromoCode()) {
+      update.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), violations));
+    }
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     requireKinds(name.eventId());
     var command = SeatCommand.newBuilder().setUpdateHold(update).build();
-    return propose(call, "UpdateHold", requestId, name.eventId(), command)
+    return buyers
+        .tryCode(
+            update.getPromoKey(),
+            call,
+            () -> propose(call, "UpdateHold", requestId, name.eventId(), command))
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
   }
 

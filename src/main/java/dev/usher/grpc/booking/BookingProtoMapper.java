@@ -109,6 +109,7 @@ public final class BookingProtoMapper {
                     .filter(sold -> booking.getSeatsList().contains(sold.getSeat()))
                     .toList())
             .setTotal(booking.getTotal())
+            .setPromoCode(booking.getPromoCode())
             .setExpireTime(booking.getCreateTime())
             .setRevision(booking.getRevision())
             .setBooking(booking)
@@ -157,6 +158,7 @@ public final class BookingProtoMapper {
             .setExpireTime(Timestamps.fromMillis(hold.getExpireTimeMillis()))
             .setRevision(hold.getRevision())
             .setState(Hold.State.STATE_ACTIVE)
+            .setPromoCode(hold.getPromo().getSpelling())
             .setAdjacent(hold.getAdjacent());
     for (var line : hold.getLinesList()) {
       message.addTicketPrices(TicketKinds.toProto(hold.getEventId(), hold.getCurrency(), line));
@@ -252,6 +254,7 @@ public final class BookingProtoMapper {
                 record.getPaymentId().isEmpty() ? "" : ResourceNames.payment(record.getPaymentId()))
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
             .setHold(holdName(eventId, record.getHoldId()))
+            .setPromoCode(record.getPromoSpelling())
             .setRevision(record.getRevision());
     record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
     if (state == Booking.State.STATE_CONFIRMED) {

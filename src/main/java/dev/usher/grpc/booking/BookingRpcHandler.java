@@ -69,6 +69,11 @@ public final class BookingRpcHandler {
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
     var order = parseOrder(in, call);
+    return buyers.tryCode(order.promoKey(), call, () -> book(order, in, call));
+  }
+
+  private CompletionStage<Booking> book(
+      BookingCoordinator.BookingRequest order, CreateBookingRequest in, CallContext call) {
     var bookingId = ResourceIds.bookingId(call.userId(), order.requestId());
     buyers.checkOrder(in, bookingId, call);
     limits
@@ -127,9 +132,14 @@ public final class BookingRpcHandler {
             : Optional.<MoneyCodec.Amount>empty();
     var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     var waitFor = parseWaitFor(in.getWaitFor(), violations);
+    var promoKey = PromoCodeRpcHandler.key(in.getPromoCode(), violations);
+    if (!promoKey.isEmpty() && !in.getHold().isEmpty()) {
+      violations.add("promo_code", "must be empty with hold; UpdateHold sets the code of a hold");
+    }
     violations.check();
     boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
     StandingRequests.requireAllowed(standing, isV5, call);
+    PromoCodeRpcHandler.requireSupported(promoKey, seats, eventId);
     return new BookingCoordinator.BookingRequest(
         call.principal(),
         requestId,
@@ -144,7 +154,8 @@ public final class BookingRpcHandler {
         cardUse(in),
         kindIds,
         standing,
-        isV5 && call.has(Role.BOX_OFFICE));
+        isV5 && call.has(Role.BOX_OFFICE),
+        promoKey);
   }
 
   /** Required unless the total is 0, which the saga finds out. */

@@ -2,6 +2,7 @@ package dev.usher.grpc.booking;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -17,8 +18,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
-/** What a guest may hold and book, and the link that a buyer gets with a booking. */
+/** What a guest may hold and book, how often codes may be guessed, and the link of a booking. */
 final class BuyerRules {
   private final CallLimiter limits;
   private final LinkSigners signers;
@@ -48,6 +50,29 @@ final class BuyerRules {
                   && ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
                   && error.reason() != ErrorReason.OUTCOME_UNKNOWN) {
                 guests.seatsRefused(call.client(), seatCount);
+              }
+            });
+  }
+
+  /**
+   * Makes a call that reveals whether a promo code exists, unless the caller has guessed too often.
+   *
+   * @param promoKey empty if the call has no code
+   */
+  <T> CompletionStage<T> tryCode(
+      String promoKey, CallContext call, Supplier<CompletionStage<T>> work) {
+    if (promoKey.isEmpty()) {
+      return work.get();
+    }
+    var userId = call.caller().map(Principal::userId);
+    require(limits.checkWrongCodes(call.client(), userId), "wrongCodes");
+    return work.get()
+        .whenComplete(
+            (result, failure) -> {
+              if (failure != null
+                  && ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
+                  && error.reason() == ErrorReason.PROMO_CODE_UNKNOWN) {
+                limits.countWrongCode(call.client(), userId);
               }
             });
   }

@@ -49,6 +49,10 @@ public final class CreditRpcHandler {
     this.clock = clock;
   }
 
+  InstantSource clock() {
+    return clock;
+  }
+
   CompletionStage<ReturnTicketsResponse> returnTickets(ReturnTicketsRequest in, CallContext call) {
     var violations = new Violations();
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);

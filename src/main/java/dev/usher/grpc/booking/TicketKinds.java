@@ -54,6 +54,9 @@ final class TicketKinds {
             .setNeedsProof(line.getNeedsProof())
             .setPrice(MoneyCodec.toProto(line.getPriceMinor(), currency))
             .setFee(MoneyCodec.toProto(line.getFeeMinor(), currency));
+    if (line.getDiscountMinor() > 0) {
+      price.setDiscount(MoneyCodec.toProto(line.getDiscountMinor(), currency));
+    }
     if (line.hasVatRate()) {
       price.setVat(vat(line.getPriceMinor() - line.getFeeMinor(), line.getVatRate(), currency));
     }

@@ -141,11 +141,15 @@ final class LedgerMapper {
             .setSeat(ResourceNames.seat(event.getEventId(), line.getSeatId()))
             .setCategory(line.getCategory())
             .setKindDisplayName(line.getKindDisplayName())
+            .setPromoCode(line.getPromoSpelling())
             .setCount(line.getCount());
     if (line.hasTicket()) {
       message
           .setKindId(line.getKindId().isEmpty() ? TicketPrice.FULL : line.getKindId())
           .setTicket(taxed(VatTotal.of(line.getTicket()), event.getCurrency()));
+    }
+    if (line.getDiscountMinor() > 0) {
+      message.setDiscount(MoneyCodec.toProto(line.getDiscountMinor(), event.getCurrency()));
     }
     if (line.hasFee()) {
       message.setFee(taxed(VatTotal.of(line.getFee()), event.getCurrency()));

@@ -50,6 +50,8 @@ public final class CallLimiter {
   private final RateLimiter payments;
   private final RateLimiter messages;
   private final RateLimiter conversations;
+  private final RateLimiter wrongCodesByAddress;
+  private final RateLimiter wrongCodesByAccount;
   private final GuestLimiter guests;
   private final Cache<String, Boolean> knownConversations;
   private final Cache<String, Boolean> unfinishedOrders;
@@ -73,6 +75,8 @@ public final class CallLimiter {
     this.payments = new RateLimiter(settings.paymentsPerAccount(), nanoTime);
     this.messages = new RateLimiter(settings.messagesPerAccount(), nanoTime);
     this.conversations = new RateLimiter(settings.conversationsPerAccount(), nanoTime);
+    this.wrongCodesByAddress = new RateLimiter(settings.wrongCodesPerAddress(), nanoTime);
+    this.wrongCodesByAccount = new RateLimiter(settings.wrongCodesPerAccount(), nanoTime);
     this.guests = new GuestLimiter(settings.guests(), nanoTime);
     this.connections =
         new ConnectionLimiter(trusted, settings.connectionsPerAddress(), this::countConnection);
@@ -219,6 +223,26 @@ public final class CallLimiter {
   /** Whether this order was unfinished a moment ago, so that a call only asks for its outcome. */
   public boolean isUnfinished(String bookingId) {
     return unfinishedOrders.getIfPresent(bookingId) != null;
+  }
+
+  /** Empty if the caller may try a promo code, right or wrong. */
+  public Optional<Refusal> checkWrongCodes(ClientAddress client, Optional<String> userId) {
+    if (!client.isLimited()) {
+      return Optional.empty();
+    }
+    var network = client.network();
+    return refusal(network, wrongCodesByAddress.peek(network), "unknown promo codes")
+        .or(
+            () ->
+                userId.flatMap(id -> refusal(wrongCodesByAccount.peek(id), "unknown promo codes")));
+  }
+
+  /** Guesses that passed the check together are all counted, so the caller waits longer. */
+  public void countWrongCode(ClientAddress client, Optional<String> userId) {
+    if (client.isLimited()) {
+      wrongCodesByAddress.charge(client.network(), 1);
+      userId.ifPresent(id -> wrongCodesByAccount.charge(id, 1));
+    }
   }
 
   /** Counts a password check of a method that does not always make one. */

@@ -10,6 +10,7 @@ import java.util.List;
  * @param loginsPerAddress logins and new accounts
  * @param paymentsPerAccount calls that need the payment provider
  * @param messagesPerAccount to the assistant
+ * @param wrongCodesPerAddress promo codes that do not exist
  * @param pointsPerAddress see {@link FloodGuard}
  * @param callsPerAddress concurrent calls
  * @param requestBytes of all callers together, in requests that have not arrived completely
@@ -22,6 +23,8 @@ public record LimitSettings(
     Rate paymentsPerAccount,
     Rate messagesPerAccount,
     Rate conversationsPerAccount,
+    Rate wrongCodesPerAddress,
+    Rate wrongCodesPerAccount,
     Rate pointsPerAddress,
     int callsPerAddress,
     int streamsPerAddress,
@@ -64,6 +67,8 @@ public record LimitSettings(
         rate(limits, "payments-per-account"),
         rate(limits, "messages-per-account"),
         rate(limits, "conversations-per-account"),
+        rate(limits, "wrong-codes-per-address"),
+        rate(limits, "wrong-codes-per-account"),
         rate(limits, "points-per-address"),
         positive(limits, "calls-per-address"),
         positive(limits, "streams-per-address"),

@@ -129,6 +129,11 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
         : OptionalLong.empty();
   }
 
+  /** {@link #minimumAmount} in minor units of ISO 4217; 0 if there is none. */
+  public static long minimumMinor(String code) {
+    return toMinor(minimumAmount(code).orElse(0), code);
+  }
+
   /**
    * Why Stripe can never charge this price; empty if it can, or if the price is 0.
    *

@@ -28,10 +28,17 @@ public final class EventRows {
   }
 
   public static SaleState saleState(EventRecord row, long timeMs) {
+    return saleState(row, timeMs, false);
+  }
+
+  /**
+   * @param inPresale for a buyer whose promo code opens the presale
+   */
+  public static SaleState saleState(EventRecord row, long timeMs, boolean inPresale) {
     if (row.hasCancellation()) {
       return SaleState.ENDED;
     }
-    if (!row.getPublished() || timeMs < row.getSaleStartTimeMillis()) {
+    if (!row.getPublished() || (!inPresale && timeMs < row.getSaleStartTimeMillis())) {
       return SaleState.NOT_STARTED;
     }
     if (timeMs >= saleEndMs(row)) {

@@ -23,6 +23,7 @@ public final class TicketLines {
             .setKindDisplayName(price.kind().getDisplayName())
             .setNeedsProof(price.kind().getNeedsProof())
             .setPriceMinor(price.priceMinor())
+            .setDiscountMinor(price.discountMinor())
             .setFeeMinor(price.feeMinor());
     price.vatRate().ifPresent(line::setVatRate);
     price.feeVatRate().ifPresent(line::setFeeVatRate);
@@ -57,7 +58,9 @@ public final class TicketLines {
 
   /** The ledger's line for a ticket that is sold. */
   public static LedgerLine sale(TicketLine line, String category) {
-    return change(returned(line, false), line, category);
+    return change(returned(line, false), line, category).toBuilder()
+        .setDiscountMinor(line.getDiscountMinor())
+        .build();
   }
 
   /** The ledger's line for a change of a ticket. */

@@ -3,6 +3,7 @@ package dev.usher.seats.price;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
+import dev.usher.seats.proto.PromoTerms;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +15,15 @@ import java.util.OptionalInt;
  * @param kind the default instance for a full-price ticket
  * @param priceMinor final: the fee and VAT are inside
  * @param vatRate inside the price less the fee, in hundredths of a percent; empty if not stated
+ * @param discountMinor what a promo code has taken off; {@code priceMinor} is after it
  */
 public record TicketPrice(
-    KindRecord kind, long priceMinor, long feeMinor, OptionalInt vatRate, OptionalInt feeVatRate) {
+    KindRecord kind,
+    long priceMinor,
+    long feeMinor,
+    OptionalInt vatRate,
+    OptionalInt feeVatRate,
+    long discountMinor) {
   /** The id by which callers name the full-price ticket. In the log its id is empty. */
   public static final String FULL = "full";
 
@@ -46,10 +53,26 @@ public record TicketPrice(
       if (price.getCategory().equals(category)) {
         long minor = price.getPriceMinor();
         return Optional.of(
-            new TicketPrice(kind, minor, Math.min(minor, list.getFeeMinor()), vatRate, feeVatRate));
+            new TicketPrice(
+                kind, minor, Math.min(minor, list.getFeeMinor()), vatRate, feeVatRate, 0));
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * This price with a promo code, which takes a percentage, rounded half up, or an amount off the
+   * price less the fee.
+   *
+   * @param promo the default instance for none
+   */
+  public TicketPrice with(PromoTerms promo) {
+    long base = priceMinor - feeMinor;
+    long byRate = (Math.multiplyExact(base, promo.getDiscountRate()) + WHOLE / 2) / WHOLE;
+    long off = Math.min(base, byRate + promo.getDiscountMinor());
+    return off == 0
+        ? this
+        : new TicketPrice(kind, priceMinor - off, feeMinor, vatRate, feeVatRate, off);
   }
 
   /** A rate as a percentage, such as {@code 7} or {@code 8.1}. */

@@ -245,11 +245,11 @@ final class AttemptHandler {
   }
 
   /** The provider has been asked for the total of a hold with an attempt, so that total stays. */
-  SeatResult updateHold(long index, UpdateHold command) {
+  SeatResult updateHold(long index, long timeMs, UpdateHold command) {
     var key = new ResourceKey(command.getEventId(), command.getHoldId());
     var open = attempts.ofHold(key, command.getUserId());
     if (open.isEmpty()) {
-      return holds.update(index, command);
+      return holds.update(index, timeMs, command);
     }
     var name = SeatResourceName.hold(key);
     return SeatResults.refused(

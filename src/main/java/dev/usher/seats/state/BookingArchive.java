@@ -374,6 +374,8 @@ final class BookingArchive {
               .addAllRefunds(booking.getRefundsList())
               .addAllReceipts(booking.getReceiptsList())
               .setInLedger(booking.getInLedger())
+              .setPromoId(booking.getPromoId())
+              .setPromoSpelling(booking.getPromoSpelling())
               .setSoldRevision(sold.soldRevision())
               .setRevision(booking.getRevision());
       switch (booking.getState()) {
@@ -456,6 +458,8 @@ final class BookingArchive {
               .addAllRefunds(archived.getRefundsList())
               .addAllReceipts(archived.getReceiptsList())
               .setInLedger(archived.getInLedger())
+              .setPromoId(archived.getPromoId())
+              .setPromoSpelling(archived.getPromoSpelling())
               .setRevision(archived.getRevision());
       if (!archived.getHoldId().isEmpty()) {
         booking.setHoldId(decodeId(archived.getHoldId()));

@@ -215,6 +215,7 @@ final class Bookkeeper {
             line ->
                 TicketLines.sale(
                     line, categoryOf(events.get(booking.getEventId()), line.getSeatId())))
+        .map(line -> line.toBuilder().setPromoSpelling(booking.getPromoSpelling()).build())
         .toList();
   }
 

@@ -2,6 +2,7 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.DeleteEvent;
 import dev.usher.seats.proto.DeleteVenue;
@@ -22,6 +23,7 @@ final class CatalogDeleteHandler {
   private final PictureTable pictures;
   private final BookingTable bookings;
   private final AttemptTable attempts;
+  private final PromoCodeTable codes;
 
   CatalogDeleteHandler(
       VenueTable venues,
@@ -29,7 +31,9 @@ final class CatalogDeleteHandler {
       SeatPlan.Plans plans,
       PictureTable pictures,
       BookingTable bookings,
-      AttemptTable attempts) {
+      AttemptTable attempts,
+      PromoCodeTable codes) {
+    this.codes = codes;
     this.venues = venues;
     this.events = events;
     this.plans = plans;
@@ -52,6 +56,7 @@ final class CatalogDeleteHandler {
       return SeatResults.refused(problem.get());
     }
     events.remove(index, event);
+    codes.removeAll(event.id());
     pictures.removeIfUnused(event.row().getPictureId());
     removeIfUnused(event.plan().definition());
     return SeatResults.done();

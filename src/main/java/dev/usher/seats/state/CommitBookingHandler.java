@@ -7,6 +7,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
@@ -139,8 +140,15 @@ final class CommitBookingHandler {
       return new Rejected(SeatResults.notFound(SeatResourceName.event(command.getEventId())));
     }
     var event = found.get();
+    var promo = promoOf(command);
+    int count = SeatAssignment.count(command.getSeatIdsList(), command.getStandingList());
     var notOnSale =
-        command.getHoldId().isEmpty() ? event.checkOnSale(timeMs) : event.checkHoldPayable(timeMs);
+        command.getHoldId().isEmpty()
+            ? holds
+                .codes()
+                .checkUse(event.id(), command.getPromoKey(), timeMs, count)
+                .or(() -> event.checkOnSale(timeMs, promo))
+            : event.checkHoldPayable(timeMs, promo);
     if (notOnSale.isPresent()) {
       return new Rejected(notOnSale.get());
     }
@@ -149,9 +157,26 @@ final class CommitBookingHandler {
         : decideHold(index, event, command);
   }
 
+  /** The terms that the order's hold has, live or ended, or else those of the order's code now. */
+  private PromoTerms promoOf(CommitBooking command) {
+    if (command.getHoldId().isEmpty()) {
+      return holds.codes().terms(command.getEventId(), command.getPromoKey());
+    }
+    var key = AttemptTable.holdOf(command);
+    return holds
+        .table()
+        .find(key)
+        .or(() -> holds.table().findEnded(key))
+        .map(HoldRecord::getPromo)
+        .orElse(PromoTerms.getDefaultInstance());
+  }
+
   private static Optional<Refusal> checkSelection(CommitBooking command) {
     if (!command.getHoldId().isEmpty() && command.getKindIdsCount() > 0) {
       return SeatCommandChecks.malformed("kind_ids", "a hold has its own");
+    }
+    if (!command.getHoldId().isEmpty() && !command.getPromoKey().isEmpty()) {
+      return SeatCommandChecks.malformed("promo_key", "a hold has its own");
     }
     boolean hasSeats = command.getSeatIdsCount() + command.getStandingCount() > 0;
     return command.getHoldId().isEmpty() != hasSeats
@@ -188,7 +213,8 @@ final class CommitBookingHandler {
     if (invalid.isPresent()) {
       return new Rejected(invalid.get());
     }
-    return switch (SeatAssignment.named(event, named, standing, command.getByStaff())) {
+    return switch (SeatAssignment.named(
+        event, named, standing, command.getByStaff(), promoOf(command).getBlock())) {
       case SeatAssignment.Unavailable(var refusal) -> new Rejected(refusal);
       case SeatAssignment.Taken(var taken) ->
           new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
@@ -211,14 +237,26 @@ final class CommitBookingHandler {
             .map(attempt -> event.priceList(attempt.getPriceList()))
             .orElseGet(event::priceList);
     var price =
-        OrderPrice.of(event.plan(), list, seatIds, command.getKindIdsList(), command.getByStaff());
+        OrderPrice.of(
+            event.plan(),
+            list,
+            seatIds,
+            command.getKindIdsList(),
+            command.getByStaff(),
+            promoOf(command));
     return accept(event, seatIds, false, price);
   }
 
   private static Decision accept(EventTable.LiveEvent event, HoldRecord hold, boolean held) {
     var list = event.priceList(hold.getPriceList());
     var price =
-        OrderPrice.of(event.plan(), list, hold.getSeatIdsList(), hold.getKindIdsList(), true);
+        OrderPrice.of(
+            event.plan(),
+            list,
+            hold.getSeatIdsList(),
+            hold.getKindIdsList(),
+            true,
+            hold.getPromo());
     return accept(event, hold.getSeatIdsList(), held, price);
   }
 
@@ -288,9 +326,17 @@ final class CommitBookingHandler {
             .setPriceList(accepted.price().list())
             .addAllKindIds(accepted.price().kindIds())
             .setState(free ? State.STATE_CONFIRMED : State.STATE_COMMITTED)
-            .setCapturePending(!free)
-            .build();
-    var booking = books.commit(index, timeMs, committed);
+            .setCapturePending(!free);
+    var promo = accepted.price().promo();
+    if (!promo.getKey().isEmpty()) {
+      // The lines of other bookings follow from the price list.
+      committed
+          .setPromoId(promo.getId())
+          .setPromoSpelling(promo.getSpelling())
+          .addAllLines(accepted.price().lines());
+      holds.codes().countSale(command.getEventId(), promo, accepted.seatIds().size());
+    }
+    var booking = books.commit(index, timeMs, committed.build());
     attempts.remove(AttemptTable.keyOf(command));
     for (var rival : attempts.ofHold(AttemptTable.holdOf(command), command.getUserId())) {
       rejections.end(index, timeMs, rival, SeatResults.holdBooked(booking, index));

@@ -16,6 +16,7 @@ import dev.usher.seats.proto.EventState;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
+import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
@@ -498,11 +499,11 @@ final class EventTable {
     }
 
     /** For a new hold, or a booking without one, at log time {@code timeMs}. */
-    Optional<Refusal> checkOnSale(long timeMs) {
+    Optional<Refusal> checkOnSale(long timeMs, PromoTerms promo) {
       if (row.hasCancellation()) {
         return checkNotCancelled();
       }
-      return switch (EventRows.saleState(row, timeMs)) {
+      return switch (EventRows.saleState(row, timeMs, promo.getOpensPresale())) {
         case OPEN -> Optional.empty();
         case NOT_STARTED ->
             Optional.of(refusal(ErrorReason.SALE_NOT_STARTED, "The sale of %s has not started."));
@@ -521,10 +522,10 @@ final class EventTable {
     }
 
     /** For the booking of a hold, which a pause does not stop. */
-    Optional<Refusal> checkHoldPayable(long timeMs) {
-      return EventRows.saleState(row, timeMs) == EventRows.SaleState.PAUSED
+    Optional<Refusal> checkHoldPayable(long timeMs, PromoTerms promo) {
+      return EventRows.saleState(row, timeMs, promo.getOpensPresale()) == EventRows.SaleState.PAUSED
           ? Optional.empty()
-          : checkOnSale(timeMs);
+          : checkOnSale(timeMs, promo);
     }
 
     /** At log time {@code timeMs}. */

@@ -36,9 +36,13 @@ final class GuestHolds {
             .isPresent()) {
       return Optional.empty();
     }
+    var promo = holds.codes().terms(command.getEventId(), command.getPromoKey());
     return events
         .find(command.getEventId())
-        .filter(event -> event.checkOnSale(timeMs).isEmpty())
+        // Otherwise the refusal would tell a known code from an unknown one, and no guess is
+        // counted.
+        .filter(event -> command.getPromoKey().equals(promo.getKey()))
+        .filter(event -> event.checkOnSale(timeMs, promo).isEmpty())
         .flatMap(event -> check(event, command));
   }
 

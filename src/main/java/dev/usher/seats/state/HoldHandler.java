@@ -2,11 +2,13 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExtendHold;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShortenHold;
@@ -30,6 +32,7 @@ final class HoldHandler {
   private final HoldQuotaTable unused;
   private final CompanionRule companions;
   private final BlockHandler blocks;
+  private final PromoCodeTable codes;
   private boolean limitsUsers;
   private boolean limitsAllSeats;
   private boolean givesRaceReports;
@@ -42,6 +45,11 @@ final class HoldHandler {
     this.unused = new HoldQuotaTable(tables);
     this.companions = new CompanionRule(holds, bookings);
     this.blocks = blocks;
+    this.codes = new PromoCodeTable(tables, holds::promoSeats);
+  }
+
+  PromoCodeTable codes() {
+    return codes;
   }
 
   CompanionRule companions() {
@@ -91,11 +99,13 @@ final class HoldHandler {
     if (existing.isPresent()) {
       return repeat(key, existing.get(), command);
     }
-    var problem = check(event.get(), timeMs, command);
+    var promo = codes.terms(key.eventId(), command.getPromoKey());
+    var problem = check(event.get(), timeMs, command, promo);
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
     }
-    return switch (SeatAssignment.select(event.get(), command, companions.isEnabled())) {
+    return switch (SeatAssignment.select(
+        event.get(), command, companions.isEnabled(), promo.getBlock())) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
@@ -105,7 +115,8 @@ final class HoldHandler {
               event.get().priceList(),
               seatIds,
               command.getKindIdsList(),
-              command.getByStaff())) {
+              command.getByStaff(),
+              promo)) {
             case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
             case OrderPrice.Priced price ->
                 checkCompanions(event.get(), command, seatIds)
@@ -123,8 +134,8 @@ final class HoldHandler {
         : companions.checkHold(event, command.getUserId(), seatIds);
   }
 
-  /** Prices a live hold again, with other kinds but by its own list. */
-  SeatResult update(long index, UpdateHold command) {
+  /** Prices a live hold again, with other kinds or another code but by its own list. */
+  SeatResult update(long index, long timeMs, UpdateHold command) {
     var key = new ResourceKey(command.getEventId(), command.getHoldId());
     var hold = holds.find(key).orElse(null);
     if (hold == null) {
@@ -140,14 +151,28 @@ final class HoldHandler {
         return SeatResults.refused(alone.get());
       }
     }
+    var promoKey = command.getPromoKey();
+    boolean keepsPromo = !command.hasPromoKey() || promoKey.equals(hold.getPromo().getKey());
+    var promo = keepsPromo ? hold.getPromo() : codes.terms(key.eventId(), promoKey);
+    if (!keepsPromo) {
+      var problem =
+          codes
+              .checkUse(key.eventId(), promoKey, timeMs, hold.getSeatIdsCount())
+              .or(() -> PromoCodeHandler.checkReplacement(event, timeMs, hold, promo));
+      if (problem.isPresent()) {
+        return SeatResults.refused(problem.get());
+      }
+    }
     return switch (OrderPrice.of(
         event.plan(),
         event.priceList(hold.getPriceList()),
         hold.getSeatIdsList(),
         command.getKindIdsList(),
-        command.getByStaff())) {
+        command.getByStaff(),
+        promo)) {
       case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
-      case OrderPrice.Priced price when price.kindIds().equals(hold.getKindIdsList()) ->
+      case OrderPrice.Priced price
+          when keepsPromo && price.kindIds().equals(hold.getKindIdsList()) ->
           SeatResults.done(hold);
       case OrderPrice.Priced price -> {
         var changed = priced(hold.toBuilder(), price).setRevision(index).build();
@@ -158,6 +183,11 @@ final class HoldHandler {
   }
 
   private HoldRecord.Builder priced(HoldRecord.Builder hold, OrderPrice.Priced price) {
+    if (price.promo().getKey().isEmpty()) {
+      hold.clearPromo();
+    } else {
+      hold.setPromo(price.promo());
+    }
     return hold.setTotalMinor(price.totalMinor())
         .setPriceList(price.list())
         .clearKindIds()
@@ -186,10 +216,12 @@ final class HoldHandler {
     return hold.getSeatIdsList().subList(0, hold.getSeatIdsCount() - places);
   }
 
-  private Optional<Refusal> check(EventTable.LiveEvent event, long timeMs, CreateHold command) {
+  private Optional<Refusal> check(
+      EventTable.LiveEvent event, long timeMs, CreateHold command, PromoTerms promo) {
     return SeatCommandChecks.ids("hold_id", command.getHoldId(), "user_id", command.getUserId())
         .or(() -> checkTtl(command.getTtlMillis()))
-        .or(() -> event.checkOnSale(timeMs))
+        .or(() -> codes.checkUse(event.id(), command.getPromoKey(), timeMs, wantedSeats(command)))
+        .or(() -> event.checkOnSale(timeMs, promo))
         .or(() -> checkUnusedHolds(event, timeMs, command.getUserId()))
         .or(() -> checkHeldSeats(event, command))
         .or(() -> checkAllSeats(event, command.getUserId(), wantedSeats(command)));

@@ -21,6 +21,7 @@ final class HoldTable {
   private final RowTable<ResourceKey, HoldRecord>.Index<ResourceKey> byEventAndUser;
   private final RowTable<ResourceKey, HoldRecord>.Deadlines expiries;
   private final RowTable<ResourceKey, HoldRecord>.Sums<String> guestSeats;
+  private final RowTable<ResourceKey, HoldRecord>.Sums<Long> promoSeats;
   private final RowTable<ResourceKey, HoldRecord> ended;
   private final RowTable<ResourceKey, HoldRecord>.Deadlines purges;
 
@@ -37,6 +38,9 @@ final class HoldTable {
     expiries = live.deadlines(HoldRecord::getExpireTimeMillis);
     guestSeats =
         live.sums(HoldRecord::getEventId, hold -> hold.getGuest() ? hold.getSeatIdsCount() : 0);
+    promoSeats =
+        live.sums(
+            hold -> hold.getPromo().getId(), hold -> hold.hasPromo() ? hold.getSeatIdsCount() : 0);
     live.onRestore(
         hold ->
             events
@@ -98,6 +102,11 @@ final class HoldTable {
   /** Seats in the live holds of guests. */
   int guestSeats(String eventId) {
     return guestSeats.of(eventId);
+  }
+
+  /** Seats in the live holds that have the promo code with this id. */
+  int promoSeats(long promoId) {
+    return promoSeats.of(promoId);
   }
 
   /** Adds or replaces a live hold. */

@@ -7,6 +7,7 @@ import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
+import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
@@ -19,8 +20,9 @@ sealed interface OrderPrice {
   /**
    * @param list number of the price list
    * @param lines one for each seat, in their order
+   * @param promo the default instance for none
    */
-  record Priced(int list, List<TicketLine> lines) implements OrderPrice {
+  record Priced(int list, List<TicketLine> lines, PromoTerms promo) implements OrderPrice {
     long totalMinor() {
       return lines.stream().mapToLong(TicketLine::getPriceMinor).sum();
     }
@@ -38,9 +40,15 @@ sealed interface OrderPrice {
    * @param seatIds all of them in the plan
    * @param kindIds one for each seat, or none for the full price
    * @param byStaff whether kinds for staff only are sold
+   * @param promo the default instance for none
    */
   static OrderPrice of(
-      SeatPlan plan, PriceList list, List<String> seatIds, List<String> kindIds, boolean byStaff) {
+      SeatPlan plan,
+      PriceList list,
+      List<String> seatIds,
+      List<String> kindIds,
+      boolean byStaff,
+      PromoTerms promo) {
     if (!kindIds.isEmpty() && kindIds.size() != seatIds.size()) {
       return new NotSold(
           SeatResults.malformed("kind_ids", "one for each of " + seatIds.size() + " seats"));
@@ -56,9 +64,9 @@ sealed interface OrderPrice {
       if (price.isEmpty()) {
         return new NotSold(notSold(list, seatId, category, kindId, byStaff));
       }
-      lines.add(TicketLines.sold(seatId, price.get()));
+      lines.add(TicketLines.sold(seatId, price.get().with(promo)));
     }
-    return new Priced(list.getNumber(), lines);
+    return new Priced(list.getNumber(), lines, promo);
   }
 
   private static Refusal notSold(

@@ -35,14 +35,16 @@ final class SeatAssignment {
 
   /**
    * @param keepsCompanions whether the best seats follow {@link CompanionRule}
+   * @param openBlock as for {@link #named}
    */
-  static Result select(EventTable.LiveEvent event, CreateHold command, boolean keepsCompanions) {
+  static Result select(
+      EventTable.LiveEvent event, CreateHold command, boolean keepsCompanions, String openBlock) {
     if (command.hasBest() && command.getSeatIdsCount() + command.getStandingCount() > 0) {
       return new Unavailable(
           SeatResults.malformed("best", "exactly one of seat_ids and best is needed"));
     }
     if (command.hasBest()) {
-      return best(event, command.getBest(), keepsCompanions);
+      return best(event, command.getBest(), keepsCompanions, openBlock);
     }
     return check(event, command.getSeatIdsList(), command.getStandingList())
         .<Result>map(Unavailable::new)
@@ -52,7 +54,8 @@ final class SeatAssignment {
                     event,
                     command.getSeatIdsList(),
                     command.getStandingList(),
-                    command.getByStaff()));
+                    command.getByStaff(),
+                    openBlock));
   }
 
   /** Named seats and standing places together; at most {@code Integer.MAX_VALUE / 2}. */
@@ -108,13 +111,22 @@ final class SeatAssignment {
                         name)));
   }
 
-  /** The named seats, then the first free places of each area. Call {@link #check} first. */
+  /**
+   * The named seats, then the first free places of each area. Call {@link #check} first.
+   *
+   * @param openBlock the block that the buyer's promo code opens, or empty. Its places come first.
+   */
   static Result named(
       EventTable.LiveEvent event,
       List<String> seatIds,
       List<StandingRequest> standing,
-      boolean byStaff) {
-    var taken = event.seats().taken(seatIds, byStaff);
+      boolean byStaff,
+      String openBlock) {
+    var seats = event.seats();
+    var taken =
+        seats.taken(seatIds, byStaff).stream()
+            .filter(id -> !seats.isBlockedAs(event.plan().requirePosition(id), openBlock))
+            .toList();
     if (!taken.isEmpty()) {
       return new Taken(taken);
     }
@@ -125,14 +137,12 @@ final class SeatAssignment {
     for (var request : standing) {
       var area = event.plan().standingArea(request.getAreaId()).orElseThrow();
       var block = byStaff ? request.getBlock() : "";
-      var seats = event.seats();
+      var blocked =
+          places(area).filter(i -> seats.isBlockedAs(i, block.isEmpty() ? openBlock : block));
       var places =
-          places(area)
-              .filter(
-                  i ->
-                      block.isEmpty()
-                          ? seats.isFree(i)
-                          : seats.isBlocked(i) && seats.blockOf(i).equals(block))
+          (block.isEmpty()
+                  ? IntStream.concat(blocked, places(area).filter(seats::isFree))
+                  : blocked)
               .mapToObj(i -> event.plan().seat(i).getSeatId())
               .filter(id -> !seatIds.contains(id))
               .limit(request.getCount())
@@ -178,12 +188,16 @@ final class SeatAssignment {
   }
 
   private static Result best(
-      EventTable.LiveEvent event, BestSeats request, boolean keepsCompanions) {
+      EventTable.LiveEvent event, BestSeats request, boolean keepsCompanions, String openBlock) {
     if (request.getCount() < 1) {
       return new Unavailable(SeatResults.malformed("best.count", "at least one seat is needed"));
     }
     if (request.getCount() > event.seatLimit()) {
       return new Unavailable(SeatResults.seatLimit(event.seatLimit()));
+    }
+    if (!openBlock.isEmpty()
+        && event.seats().bestInBlock(request, openBlock) instanceof Chosen chosen) {
+      return new Found(event.seats().ids(chosen.ranks()));
     }
     boolean mayMeetCompanions =
         keepsCompanions

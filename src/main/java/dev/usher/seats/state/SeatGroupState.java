@@ -27,6 +27,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatClock;
 import dev.usher.seats.proto.SeatCommand;
@@ -78,6 +79,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final CommitBookingHandler commit;
   private final AttemptHandler unfinished;
   private final GuestHolds guests;
+  private final PromoCodeHandler promos;
   private final BookingTransitions transitions;
   private final Bookkeeper books;
   private final CreditHandler credits;
@@ -124,11 +126,14 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.holds = new HoldHandler(events, bookings, blocks, tables);
     this.credits = new CreditHandler(events, books, holds.companions());
     this.pictures = new PictureTable(tables, events, updates);
-    this.deletions = new CatalogDeleteHandler(venues, events, plans, pictures, bookings, attempts);
+    this.deletions =
+        new CatalogDeleteHandler(
+            venues, events, plans, pictures, bookings, attempts, holds.codes());
     this.rejections = new BookingRejections(holds, bookings, attempts);
     this.commit = new CommitBookingHandler(events, holds, bookings, attempts, rejections, books);
     this.unfinished = new AttemptHandler(holds, bookings, attempts, commit, rejections);
     this.guests = new GuestHolds(events, holds, attempts);
+    this.promos = new PromoCodeHandler(events, holds.codes());
     this.transitions = new BookingTransitions(events, bookings, books);
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
@@ -182,6 +187,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           .ifPresent(
               event -> {
                 blocks.removeAll(index, event);
+                holds.codes().removeAll(event.id());
                 bookings.archivePast(event, timeMs);
                 pictures.removeIfArchived(index, event);
               });
@@ -232,6 +238,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CANCEL_EVENT -> cancellations.cancel(index, timeMs, command.getCancelEvent());
       case BLOCK_SEATS -> blocks.block(index, timeMs, command.getBlockSeats());
       case UNBLOCK_SEATS -> blocks.unblock(index, command.getUnblockSeats());
+      case SET_PROMO_CODE -> promos.set(index, timeMs, command.getSetPromoCode());
+      case DELETE_PROMO_CODE ->
+          holds
+              .codes()
+              .delete(
+                  command.getDeletePromoCode().getEventId(), command.getDeletePromoCode().getKey());
       case CREATE_HOLD ->
           guests
               .check(timeMs, command.getCreateHold())
@@ -239,7 +251,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               .orElseGet(() -> holds.create(index, timeMs, command.getCreateHold()));
       case ADOPT_HOLDS -> guests.adopt(index, timeMs, command.getAdoptHolds());
       case DELETE_HOLD -> unfinished.deleteHold(index, timeMs, command.getDeleteHold());
-      case UPDATE_HOLD -> unfinished.updateHold(index, command.getUpdateHold());
+      case UPDATE_HOLD -> unfinished.updateHold(index, timeMs, command.getUpdateHold());
       case EXTEND_HOLD -> holds.extend(index, timeMs, command.getExtendHold());
       case SHORTEN_HOLD -> unfinished.shortenHold(index, timeMs, command.getShortenHold());
       case COMMIT_BOOKING -> commit.commit(index, timeMs, command.getCommitBooking());
@@ -524,6 +536,16 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
+    public List<PromoCodeStatus> promoCodes(String eventId) {
+      return holds.codes().ofEvent(eventId);
+    }
+
+    @Override
+    public Optional<PromoCodeStatus> promoCode(String eventId, String key) {
+      return holds.codes().find(eventId, key);
+    }
+
+    @Override
     public Optional<Plan> seatingPlan(String planId) {
       return plans.find(planId);
     }
@@ -569,8 +591,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
-    public Quote quote(CommitBooking order) {
-      return commit.quote(revision, timeMs, order);
+    public Quote quote(CommitBooking order, long nowMs) {
+      return commit.quote(revision, Math.max(timeMs, nowMs), order);
     }
 
     @Override

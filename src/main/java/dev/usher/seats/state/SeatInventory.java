@@ -230,6 +230,11 @@ final class SeatInventory {
     return blocked.get(position);
   }
 
+  /** Whether the seat is in this block and has no holder. False for the empty label. */
+  boolean isBlockedAs(int position, String label) {
+    return blocked.get(position) && blockOf(position).equals(label);
+  }
+
   /** The label of the seat's block; empty if it is in none. */
   String blockOf(int position) {
     return blockOf(position, blocks);
@@ -302,6 +307,13 @@ final class SeatInventory {
     var freeInRows = new BitSet();
     free.stream().forEach(rank -> freeInRows.set(rows.rank(plan.rows().position(rank))));
     return SeatChooser.choose(rows, freeInRows, request);
+  }
+
+  /** Like {@link #best}, but among the seats of a block that have no holder. */
+  SeatChooser.Choice bestInBlock(BestSeats request, String label) {
+    var ranks = new BitSet();
+    seatsOfBlock(label).stream().filter(blocked::get).forEach(i -> ranks.set(plan.rows().rank(i)));
+    return SeatChooser.choose(plan.rows(), ranks, request);
   }
 
   /** Like {@link #best}, but never a companion seat without its wheelchair space. */

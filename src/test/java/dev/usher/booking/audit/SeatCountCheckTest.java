@@ -9,6 +9,7 @@ import dev.usher.seats.SeatGroupView.SeatBlock;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,5 +34,21 @@ class SeatCountCheckTest {
     assertThat(LedgerInvariantChecker.checkCounts(EVENT, SEATS, 0, press))
         .extracting(Difference::description)
         .containsExactly("1 free, 0 held, 1 booked and 1 blocked seats, but the capacity is 4");
+  }
+
+  @Test
+  void aPromoCodeCountsItsBookingsAndStaysWithinItsLimit() {
+    var status = PromoCodeStatus.newBuilder().setHeldCount(2);
+    status.getCodeBuilder().setTicketLimit(6).setSoldCount(4);
+
+    assertThat(LedgerInvariantChecker.checkUses(status.build(), 4)).isEmpty();
+    assertThat(LedgerInvariantChecker.checkUses(status.build(), 5))
+        .singleElement()
+        .asString()
+        .contains("its bookings have 5");
+    assertThat(LedgerInvariantChecker.checkUses(status.setHeldCount(3).build(), 4))
+        .singleElement()
+        .asString()
+        .contains("has 7 uses");
   }
 }

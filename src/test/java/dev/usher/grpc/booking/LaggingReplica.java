@@ -17,6 +17,7 @@ import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
@@ -77,6 +78,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<SeatBlock> blocks(String eventId) {
       return now.blocks(eventId);
+    }
+
+    @Override
+    public List<PromoCodeStatus> promoCodes(String eventId) {
+      return now.promoCodes(eventId);
+    }
+
+    @Override
+    public Optional<PromoCodeStatus> promoCode(String eventId, String key) {
+      return now.promoCode(eventId, key);
     }
 
     @Override
@@ -205,8 +216,8 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
-    public Quote quote(CommitBooking commit) {
-      return now.quote(commit);
+    public Quote quote(CommitBooking commit, long nowMs) {
+      return now.quote(commit, nowMs);
     }
 
     @Override

@@ -97,7 +97,9 @@ class LedgerProperties {
       boolean needsV5 =
           CATALOG_CHANGES.contains(entry.command().getCommandCase())
               || entry.command().hasBlockSeats()
-              || entry.command().hasUnblockSeats();
+              || entry.command().hasUnblockSeats()
+              || entry.command().hasSetPromoCode()
+              || entry.command().hasDeletePromoCode();
       if (i < log.size() / 4 && needsV5) {
         continue;
       }

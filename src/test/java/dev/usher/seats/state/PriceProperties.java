@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PromoCodeRecord;
+import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.storage.ScratchFile;
@@ -15,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
@@ -24,7 +28,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 
-/** G14: no edit changes the price of a live hold or a booking. */
+/** G14: no edit changes the price of a live hold or a booking, and no code exceeds its limit. */
 @Tag("slow")
 class PriceProperties {
   @Provide
@@ -41,6 +45,22 @@ class PriceProperties {
     Statistics.coverage(booked -> booked.check(true).count(count -> count >= 10));
   }
 
+  @Provide
+  Arbitrary<List<RandomLogEntry>> logsWithPromoCodes() {
+    return RandomLogEntry.logsWithPromoCodes();
+  }
+
+  @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
+  void aCodeCountsItsHoldsAndBookingsAndStaysWithinItsLimit(
+      @ForAll("logsWithPromoCodes") List<RandomLogEntry> log) {
+    var run = new Run();
+    run.group.done(TestPromoCodes.create(TestPromoCodes.code("CODE0", 1000, 2)));
+    run.group.done(TestPromoCodes.create(TestPromoCodes.code("CODE1", 1000, 3)));
+    log.forEach(run::play);
+    Statistics.collect(run.usedUpACode);
+    Statistics.coverage(usedUp -> usedUp.check(true).count(count -> count >= 10));
+  }
+
   private static final class Run {
     private final SeatGroupStateFixture group =
         new SeatGroupStateFixture(
@@ -52,6 +72,10 @@ class PriceProperties {
 
     private final Map<String, List<TicketLine>> sold = new HashMap<>();
     private boolean bookedAtAnOldPrice;
+    private boolean usedUpACode;
+
+    /** By live hold: the terms of its code when it got it. */
+    private final Map<String, PromoTerms> promisedCodes = new HashMap<>();
 
     /** Starts with two holds from before an edit, which random entries seldom make. */
     Run() {
@@ -69,6 +93,7 @@ class PriceProperties {
     void play(RandomLogEntry step) {
       group.advanceTime(step.delay());
       promised.keySet().removeIf(id -> group.view().hold(EVENT, id).isEmpty());
+      promisedCodes.keySet().retainAll(promised.keySet());
       var command = step.command();
       var toPay = group.view().hold(EVENT, command.getCommitBooking().getHoldId());
       if (toPay.isPresent() && group.view().booking(EVENT, bookingId(command)).isEmpty()) {
@@ -81,6 +106,37 @@ class PriceProperties {
       }
       IntStream.range(0, 4).forEach(i -> group.view().hold(EVENT, "h" + i).ifPresent(this::check));
       IntStream.range(0, 5).forEach(i -> checkBooking("b" + i));
+      group
+          .view()
+          .promoCodes(EVENT)
+          .forEach(status -> checkUses(status.getCode(), status.getHeldCount()));
+    }
+
+    private void checkUses(PromoCodeRecord code, int heldCount) {
+      long id = code.getTerms().getId();
+      int held =
+          IntStream.range(0, 4)
+              .mapToObj(i -> group.view().hold(EVENT, "h" + i))
+              .flatMap(Optional::stream)
+              .filter(hold -> hold.getPromo().getId() == id)
+              .mapToInt(HoldRecord::getSeatIdsCount)
+              .sum();
+      int booked =
+          IntStream.range(0, 5)
+              .mapToObj(i -> group.view().booking(EVENT, "b" + i))
+              .flatMap(Optional::stream)
+              .filter(booking -> booking.getPromoId() == id)
+              .mapToInt(BookingRecord::getLinesCount)
+              .sum();
+      assertThat(List.of(heldCount, code.getSoldCount())).containsExactly(held, booked);
+      if (code.getTicketLimit() > 0) {
+        assertThat(held + booked).isLessThanOrEqualTo(code.getTicketLimit());
+        usedUpACode |= held + booked == code.getTicketLimit();
+      }
+    }
+
+    private static long discount(long minor, PromoTerms promo) {
+      return Math.round(minor * promo.getDiscountRate() / 10_000.0);
     }
 
     private static String bookingId(SeatCommand command) {
@@ -103,9 +159,17 @@ class PriceProperties {
 
     private void check(HoldRecord hold) {
       var list = promised.computeIfAbsent(hold.getHoldId(), id -> current());
+      var before = promisedCodes.put(hold.getHoldId(), hold.getPromo());
+      if (before != null && before.getKey().equals(hold.getPromo().getKey())) {
+        assertThat(hold.getPromo()).isEqualTo(before);
+      }
       long total =
           IntStream.range(0, hold.getSeatIdsCount())
               .mapToLong(i -> inStalls(list, hold.getKindIdsCount() == 0 ? "" : hold.getKindIds(i)))
+              .map(
+                  price ->
+                      price
+                          - discount(price - Math.min(price, list.getFeeMinor()), hold.getPromo()))
               .sum();
       var order = SeatGroupStateFixture.commitHold("new", hold.getUserId(), 0, hold.getHoldId());
 

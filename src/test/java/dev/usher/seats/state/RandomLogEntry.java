@@ -52,14 +52,29 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     MAIL,
     BLOCK,
     UNBLOCK,
+    PROMO_CODE,
+    WITH_PROMO_CODE,
     FENCE,
     RELEASE,
     REDEEM
   }
 
   static Arbitrary<List<RandomLogEntry>> logs() {
-    return Combinators.combine(
+    return logs(Arbitraries.of(Kind.class));
+  }
+
+  /** Half of the entries are about promo codes. */
+  static Arbitrary<List<RandomLogEntry>> logsWithPromoCodes() {
+    return logs(
+        Arbitraries.oneOf(
             Arbitraries.of(Kind.class),
+            Arbitraries.of(
+                Kind.PROMO_CODE, Kind.WITH_PROMO_CODE, Kind.WITH_PROMO_CODE, Kind.COMMIT_HOLD)));
+  }
+
+  private static Arbitrary<List<RandomLogEntry>> logs(Arbitrary<Kind> kinds) {
+    return Combinators.combine(
+            kinds,
             Arbitraries.integers().between(0, 2),
             Arbitraries.integers().between(0, 3),
             Arbitraries.integers().between(0, 4),
@@ -172,6 +187,16 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
               TestSeats.until(
                   TestSeats.block("block-" + user, TestSeats.named(seats[0])),
                   amount < 4 ? 0 : SeatGroupStateFixture.START_MS + amount * 600_000L);
+          case PROMO_CODE -> TestPromoCodes.any("CODE" + hold % 2, amount, 2 * booking);
+          case WITH_PROMO_CODE ->
+              TestPromoCodes.with(
+                  amount == 11 ? "" : "CODE" + booking % 2,
+                  switch (amount % 3) {
+                    case 0 -> SeatGroupStateFixture.hold(holdId, userId, seats);
+                    case 1 ->
+                        SeatGroupStateFixture.commit(bookingId, userId, seatsTotal * 9 / 10, seats);
+                    default -> TestPrices.updateHold(holdId, userId);
+                  });
           case UNBLOCK -> TestSeats.unblock("", TestSeats.named(seats));
           case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);

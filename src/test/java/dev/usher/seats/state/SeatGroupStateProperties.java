@@ -151,7 +151,10 @@ class SeatGroupStateProperties {
             default -> false;
           };
       // A repeated deletion finds nothing; the request table has its first result.
-      boolean isDeletion = step.command().hasDeleteEvent() || step.command().hasDeleteVenue();
+      boolean isDeletion =
+          step.command().hasDeleteEvent()
+              || step.command().hasDeleteVenue()
+              || step.command().hasDeletePromoCode();
       if (isDeletion && first.hasDone()) {
         assertThat(second.getRefusal().getReason()).isEqualTo("RESOURCE_NOT_FOUND");
       } else if (!isHold || first.hasDone()) {

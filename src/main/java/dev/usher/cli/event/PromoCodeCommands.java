@@ -1,0 +1,374 @@
+package dev.usher.cli.event;
+
+import com.google.protobuf.Timestamp;
+import dev.usher.api.booking.v1.Block;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
+import dev.usher.api.booking.v1.DeletePromoCodeRequest;
+import dev.usher.api.booking.v1.ListBlocksRequest;
+import dev.usher.api.booking.v1.ListPromoCodesRequest;
+import dev.usher.api.booking.v1.PromoCode;
+import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.cli.client.CallFailedException;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import dev.usher.text.AmountReader;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
+import dev.usher.text.PromoCodeKeys;
+import dev.usher.text.TimeReader;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher code create}, {@code list} and {@code delete}. */
+final class PromoCodeCommands {
+  private PromoCodeCommands() {}
+
+  /** A command for one event, or for each event of a run. */
+  abstract static class CodeCommand extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "EVENT", description = "Event, for example hamlet.")
+    String event = "";
+
+    @Option(
+        names = "--run",
+        description = "EVENT is a run: take each of its performances.",
+        order = 20)
+    boolean isRun;
+
+    CodeCommand(CliContext cli) {
+      super(cli);
+    }
+
+    /** By start. */
+    List<Event> events(UsherClient client) {
+      var catalog = new CatalogCalls(client);
+      if (isRun) {
+        var events = event.isBlank() ? List.<Event>of() : catalog.events(Names.key(event));
+        if (events.isEmpty()) {
+          throw new CliException(
+              ExitCode.REFUSED, "there is no run " + event + "; see usher events");
+        }
+        return EventText.byStart(events);
+      }
+      try {
+        return List.of(catalog.event(event));
+      } catch (CallFailedException e) {
+        if (e.code() == Status.Code.NOT_FOUND
+            && !event.isBlank()
+            && !catalog.events(Names.key(event)).isEmpty()) {
+          throw CliException.usage(event + " is a run; add --run for all its performances");
+        }
+        throw e;
+      }
+    }
+
+    /** In a run, goes on after a refusal. */
+    int change(
+        String done,
+        List<Event> events,
+        Function<Event, PromoCode> action,
+        Function<List<PromoCode>, String> text) {
+      if (!isRun) {
+        var code = action.apply(events.getFirst());
+        return print(code, () -> text.apply(List.of(code)));
+      }
+      var progress = new RunProgress(cli);
+      var codes = progress.each(done, events, action);
+      print(codes, () -> codes.isEmpty() ? "Nothing was changed." : text.apply(codes));
+      return progress.exitCode();
+    }
+  }
+
+  @Command(
+      name = "create",
+      header = "Create a code for a discount, the presale or a block.",
+      description = {
+        "",
+        "A discount is taken off each ticket's price less its fee. Buyers type the code in any"
+            + " case, with or without spaces and dashes. Requires the role organizer."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  usher code create hamlet SPRING --percent 12.5 --limit 16",
+        "  usher code create hamlet --run FRIENDS --presale --from '2030-01-10 10:00'",
+        "  usher code create hamlet PRESS-NIGHT --block press --amount 10",
+        "  usher code create hamlet SPRING --percent 12.5 --limit 40 --replace"
+      })
+  static final class CreateCode extends CodeCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "CODE",
+        description = "3 to 40 characters. Name no person.")
+    String code = "";
+
+    @Option(
+        names = "--percent",
+        paramLabel = "N",
+        description = "Discount in percent, such as 12.5.",
+        order = 1)
+    Optional<String> percent = Optional.empty();
+
+    @Option(
+        names = "--amount",
+        paramLabel = "AMOUNT",
+        description = "Discount on each ticket, such as 5.00.",
+        order = 2)
+    Optional<String> amount = Optional.empty();
+
+    @Option(
+        names = "--presale",
+        description = "Its holders can buy before the sale starts.",
+        order = 3)
+    boolean presale;
+
+    @Option(
+        names = "--block",
+        paramLabel = "LABEL",
+        description = "Its holders can buy the seats of this block.",
+        order = 4)
+    String block = "";
+
+    @Option(
+        names = "--limit",
+        paramLabel = "N",
+        description = "Tickets for each performance (default: no limit).",
+        order = 5)
+    Optional<Integer> limit = Optional.empty();
+
+    @Option(
+        names = "--from",
+        paramLabel = "TIME",
+        description = "Valid from this time or day (default: now).",
+        order = 6)
+    Optional<String> from = Optional.empty();
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "Valid until this time, or through this day.",
+        order = 7)
+    Optional<String> until = Optional.empty();
+
+    @Option(
+        names = "--replace",
+        description = "If the code exists, replace all its terms. It keeps its uses.",
+        order = 8)
+    boolean replace;
+
+    CreateCode(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      if (percent.isPresent() && amount.isPresent()) {
+        throw CliException.usage("give --percent or --amount, not both");
+      }
+      if (percent.isEmpty() && amount.isEmpty() && !presale && block.isBlank()) {
+        throw CliException.usage(
+            "the code would do nothing: give --percent, --amount, --presale or --block");
+      }
+      if (limit.filter(tickets -> tickets < 1).isPresent()) {
+        throw CliException.usage("--limit must be at least 1; leave it out for no limit");
+      }
+      var events = events(client);
+      // A mistake in the options must not leave the code at a part of the run.
+      events.forEach(this::terms);
+      return change(
+          "Saved for",
+          events,
+          each -> save(client, each),
+          codes -> table(codes, events) + notes(codes.getFirst(), events));
+    }
+
+    private PromoCode.Builder terms(Event found) {
+      var terms =
+          PromoCode.newBuilder()
+              .setCode(code)
+              .setOpensPresale(presale)
+              .setTicketLimit(limit.orElse(0));
+      percent.ifPresent(
+          text ->
+              terms.getDiscountBuilder().setPercent(AmountReader.percent(text).toPlainString()));
+      var currency = found.getPrices(0).getPrice().getCurrencyCode();
+      amount.ifPresent(
+          text -> terms.getDiscountBuilder().setAmount(AmountReader.read(text, currency)));
+      from.ifPresent(text -> terms.setStartTime(time(text, found, 0)));
+      until.ifPresent(text -> terms.setEndTime(time(text, found, 1)));
+      return terms;
+    }
+
+    /**
+     * @param daysLater for a date alone: 0 for its start, 1 for its end
+     */
+    private static Timestamp time(String text, Event found, int daysLater) {
+      var zone = EventClock.zone(found.getTimeZone());
+      try {
+        return Times.timestamp(
+            TimeReader.date(text).plusDays(daysLater).atStartOfDay(zone).toInstant());
+      } catch (InvalidTextException notOnlyADate) {
+        return Times.timestamp(TimeReader.read(text, zone).toInstant());
+      }
+    }
+
+    /** Both calls can be repeated without harm, so the command needs no --request-id. */
+    private PromoCode save(UsherClient client, Event found) {
+      var terms = terms(found).setBlock(label(client, found));
+      var key = PromoCodeKeys.of(code);
+      if (replace
+          && list(client, found).stream()
+              .anyMatch(each -> PromoCodeKeys.of(each.getCode()).equals(key))) {
+        var update =
+            UpdatePromoCodeRequest.newBuilder().setParent(found.getName()).setPromoCode(terms);
+        return client.call(
+            BookingServiceGrpc.getUpdatePromoCodeMethod(),
+            update.setRequestId(newRequestId()).build());
+      }
+      var create =
+          CreatePromoCodeRequest.newBuilder().setParent(found.getName()).setPromoCode(terms);
+      return client.call(
+          BookingServiceGrpc.getCreatePromoCodeMethod(),
+          create.setRequestId(newRequestId()).build());
+    }
+
+    /** As the event spells it. */
+    private String label(UsherClient client, Event found) {
+      if (block.isBlank()) {
+        return "";
+      }
+      var request = ListBlocksRequest.newBuilder().setParent(found.getName()).build();
+      var blocks = client.call(BookingServiceGrpc.getListBlocksMethod(), request).getBlocksList();
+      return Names.matching(block, blocks, Block::getLabel).stream()
+          .findFirst()
+          .map(Block::getLabel)
+          .orElse(block);
+    }
+
+    private static String notes(PromoCode saved, List<Event> events) {
+      var found = eventOf(saved, events);
+      var notes = new StringBuilder();
+      if (saved.hasDiscount() && found.hasFee()) {
+        notes.append(
+            "\nThe fee of %s a ticket is not discounted.".formatted(Amounts.text(found.getFee())));
+      }
+      if (saved.getOpensPresale()) {
+        notes.append(
+            found.hasSaleStartTime()
+                ? "\nThe sale to everybody starts "
+                    + EventClock.text(found.getSaleStartTime(), found)
+                    + "."
+                : "\n"
+                    + "The event has no later start of its sale, so it has no presale yet: see"
+                    + " usher event update --help");
+      }
+      return notes.toString();
+    }
+  }
+
+  @Command(
+      name = "list",
+      header = "List the codes of an event, with their uses.",
+      description = {"", "Requires the role organizer or box-office."},
+      footer = {"", "Example:", "  usher code list hamlet --run"})
+  static final class ListCodes extends CodeCommand {
+    ListCodes(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var events = events(client);
+      var codes = events.stream().flatMap(each -> list(client, each).stream()).toList();
+      return print(codes, () -> codes.isEmpty() ? "No codes." : table(codes, events));
+    }
+  }
+
+  @Command(
+      name = "delete",
+      header = "Delete a code. Holds and bookings keep their prices.",
+      description = {"", "Requires the role organizer."},
+      footer = {"", "Example:", "  usher code delete hamlet SPRING"})
+  static final class DeleteCode extends CodeCommand {
+    @Parameters(index = "1", paramLabel = "CODE", description = "The code, in any case.")
+    String code = "";
+
+    DeleteCode(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var events = events(client);
+      var request = DeletePromoCodeRequest.newBuilder().setPromoCode(code);
+      return change(
+          "Deleted from",
+          events,
+          each ->
+              client.call(
+                  BookingServiceGrpc.getDeletePromoCodeMethod(),
+                  request.setParent(each.getName()).setRequestId(newRequestId()).build()),
+          codes -> "Deleted. Holds and bookings keep their prices.\n" + table(codes, events));
+    }
+  }
+
+  private static List<PromoCode> list(UsherClient client, Event event) {
+    var request = ListPromoCodesRequest.newBuilder().setParent(event.getName()).build();
+    return client.call(BookingServiceGrpc.getListPromoCodesMethod(), request).getPromoCodesList();
+  }
+
+  private static Event eventOf(PromoCode code, List<Event> events) {
+    return events.stream()
+        .filter(each -> each.getName().equals(code.getEvent()))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String table(List<PromoCode> codes, List<Event> events) {
+    var table = Table.of("EVENT", "CODE", "GIVES", "SOLD", "HELD", "LIMIT", "FROM", "UNTIL");
+    for (var code : codes) {
+      var event = eventOf(code, events);
+      table.row(
+          ShortNames.id(code.getEvent()),
+          code.getCode(),
+          gives(code),
+          Integer.toString(code.getSoldCount()),
+          Integer.toString(code.getHeldCount()),
+          code.getTicketLimit() == 0 ? "none" : Integer.toString(code.getTicketLimit()),
+          code.hasStartTime() ? EventClock.text(code.getStartTime(), event) : "-",
+          code.hasEndTime() ? EventClock.text(code.getEndTime(), event) : "-");
+    }
+    return table.render().stripTrailing();
+  }
+
+  private static String gives(PromoCode code) {
+    var parts = new ArrayList<String>();
+    var discount = code.getDiscount();
+    if (code.hasDiscount()) {
+      parts.add(
+          (discount.hasAmount() ? Amounts.text(discount.getAmount()) : discount.getPercent() + " %")
+              + " off");
+    }
+    if (code.getOpensPresale()) {
+      parts.add("presale");
+    }
+    if (!code.getBlock().isEmpty()) {
+      parts.add("block " + code.getBlock());
+    }
+    return String.join(", ", parts);
+  }
+}

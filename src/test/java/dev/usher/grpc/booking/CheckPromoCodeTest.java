@@ -1,0 +1,100 @@
+package dev.usher.grpc.booking;
+
+import static dev.usher.grpc.testing.TestAuthActor.ALICE;
+import static dev.usher.grpc.testing.TestAuthActor.BOB;
+import static dev.usher.grpc.testing.TestAuthActor.ORGANIZER;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import com.typesafe.config.ConfigFactory;
+import dev.usher.api.booking.v1.BlockChange;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.booking.v1.CheckPromoCodeRequest;
+import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
+import dev.usher.api.booking.v1.PromoCode;
+import dev.usher.api.booking.v1.PromoCodeOffer;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.grpc.testing.GrpcTestClient;
+import java.util.function.BiFunction;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** What a visitor learns about a promo code, and how often. */
+class CheckPromoCodeTest {
+  @RegisterExtension static final EventFixture plays = new EventFixture();
+
+  @BeforeEach
+  void createACode() {
+    var block = BlockSeatsRequest.newBuilder().setParent(plays.event()).setLabel("critics");
+    block.getSelectorBuilder().addSeats(plays.seat(2));
+    plays.call("BlockSeats", block.build(), BlockChange.getDefaultInstance(), ORGANIZER);
+    var create = CreatePromoCodeRequest.newBuilder().setParent(plays.event());
+    create
+        .getPromoCodeBuilder()
+        .setCode("Große Nacht")
+        .setBlock("critics")
+        .setOpensPresale(true)
+        .setTicketLimit(3)
+        .getDiscountBuilder()
+        .setPercent("0.5");
+    plays.call("CreatePromoCode", create.build(), PromoCode.getDefaultInstance(), ORGANIZER);
+  }
+
+  private static CheckPromoCodeRequest check(String typed) {
+    return CheckPromoCodeRequest.newBuilder().setParent(plays.event()).setPromoCode(typed).build();
+  }
+
+  @Test
+  void anOfferHasTheSeatsAndPricesButNotTheLabel() {
+    var offer =
+        plays.call(
+            "CheckPromoCode",
+            check("\u200bgrosse\u2011NACHT\n"),
+            PromoCodeOffer.getDefaultInstance(),
+            "");
+
+    assertThat(offer.getPromoCode()).isEqualTo("Große Nacht");
+    assertThat(offer.getDiscount().getPercent()).isEqualTo("0.5");
+    assertThat(offer.getOpensPresale()).as("the sale has started").isFalse();
+    assertThat(offer.getOpenedSeatsList()).containsExactly(1);
+    assertThat(offer.getTicketLimit()).isEqualTo(3);
+    assertThat(offer.getPrices(0).getPrice()).isEqualTo(MoneyCodec.toProto(1244, "EUR"));
+    assertThat(offer.toString()).doesNotContain("critics");
+  }
+
+  @Test
+  void guessesAreCountedByAccountAndAddressAndThenHideTheRightCode() {
+    var limits =
+        ConfigFactory.parseString(
+                """
+                trusted-networks = []
+                wrong-codes-per-address = { per-minute = 1, burst = 3 }
+                wrong-codes-per-account = { per-minute = 1, burst = 2 }
+                """)
+            .withFallback(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
+    var hold = CreateHoldRequest.newBuilder().setParent(plays.event()).setPromoCode("guess");
+    hold.getHoldBuilder().addSeats(plays.seat(1));
+    try (var client = new GrpcTestClient(plays.edge.bind(LimitSettings.from(limits)).address())) {
+      BiFunction<Message, String, String> refusal =
+          (request, token) -> {
+            var method = request.getDescriptorForType().getName().replace("Request", "");
+            return client
+                .callExpectingError(BookingService.name + "/" + method, request, token)
+                .reason();
+          };
+      var right = check("grossenacht");
+      var method = BookingService.name + "/CheckPromoCode";
+
+      assertThat(refusal.apply(check("guess"), ALICE)).isEqualTo("PROMO_CODE_UNKNOWN");
+      assertThat(refusal.apply(hold.build(), ALICE)).isEqualTo("PROMO_CODE_UNKNOWN");
+      assertThat(refusal.apply(right, ALICE)).isEqualTo("RATE_LIMITED");
+      client.call(method, right, PromoCodeOffer.getDefaultInstance(), BOB);
+      assertThat(refusal.apply(check("guess"), "")).isEqualTo("PROMO_CODE_UNKNOWN");
+      assertThat(refusal.apply(right, BOB)).isEqualTo("RATE_LIMITED");
+    }
+  }
+}
