@@ -18,9 +18,12 @@ export const Announcer = () => html`<p class="unseen" role="status">${useStore(a
 /** On a phone, a new note is often outside the screen. */
 const reveal = (note) => note && requestAnimationFrame(() => note.scrollIntoView({ block: 'nearest' }));
 
-/** Something to know, with what can be done about it as children. */
-export const Note = ({ title, children }) => html`
-  <div class="note" role="alert" ref=${reveal}>${title && html`<strong>${title}</strong>`} ${children}</div>`;
+/**
+ * Something to know, with what can be done about it as children. Its `tone` is 'offer', 'question', or 'over' for
+ * what has ended; without one it is a warning.
+ */
+export const Note = ({ title, tone, children }) => html`
+  <div class="note" data-tone=${tone} role="alert" ref=${reveal}>${title && html`<strong>${title}</strong>`} ${children}</div>`;
 
 /** What went wrong, in the words of `refusals.js`. */
 export const Refusal = ({ error, retry }) => html`

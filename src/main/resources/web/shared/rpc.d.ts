@@ -60,6 +60,7 @@ export function call<S extends Service, M extends keyof Calls<S>>(
     signal?: AbortSignal;
     onRetry?: (error: unknown) => void;
     isOnce?: boolean;
+    link?: string;
   },
 ): Promise<Output<Calls<S>[M]>>;
 

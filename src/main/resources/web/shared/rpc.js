@@ -89,9 +89,10 @@ const pause = (ms, signal) =>
     );
   });
 
-async function post(node, service, method, contentType, body, timeoutMs, signal) {
+async function post(node, service, method, contentType, body, timeoutMs, signal, link) {
   const sentMs = Date.now();
   const headers = { 'content-type': contentType, 'usher-page': '1' };
+  if (link) headers['usher-link'] = link;
   if (timeoutMs) headers['connect-timeout-ms'] = String(timeoutMs);
   const response = await fetch(`${node}/usher.${service.replace('.', '.v1.')}/${method}`, {
     method: 'POST',
@@ -113,11 +114,12 @@ const isTemporary = (error) => !(error instanceof CallError) || error.code === '
  * @param service for example 'booking.BookingService'
  * @param options timeoutMs: limit for all attempts together (default 30 s);
  *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition;
- *   isOnce: the caller repeats the call itself, and its next call goes to the next node
+ *   isOnce: the caller repeats the call itself, and its next call goes to the next node;
+ *   link: the token of a booking's link, in place of the session
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
  */
 export async function call(service, method, message = {}, options = {}) {
-  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS, signal, onRetry, isOnce } = options;
+  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS, signal, onRetry, isOnce, link } = options;
   const endMs = Date.now() + timeoutMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const node = nodes[current];
@@ -132,6 +134,7 @@ export async function call(service, method, message = {}, options = {}) {
         JSON.stringify(message),
         limitMs,
         signal ? AbortSignal.any([signal, timeout]) : timeout,
+        link,
       );
       const answer = await response.json();
       if (!response.ok) throw new CallError(answer);

@@ -24,5 +24,3 @@ export class Sale {
   seatsOf(names: string[]): Seat[];
   indexesOf(names: string[]): number[];
 }
-
-export function loadSeats(name: string): Promise<Map<string, Seat>>;

@@ -154,13 +154,6 @@ function groupPrices(prices, seats) {
   return [...groups.values()];
 }
 
-/** The seats of an event by their ids, without their states: `{ section, row, number, category }`. */
-export async function loadSeats(name) {
-  const { map } = await call('booking.BookingService', 'ListSeats', { parent: name, mapOnly: true, allowStale: true });
-  const { seats = [] } = await loadPlan(map.seatingPlan);
-  return new Map(seats.map((seat) => [seat.seatId, seat]));
-}
-
 /** A plan never changes, so this device keeps it. */
 async function loadPlan(name) {
   const kept = localStorage.getItem(PLAN_CACHE) && (await caches.match(`/${name}`, { cacheName: PLAN_CACHE }).catch(() => undefined));

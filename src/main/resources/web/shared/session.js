@@ -9,6 +9,7 @@
  */
 import { loadConfig } from './config.js';
 import { newRequestId } from './ids.js';
+import { forgetBookings } from './kept-bookings.js';
 import { call } from './rpc.js';
 import { Store } from './store.js';
 import { language } from './words.js';
@@ -101,6 +102,7 @@ export async function logOut() {
   await call(AUTH, 'DeleteSession', { name: 'users/me/sessions/current' }).catch((error) => {
     if (!isSessionOver(error)) throw error;
   });
+  forgetBookings();
   setUser(null);
 }
 

@@ -2,6 +2,7 @@
 import { useAction } from '../shared/action.js';
 import { Field } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
+import { forgetBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
@@ -166,6 +167,7 @@ function Password({ person: { email = '', totpEnabled } }) {
 function Erasure({ onErased }) {
   const erase = async () => {
     await withSession(() => call(AUTH, 'EraseUser', { name: 'users/me', requestId: newRequestId() }));
+    forgetBookings();
     onErased();
     setUser(null);
   };

@@ -1,81 +1,62 @@
-/** A booking: its tickets with QR codes to show or print, the date for the calendar, and cancelling it. */
-import { html, useEffect, useRef, useState } from '../shared/preact.js';
-import { calendarFile } from './calendar.js';
+/** A booking with its tickets: for its buyer, for whoever has its link, and for a friend who was sent some. */
+import { html, useEffect, useRef } from '../shared/preact.js';
+import { Downloads, FindTickets, KeptCopy, MailFacts, MoneyFacts, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
+import { useBooking } from './booking-source.js';
 import { EventFacts } from './event-facts.js';
 import { CancelledNote, MovedNote, isCancelled } from './event-status.js';
 import { cancelPayment, isUnfinished } from './holds.js';
-import { lastPart } from '../shared/ids.js';
+import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { UnfinishedPayment, describeMoney } from './payment-status.js';
+import { UnfinishedPayment } from './payment-status.js';
 import { CancelBooking, ReturnTicket } from './returns.js';
 import { navigate } from '../shared/router.js';
-import { call } from '../shared/rpc.js';
-import { loadSeats } from '../shared/sale.js';
-import { withSession } from '../shared/session.js';
-import { useLoaded } from '../shared/store.js';
-import { price, shortDate, w, zonedClock } from '../shared/words.js';
+import { Ticket, isPast, seatOf } from './ticket.js';
+import { SendTicket } from './transfer.js';
+import { price, w } from '../shared/words.js';
 
-const BUSY_POLL_MS = 1_500;
-const REFUND_POLL_MS = 5_000;
+export const BookingPage = ({ id, booking }) => html`<${Watched} name="events/${id}/bookings/${booking}" token="" />`;
 
-export function BookingPage({ id, booking: bookingId }) {
-  const name = `events/${id}/bookings/${bookingId}`;
-  const read = () => call('booking.BookingService', 'GetBooking', { name, includeQrCodes: true });
-  const { value, error, reload } = useLoaded(async () => {
-    const [booking, event, seats] = await Promise.all([
-      withSession(read),
-      call('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
-      loadSeats(`events/${id}`),
-    ]);
-    return { booking, event, seats };
-  }, [name]);
+/** The page of a mailed link, which has its token after the `#`. */
+export function LinkedBookingPage({ id, booking }) {
+  const name = `events/${id}/bookings/${booking}`;
+  const token = useRef('');
+  // The skip link changes the fragment too, and a reload needs the token.
+  if (location.hash === '#main') history.replaceState(null, '', `#${token.current}`);
+  token.current = location.hash.slice(1).replace(/[^\x21-\x7e]/g, '');
+  if (token.current || keptBookings().some((copy) => copy.booking.name === name && !copy.booking.received)) {
+    return html`<${Watched} key=${token.current} name=${name} token=${token.current} />`;
+  }
+  return html`<div class="narrow booking"><${Closed} error=${{ reason: 'LINK_INVALID' }} /></div>`;
+}
+
+function Watched({ name, token }) {
+  const [shown, source] = useBooking(name, token);
+  const { copy, error, isKept, isLive = false } = shown;
+  const props = { copy, source, isLive };
   return html`
-    <div class="narrow">
-      ${error && html`<${Refusal} error=${error} retry=${reload} />`}
-      ${!error && !value && html`<${Waiting} lines=${5} />`}
-      ${value && html`<${Booking} ...${value} read=${read} onGone=${reload} />`}
+    <div class="narrow booking">
+      ${!copy && (error ? html`<${Closed} error=${error} retry=${source.refresh} />` : html`<${Waiting} lines=${5} />`)}
+      ${copy && !isLive && html`<${NotLive} ...${props} shown=${shown} />`}
+      ${copy && html`<${Booking} ...${props} /><${Receipts} ...${props} />`}
+      ${isKept && html`<${KeptCopy} ...${props} />`}
     </div>`;
 }
 
-/** The booking, read again while money is on its way, and when the buyer comes back to the tab. */
-function useWatched(loaded, read, onGone, isCalledOff) {
-  const [booking, setBooking] = useState(loaded);
-  const [failures, setFailures] = useState(0);
-  const reads = useRef(0);
-  const refresh = async () => {
-    const mine = ++reads.current;
-    try {
-      const next = await read();
-      if (mine === reads.current) setBooking(next);
-    } catch (error) {
-      if (error.code === 'not_found' || (error.code === 'unauthenticated' && !booking.tickets)) onGone();
-      else setFailures((count) => count + 1);
-    }
-  };
-  useEffect(() => {
-    const isBusy =
-      booking.state === 'STATE_COMMITTED' || isUnfinished(booking) || (isCalledOff && booking.state === 'STATE_CONFIRMED');
-    const isRefunding = booking.refundPending && !booking.refundFailed;
-    const timer = (isBusy || isRefunding) && setTimeout(refresh, isBusy ? BUSY_POLL_MS : REFUND_POLL_MS);
-    const onVisible = () => document.hidden || refresh();
-    document.addEventListener('visibilitychange', onVisible);
-    return () => {
-      clearTimeout(timer);
-      document.removeEventListener('visibilitychange', onVisible);
-    };
-  }, [booking, failures]);
-  return [booking, refresh];
-}
+const Closed = ({ error, retry }) => html`
+  <${Title}>${w.myTickets}<//>
+  <${Refusal} error=${error} retry=${error.reason !== 'LINK_INVALID' && retry} />
+  <${FindTickets} />`;
 
-function Booking({ booking: loaded, event, seats, read, onGone }) {
-  const [booking, refresh] = useWatched(loaded, read, onGone, isCancelled(event));
+function Booking(props) {
+  const { copy, source, isLive } = props;
+  const { booking, event } = copy;
   const { state, tickets = [] } = booking;
   // The hold also says how the payment ended if it never becomes a booking.
   const checkout = isUnfinished(booking) && booking.hold;
   useEffect(() => {
     if (checkout) navigate(`/${checkout}`, { replace: true });
   }, [checkout]);
-  const seatOf = (ticket) => `${event.name}/seats/${lastPart(ticket.name)}`;
+  const hasMail = useHasMail();
 
   if (checkout) return html`<${Waiting} lines=${5} />`;
   if (isUnfinished(booking)) {
@@ -83,75 +64,72 @@ function Booking({ booking: loaded, event, seats, read, onGone }) {
       <${Title}>${event.displayName}<//>
       <${EventFacts} event=${event}><b>${w.seatCount(booking.seats.length)} · ${price(booking.total)}</b><//>
       <${UnfinishedPayment} payment=${booking} cancelLabel=${w.cancelPayment}
-        onCancel=${() => cancelPayment(booking).finally(refresh)} />`;
+        onCancel=${() => cancelPayment(booking).finally(source.refresh)} />`;
   }
-  if (isCancelled(event)) return html`<${CalledOff} event=${event} booking=${booking} />`;
-  if (state === 'STATE_CANCELLED') return html`<${Over} event=${event} booking=${booking} title=${w.cancelled} />`;
-  if (state === 'STATE_PAYMENT_FAILED')
-    return html`<${Over} event=${event} booking=${booking} title=${w.paymentFailed} />`;
-  if (booking.ticketBlock) {
-    return html`<${Over} event=${event} booking=${booking} title=${w.ticketsBlocked} />`;
-  }
+  if (isCancelled(event)) return html`<${CalledOff} ...${copy} />`;
+  if (state === 'STATE_CANCELLED') return html`<${Over} ...${copy} title=${w.cancelled} />`;
+  if (state === 'STATE_PAYMENT_FAILED') return html`<${Over} ...${copy} title=${w.paymentFailed} />`;
+  if (booking.ticketBlock) return html`<${Over} ...${copy} title=${w.ticketsBlocked} />`;
+  const isConfirmed = state === 'STATE_CONFIRMED';
   return html`
-    <${Title}>${state === 'STATE_CONFIRMED' ? w.enjoy(event.displayName) : event.displayName}<//>
-    <${EventFacts} event=${event}><b>${w.tickets(booking.seats.length)} · ${price(booking.total)}</b><//>
-    <${MoneyFacts} booking=${booking} />
+    <header class="confirmation no-print">
+      <${Status} booking=${booking} />
+      <${Title}>${isConfirmed && !isPast(event) ? w.enjoy(event.displayName) : event.displayName}<//>
+      ${!isConfirmed && html`<${EventFacts} event=${event} />`}
+      <${MoneyFacts} booking=${booking} />
+      <${MailFacts} booking=${booking} />
+    </header>
     <${MovedNote} event=${event} />
-    <p class="actions no-print" hidden=${tickets.length === 0}>
-      <button class="quiet" onClick=${() => print()}>${w.print}</button>
-      <a class="button quiet" download="${lastPart(event.name)}.ics" href=${calendarFile(event, booking)}>
-        ${w.addToCalendar}
-      </a>
-    </p>
-    ${state === 'STATE_COMMITTED' && html`<${Waiting} lines=${3} />`}
+    <${Downloads} ...${props} />
+    ${!isConfirmed && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
       ${tickets.map(
         (ticket) => html`
-        <li key=${ticket.name}>
-          <${Ticket} ticket=${ticket} event=${event} seat=${seats.get(lastPart(ticket.name))}
-            sold=${booking.lines?.find(({ sold }) => sold.seat === seatOf(ticket))?.sold} />
-          ${
-            tickets.length > 1 &&
-            !ticket.redeemTime &&
-            html`<${ReturnTicket} booking=${booking} event=${event} seat=${seatOf(ticket)} refresh=${refresh} />`
-          }
+        <li key=${ticket.name} class=${ticket.transferred ? 'no-print' : undefined}>
+          <${Ticket} copy=${copy} ticket=${ticket} />
+          ${isLive && isUnspent(ticket) && html`<${TicketActions} ...${props} ticket=${ticket} hasMail=${hasMail} />`}
         </li>`,
       )}
     </ul>
-    ${state === 'STATE_CONFIRMED' && html`<${CancelBooking} key=${booking.revision} booking=${booking} event=${event} refresh=${refresh} />`}`;
+    ${
+      isLive &&
+      isConfirmed &&
+      !booking.received &&
+      html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} isOffered=${tickets.every(isUnspent)} />`
+    }`;
 }
 
-const MoneyFacts = ({ booking }) => html`<p class="money" role="status">${describeMoney(booking).join(' ')}</p>`;
+const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;
+
+/** A wheelchair space takes its companion seats along. A companion seat can be returned alone, but not sent alone. */
+function TicketActions({ copy: { booking, event }, source, ticket, hasMail }) {
+  const spaceOf = ({ name, seat }) => seat?.companionOf || seat?.seatId || name;
+  const party = booking.tickets.filter((other) => spaceOf(other) === spaceOf(ticket)).map(seatOf);
+  const returned = ticket.seat?.companionOf ? [seatOf(ticket)] : party;
+  return html`
+    <div class="ticket-actions no-print">
+      ${hasMail && !isPast(event) && html`<${SendTicket} source=${source} seats=${party} />`}
+      ${
+        !booking.received &&
+        booking.tickets.length > returned.length &&
+        html`<${ReturnTicket} event=${event} source=${source} seats=${returned} />`
+      }
+    </div>`;
+}
 
 const Over = ({ event, booking, title }) => html`
   <${Title}>${title}<//>
-  <p>${event.displayName}, ${shortDate(event.startTime, event.timeZone)}</p>
-  ${booking.cancelReason && html`<p>${w.cancelReason(booking.cancelReason)}</p>`}
-  <${MoneyFacts} booking=${booking} />
+  <div class="over-booking">
+    <h2><bdi>${event.displayName}</bdi></h2>
+    <${EventFacts} event=${event} />
+    ${booking.cancelReason && html`<p>${w.cancelReason(booking.cancelReason)}</p>`}
+    <${MoneyFacts} booking=${booking} />
+  </div>
   <p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`;
 
 const CalledOff = ({ event, booking }) => html`
   <${Title}>${event.displayName}<//>
   <${EventFacts} event=${event} />
   <${CancelledNote} event=${event} />
-  <${MoneyFacts} booking=${booking} />
+  ${!booking.received && html`<${MoneyFacts} booking=${booking} />`}
   <p class="actions"><a class="button quiet" href="/">${w.seeWhatIsOn}</a></p>`;
-
-function Ticket({ ticket, event, seat = {}, sold }) {
-  const image = ticket.qrCodeSvg && `data:image/svg+xml,${encodeURIComponent(ticket.qrCodeSvg)}`;
-  return html`
-    <article class="ticket">
-      <div>
-        <h2>${event.displayName}</h2>
-        <p>${shortDate(event.startTime, event.timeZone)}, ${zonedClock(event.startTime, event.timeZone)} · ${event.venueDisplayName}</p>
-        <dl>
-          <div><dt>${w.section}</dt><dd>${seat.section}</dd></div>
-          <div><dt>${w.rowName}</dt><dd>${seat.row}</dd></div>
-          <div><dt>${w.seat}</dt><dd>${seat.number}</dd></div>
-        </dl>
-        ${sold && html`<p>${[sold.kindDisplayName, price(sold.price), sold.needsProof && w.bringProof].filter(Boolean).join(' · ')}</p>`}
-        ${ticket.redeemTime && html`<p class="redeemed">${w.redeemed(zonedClock(ticket.redeemTime, event.timeZone))}</p>`}
-      </div>
-      ${image && html`<img class="qr" alt=${w.qrCode} src=${image} />`}
-    </article>`;
-}

@@ -1,45 +1,91 @@
-/** The buyer's own bookings and unfinished payments, the next event first. */
+/** The buyer's bookings and unfinished payments, and those kept on this device. The next event is first. */
 import { html } from '../shared/preact.js';
+import { useHasMail } from './booking-parts.js';
 import { isCancelled } from './event-status.js';
 import { loadEvents } from './programme.js';
 import { eventOf, hasSeats, isUnfinished, listPurchases, reservations } from './holds.js';
+import { lastPart } from '../shared/ids.js';
+import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { SessionDeclined, withSession } from '../shared/session.js';
+import { askForLogin, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
+import { isPast } from './ticket.js';
+import { t } from './ticket-words.js';
 import { dayOfMonth, monthName, price, w, weekday, zonedClock } from '../shared/words.js';
 
 async function loadBookings() {
-  const [bookings, events] = await Promise.all([withSession(listPurchases), loadEvents()]);
-  const byName = new Map(events.map((event) => [event.name, event]));
-  return bookings
-    .map((booking) => ({ booking, event: byName.get(eventOf(booking)) }))
-    .filter(({ event }) => event)
-    .sort((a, b) => Date.parse(a.event.startTime) - Date.parse(b.event.startTime));
+  let bookings;
+  try {
+    bookings = await listPurchases();
+  } catch (error) {
+    if (error.code === 'unauthenticated') return { rows: [], isVisitor: true };
+    throw error;
+  }
+  const byName = new Map((bookings.length > 0 ? await loadEvents() : []).map((event) => [event.name, event]));
+  return { rows: bookings.map((booking) => ({ booking, event: byName.get(eventOf(booking)) })).filter(({ event }) => event) };
 }
+
+/** The server's rows replace the copies. A copy without a link is an account's, and no other account sees it. */
+function merge(loaded, copies) {
+  const { rows = [], isVisitor = true } = loaded ?? {};
+  const isCopyOf = (row, { booking }) => !booking.received && booking.name === row.booking.name;
+  const others = copies.filter((copy) => (copy.token || isVisitor) && !rows.some((row) => isCopyOf(row, copy)));
+  return [
+    ...rows.map((row) => ({ ...row, isKept: copies.some((copy) => isCopyOf(row, copy)) })),
+    ...others.map((copy) => ({ ...copy, isKept: true })),
+  ].sort((a, b) => Date.parse(a.event.startTime) - Date.parse(b.event.startTime));
+}
+
+const isAhead = ({ booking, event }) =>
+  isUnfinished(booking) || (hasSeats(booking) && !booking.ticketBlock && !isCancelled(event) && !isPast(event));
 
 export function BookingsPage() {
   // Read again when the payment of a reservation begins or ends.
   const paying = useStore(reservations).flatMap(({ booking }) => booking?.name ?? []);
-  const { value, error, reload } = useLoaded(loadBookings, [paying.join()]);
-  const isDeclined = error instanceof SessionDeclined;
+  const reader = useStore(user);
+  const { value, error, reload } = useLoaded(loadBookings, [paying.join(), reader?.name]);
+  const rows = merge(value, keptBookings());
+  const ahead = rows.filter(isAhead);
+  const behind = rows.filter((row) => !isAhead(row)).reverse();
+  const isAccount = value && !value.isVisitor && !reader?.guest;
+  const isEmpty = value && ahead.length === 0 && (isAccount || rows.length > 0);
   return html`
-    <div class="narrow">
+    <div class="narrow bookings">
       <${Title}>${w.myTickets}<//>
-      ${
-        isDeclined &&
-        html`<p class="empty">${w.loginForTickets} <button class="quiet" onClick=${reload}>${w.logIn}</button></p>`
-      }
-      ${error && !isDeclined && html`<${Refusal} error=${error} retry=${reload} />`}
-      ${!error && !value && html`<${Waiting} lines=${4} />`}
-      ${value?.length === 0 && html`<p class="empty">${w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}
-      <ul class="programme">
-        ${value?.map(
-          ({ booking, event }) => html`
-            <li key=${booking.name}><${BookingLink} booking=${booking} event=${event} /></li>`,
-        )}
-      </ul>
+      ${!value && rows.length > 0 && (error || !navigator.onLine) && html`<p class="not-live" role="status"><b>${t.offline}</b> ${t.onlyKept}</p>`}
+      ${error && rows.length === 0 && html`<${Refusal} error=${error} retry=${reload} />`}
+      ${!error && !value && rows.length === 0 && html`<${Waiting} lines=${4} />`}
+      ${isEmpty && html`<p class="empty">${rows.length > 0 ? t.noneUpcoming : w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}
+      <${Rows} title=${t.upcoming} rows=${ahead} />
+      <${Rows} title=${t.past} rows=${behind} />
+      ${value && html`<${Elsewhere} isAccount=${isAccount} title=${isAccount || rows.length > 0 ? t.elsewhere : t.noneHere} />`}
     </div>`;
 }
+
+function Elsewhere({ isAccount, title }) {
+  const hasMail = useHasMail();
+  if (isAccount && !hasMail) return null;
+  return html`
+    <section class="elsewhere">
+      <h2>${title}</h2>
+      <p>${hasMail ? t.elsewhereText : w.loginForTickets}</p>
+      <p class="actions">
+        ${hasMail && html`<a class="button quiet" href="/find-tickets">${t.findTickets}</a>`}
+        ${!isAccount && html`<button class=${hasMail ? 'link' : 'quiet'} onClick=${() => askForLogin()}>${w.logIn}</button>`}
+      </p>
+    </section>`;
+}
+
+const addressOf = ({ booking, event, token }) =>
+  token ? `/tickets/${lastPart(event.name)}/${lastPart(booking.name)}#${token}` : `/${booking.name}`;
+
+const Rows = ({ title, rows }) =>
+  rows.length > 0 &&
+  html`
+  <section>
+    <h2>${title}</h2>
+    <ul class="programme">${rows.map((row) => html`<li key=${addressOf(row)}><${BookingLink} ...${row} /></li>`)}</ul>
+  </section>`;
 
 function statusOf(booking, event) {
   if (isCancelled(event)) return w.eventCancelledShort;
@@ -49,17 +95,20 @@ function statusOf(booking, event) {
   return booking.state === 'STATE_CANCELLED' ? w.cancelled : w.paymentFailed;
 }
 
-const BookingLink = ({ booking, event }) => html`
-  <a href="/${booking.name}" class=${(hasSeats(booking) && !booking.ticketBlock && !isCancelled(event)) || isUnfinished(booking) ? '' : 'over'}>
-    <time datetime=${event.startTime}>
-      <b>${dayOfMonth(event.startTime, event.timeZone)}</b><span>${monthName(event.startTime, event.timeZone)}</span>
-    </time>
-    <span class="what">
-      <strong>${event.displayName}</strong>
-      <span>${weekday(event.startTime, event.timeZone)} ${zonedClock(event.startTime, event.timeZone)} · ${event.venueDisplayName}</span>
-    </span>
-    <span class="price">
-      ${statusOf(booking, event)}
-      <small>${price(booking.total)}</small>
-    </span>
-  </a>`;
+function BookingLink(row) {
+  const { booking, event, isKept } = row;
+  const { startTime, timeZone } = event;
+  return html`
+    <a href=${addressOf(row)} class=${isAhead(row) ? '' : 'over'}>
+      <time datetime=${startTime}><b>${dayOfMonth(startTime, timeZone)}</b><span>${monthName(startTime, timeZone)}</span></time>
+      <span class="what">
+        <strong><bdi>${event.displayName}</bdi></strong>
+        <span>${weekday(startTime, timeZone)} ${zonedClock(startTime, timeZone)} · <bdi>${event.venueDisplayName}</bdi></span>
+        <span>${[booking.number, isKept && isAhead(row) && t.onDevice].filter(Boolean).join(' · ')}</span>
+      </span>
+      <span class="price">
+        ${statusOf(booking, event)}
+        <small>${booking.received ? t.received : price(booking.total)}</small>
+      </span>
+    </a>`;
+}

@@ -1,5 +1,7 @@
 /** An event as a calendar file (RFC 5545), in a link to be downloaded. */
-import { w } from '../shared/words.js';
+import { describeSeats, w } from '../shared/words.js';
+import { streetOf, timesOf } from './ticket.js';
+import { t } from './ticket-words.js';
 
 const time = (ms) => new Date(ms).toISOString().replace(/[-:]|\.\d+/g, '');
 
@@ -24,7 +26,18 @@ function fold(line) {
   return parts.join('\r\n');
 }
 
-export function calendarFile(event, booking) {
+export function calendarFile(copy) {
+  const { event, booking, token } = copy;
+  const own = booking.tickets.filter(({ transferred }) => !transferred);
+  const linked = token && `/${booking.name.replace(/^events(\/.*)\/bookings/, 'tickets$1')}#${token}`;
+  const link = new URL(booking.link || linked || `/${booking.name}`, location.origin).href;
+  const description = [
+    w.tickets(own.length),
+    ...describeSeats(own.flatMap(({ seat }) => (seat ? [{ row: '', ...seat }] : []))),
+    timesOf(event),
+    booking.number && `${t.number} ${booking.number}`,
+    link,
+  ];
   const startMs = Date.parse(event.startTime);
   const lines = [
     'BEGIN:VCALENDAR',
@@ -38,8 +51,9 @@ export function calendarFile(event, booking) {
     `DTSTART:${time(startMs)}`,
     ...(event.duration ? [`DTEND:${time(startMs + 1_000 * parseFloat(event.duration))}`] : []),
     `SUMMARY:${escape(event.displayName)}`,
-    `LOCATION:${escape([event.venueDisplayName, event.city].filter(Boolean).join(', '))}`,
-    `DESCRIPTION:${escape(w.tickets(booking.seats.length))}`,
+    `LOCATION:${escape([event.venueDisplayName, streetOf(copy)].filter(Boolean).join(', '))}`,
+    `DESCRIPTION:${escape(description.filter(Boolean).join('\n'))}`,
+    `URL:${link}`,
     'END:VEVENT',
     'END:VCALENDAR',
     '',

@@ -111,7 +111,7 @@ function Countdown({ hold, onExtended }) {
   });
   if (leftMs <= 0) return html`<p class="countdown" role="timer">${w.checkingTime}</p>`;
   const offer = html`
-    <${Note} title=${w.moreTime}>
+    <${Note} tone="offer" title=${w.moreTime}>
       <button class="quiet" disabled=${extend.isBusy} onClick=${extend.run}>${w.extend}</button>
     <//>`;
   return html`

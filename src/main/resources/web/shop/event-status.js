@@ -32,7 +32,7 @@ export function saleStatus(event) {
 /** @param {{ event: EventJson }} props */
 export function CancelledNote({ event }) {
   const reason = event.cancellation?.reason;
-  return html`<${Note} title=${w.eventCancelled}>${reason && html`<p>${reason}</p>`}<p>${w.eventCancelledText}</p><//>`;
+  return html`<${Note} tone="over" title=${w.eventCancelled}>${reason && html`<p>${reason}</p>`}<p>${w.eventCancelledText}</p><//>`;
 }
 
 /**

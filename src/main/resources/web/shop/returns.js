@@ -4,45 +4,47 @@ import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
-import { withSession } from '../shared/session.js';
 import { difference, isFree, money, w } from '../shared/words.js';
+import { returnEndMs } from './ticket.js';
+import { t } from './ticket-words.js';
 
 /** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { BookingSource } from './booking-source.js' */
 
-/** @typedef {{ booking: BookingJson, event: EventJson, refresh: () => Promise<void> }} Props */
-
-/** Only hides the buttons; the server decides. */
-const isOpen = (/** @type {EventJson} */ { refundEndTime, startTime = '', moveReturnEndTime = '' }) =>
-  [refundEndTime ?? startTime, moveReturnEndTime].some((end) => Date.parse(end) > serverNow());
+/** @param {EventJson} event */
+const isOpen = (event) => returnEndMs(event) > serverNow();
 
 /**
- * @param {BookingJson} booking
- * @param {string[]} seats none for all
+ * @param {BookingSource} source
+ * @param {{ seats: string[], requestId?: string, validateOnly?: boolean }} request no seats for all
  */
-async function quote({ name }, seats) {
-  const request = { name, seats, validateOnly: true };
-  return (await withSession(() => call('booking.BookingService', 'ReturnTickets', request))).credit ?? {};
+async function returnTickets({ name, authorized }, request) {
+  const answer = await authorized((options) =>
+    call('booking.BookingService', 'ReturnTickets', { name, ...request }, options),
+  );
+  return answer.credit ?? {};
 }
 
-/** @param {Props & { seat: string }} props */
-export function ReturnTicket({ booking, event, seat, refresh }) {
-  const { name } = booking;
-  const giveBack = (/** @type {string} */ requestId) =>
-    call('booking.BookingService', 'ReturnTickets', { name, seats: [seat], requestId });
+/** @param {{ event: EventJson, source: BookingSource, seats: string[] }} props */
+export function ReturnTicket({ event, source, seats }) {
+  const quote = () => returnTickets(source, { seats, validateOnly: true });
+  const giveBack = (/** @type {string} */ requestId) => returnTickets(source, { seats, requestId });
+  const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
   return html`
-    <${Giving} isOffered=${isOpen(event)} quote=${() => quote(booking, [seat])} giveBack=${giveBack} refresh=${refresh}
-      words=${w.returnTicket} />`;
+    <${Giving} isOffered=${isOpen(event)} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
 }
 
-/** @param {Props} props */
-export function CancelBooking({ booking, event, refresh }) {
-  const { name, captured, refunded, refundPending, seats = [], tickets = [] } = booking;
+/** @param {{ booking: BookingJson, event: EventJson, source: BookingSource, isOffered: boolean }} props */
+export function CancelBooking({ booking, event, source, isOffered }) {
+  const { name, captured, refunded, refundPending, seats = [] } = booking;
   // Without kept fees, all that is left goes back. That needs no call, which an older node would refuse.
   const whole = async () =>
-    event.keepFeeOnReturn ? quote(booking, []) : { refund: difference(difference(captured, refunded), refundPending) };
+    event.keepFeeOnReturn
+      ? returnTickets(source, { seats: [], validateOnly: true })
+      : { refund: difference(difference(captured, refunded), refundPending) };
   const giveBack = (/** @type {string} */ requestId) =>
-    call('booking.BookingService', 'CancelBooking', { name, requestId });
+    source.authorized((options) => call('booking.BookingService', 'CancelBooking', { name, requestId }, options));
   const words = {
     offer: w.cancelBooking,
     question: w.cancelSure(seats.length),
@@ -51,8 +53,9 @@ export function CancelBooking({ booking, event, refresh }) {
     no: w.cancelNo,
     done: w.cancelled,
   };
-  const isOffered = isOpen(event) && !tickets.some(({ redeemTime }) => redeemTime);
-  return html`<${Giving} isOffered=${isOffered} quote=${whole} giveBack=${giveBack} refresh=${refresh} words=${words} />`;
+  return html`
+    <${Giving} isOffered=${isOffered && isOpen(event)} quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
+      words=${words} />`;
 }
 
 /**
@@ -69,13 +72,13 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
   const ask = useAction(async () => setCredit(await readQuote()));
   // Also after an error: it may have been done although its answer was lost.
   const confirm = useAction(async () => {
-    await withSession(() => giveBack(requestId.current)).finally(refresh);
+    await giveBack(requestId.current).finally(refresh);
     announce(words.done);
   });
   const error = confirm.error ?? ask.error;
   if (!isOffered && !error) return null;
   const question = html`
-    <${Note} title=${words.question}>
+    <${Note} tone="question" title=${words.question}>
       <p>
         ${!isFree(credit?.refund) && `${w.cancelRefund(money(credit?.refund))} `}
         ${!isFree(credit?.keptFee) && `${w.feeKept(money(credit?.keptFee))} `}${words.text}

@@ -423,10 +423,19 @@ final class BookingCommands {
       }
       var table =
           Table.of(
-              "BOOKING", "START", "SEATS", "TOTAL", "CAPTURED", "REFUNDED", "CREATED", "STATE");
+              "BOOKING",
+              "NUMBER",
+              "START",
+              "SEATS",
+              "TOTAL",
+              "CAPTURED",
+              "REFUNDED",
+              "CREATED",
+              "STATE");
       for (Booking booking : all) {
         table.row(
             booking.getName(),
+            booking.getNumber().isEmpty() ? "-" : booking.getNumber(),
             clock.start(booking.getName()).orElse("-"),
             seats.of(booking.getSeatsList(), ","),
             price(booking.getTotal()),

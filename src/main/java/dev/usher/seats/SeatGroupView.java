@@ -64,6 +64,9 @@ public interface SeatGroupView {
 
   Optional<Seat> seat(String eventId, String seatId);
 
+  /** The id of the wheelchair space to which the companion seat at this position belongs. */
+  Optional<String> wheelchairSpace(String eventId, int position);
+
   /** The states of all seats of an event, at a fraction of the cost of {@link #seats}. */
   Optional<SeatMap> seatMap(String eventId);
 

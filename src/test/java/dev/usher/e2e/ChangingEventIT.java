@@ -112,7 +112,7 @@ class ChangingEventIT {
 
     tab.reload();
     tab.getByText("This event has moved").waitFor();
-    assertThat(tab.locator(".ticket").innerText()).contains("8 Mar, 20:00");
+    assertThat(tab.locator(".ticket").innerText()).contains("8 March 2040, 20:00");
     click(tab, "Cancel this booking");
     tab.getByText("You get €45 back.").waitFor();
     click(tab, "Keep the tickets");

@@ -368,7 +368,9 @@ public final class BookingProtoMapper {
                       .setY(seat.y())
                       .setAccessValue(seat.access().getNumber())
                       .setRowLabel(seat.rowLabel())
-                      .setSeatLabel(seat.seatLabel()));
+                      .setSeatLabel(seat.seatLabel())
+                      .setStandingArea(seat.standingAreaId())
+                      .setCompanionOf(view.wheelchairSpace(eventId, seat.position()).orElse("")));
     }
     return described.build();
   }

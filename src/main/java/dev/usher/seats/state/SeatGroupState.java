@@ -521,6 +521,17 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
+    public Optional<String> wheelchairSpace(String eventId, int position) {
+      return events
+          .find(eventId)
+          .map(EventTable.LiveEvent::plan)
+          .flatMap(
+              plan ->
+                  Optional.ofNullable(plan.companionSpaces().get(position))
+                      .map(space -> plan.seat(space).getSeatId()));
+    }
+
+    @Override
     public Optional<SeatMap> seatMap(String eventId) {
       return events.find(eventId).map(event -> event.seats().map());
     }

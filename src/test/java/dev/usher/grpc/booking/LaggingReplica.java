@@ -166,6 +166,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public Optional<String> wheelchairSpace(String eventId, int position) {
+      return empty ? Optional.empty() : now.wheelchairSpace(eventId, position);
+    }
+
+    @Override
     public Optional<SeatMap> seatMap(String eventId) {
       return empty ? Optional.empty() : now.seatMap(eventId);
     }

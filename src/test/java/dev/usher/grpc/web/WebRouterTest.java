@@ -133,7 +133,7 @@ class WebRouterTest {
   void aPagePreloadsExactlyTheModulesThatItImports() throws Exception {
     var files = new WebFiles(Optional.empty());
     var imported = new HashSet<String>();
-    for (var module : List.of("main.js", "bookings-page.js")) {
+    for (var module : List.of("main.js", "bookings-page.js", "booking-page.js")) {
       addWithImports(files, files.assets() + "/shop/" + module, imported);
     }
 

@@ -1,0 +1,144 @@
+/** What stands around the tickets of a booking: confirmation, downloads, receipts, and the copy on this device. */
+import { useAction } from '../shared/action.js';
+import { lastPart } from '../shared/ids.js';
+import { Note, Refusal } from '../shared/parts.js';
+import { html } from '../shared/preact.js';
+import { call, serverNow } from '../shared/rpc.js';
+import { askForLogin, sendsMail, user } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { clock, dateRange, isFree, language, money, shortDate, w } from '../shared/words.js';
+import { calendarFile } from './calendar.js';
+import { keepPages } from './offline-pages.js';
+import { describeMoney } from './payment-status.js';
+import { t } from './ticket-words.js';
+
+/** @import { UserJson } from '@api/auth/v1/auth_service_pb.js' */
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingCopy } from '../shared/kept-bookings.js' */
+/** @import { BookingSource, Shown } from './booking-source.js' */
+
+/** The page of an older booking does not speak of its mail: mail may have been off then. */
+const MAIL_NEWS_MS = 3_600_000;
+const DOWNLOAD_MS = 60_000;
+
+/** @returns {boolean} whether this shop sends mail */
+export const useHasMail = () => Boolean(useLoaded(sendsMail, []).value);
+
+/** @param {{ booking: BookingJson }} props */
+export function Status({ booking: { state, received, captured } }) {
+  if (state !== 'STATE_CONFIRMED') return null;
+  return html`<p class="booking-status">${received ? t.received : isFree(captured) ? t.booked : t.paid}</p>`;
+}
+
+/** @param {{ booking: BookingJson }} props */
+export function MoneyFacts({ booking }) {
+  const { state, received, total, number } = booking;
+  const isValid = state === 'STATE_CONFIRMED' && !booking.ticketBlock;
+  const sentences = received
+    ? [isValid ? t.receivedText : state === 'STATE_CANCELLED' ? t.takenBack : '']
+    : isValid && isFree(total)
+      ? [t.free]
+      : describeMoney(booking);
+  return html`
+    <p class="money" role="status">${sentences.join(' ')}</p>
+    ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}`;
+}
+
+/** @param {{ booking: BookingJson }} props */
+export function MailFacts({ booking: { mailProblem, createTime = '', user: buyer, state } }) {
+  const reader = /** @type {UserJson | null} */ (useStore(user));
+  const hasMail = useHasMail();
+  const email = reader && reader.name === buyer ? reader.email : '';
+  if (mailProblem?.failed) {
+    return html`<${Note} title=${t.mailFailed}>${email && html`<p>${email}</p>`}<p>${t.mailFailedText}</p><//>`;
+  }
+  const isNews = state === 'STATE_CONFIRMED' && serverNow() - Date.parse(createTime) < MAIL_NEWS_MS;
+  return html`<p class="hint">${hasMail && email && isNews && t.mailedTo(email)} ${mailProblem && t.mailLate}</p>`;
+}
+
+/** @param {{ source: BookingSource, look: string, children: unknown }} props */
+function PdfButton({ source, look, children }) {
+  const { run, isBusy, error } = useAction(async () => {
+    const request = { name: source.name, language: language.value };
+    const { fileName = '', content = '' } = await source.authorized((options) =>
+      call('booking.BookingService', 'GetBookingPdf', request, { ...options, attemptMs: 25_000 }),
+    );
+    const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
+    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/pdf' }));
+    Object.assign(document.createElement('a'), { href, download: fileName }).click();
+    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+  });
+  return html`
+    <button class=${look} disabled=${isBusy} onClick=${run}>${children}</button>
+    ${error && html`<${Refusal} error=${error} />`}`;
+}
+
+/**
+ * A booking has a link from cluster version 5 on, which is when PDFs begin.
+ *
+ * @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props
+ */
+export function Downloads({ copy, source, isLive }) {
+  if (!copy.booking.tickets?.some(({ code }) => code)) return null;
+  return html`
+    <div class="actions downloads no-print">
+      ${isLive && copy.booking.link && html`<${PdfButton} source=${source} look="primary">${t.download}<//>`}
+      <a class="button quiet" download="${lastPart(copy.event.name)}.ics" href=${calendarFile(copy)}>${w.addToCalendar}</a>
+      <button class="quiet" onClick=${() => print()}>${w.print}</button>
+    </div>`;
+}
+
+/** @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props */
+export function Receipts({ copy: { booking, event }, source, isLive }) {
+  if (!booking.receipts) return null;
+  return html`
+    <section class="receipts no-print">
+      <h2>${t.receipts}</h2>
+      <ul>
+        ${booking.receipts.map(
+          ({ number, creditNote, amount, createTime = '' }) => html`
+          <li key=${number}>
+            <span>${creditNote ? t.creditNote : t.receipt} ${number}</span>
+            <time datetime=${createTime}>${dateRange(createTime, createTime, event.timeZone)}</time>
+            <b>${creditNote && '−'}${money(amount ?? booking.total)}</b>
+          </li>`,
+        )}
+      </ul>
+      ${isLive && html`<${PdfButton} source=${source} look="link">${t.downloadReceipts}<//>`}
+    </section>`;
+}
+
+/** By the reader's own clock, which made it. */
+function readTime(/** @type {BookingCopy} */ { readMs }) {
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  return `${shortDate(readMs, timeZone)}, ${clock(readMs, timeZone)}`;
+}
+
+/**
+ * Says that what follows may not be the server's present state.
+ *
+ * @param {{ copy: BookingCopy, shown: Shown, source: BookingSource }} props
+ */
+export function NotLive({ copy, shown: { isKept, error }, source }) {
+  const isLoggedOut = error?.code === 'unauthenticated';
+  const why = isLoggedOut ? t.loggedOut : navigator.onLine ? t.noAnswer : t.offline;
+  const logIn = async () => (await askForLogin()) && source.refresh();
+  return html`
+    <p class="not-live no-print" role="status">
+      <b>${why}</b> ${(isKept ? t.kept : t.notLive)(readTime(copy))} ${t.mayBeOld}
+      ${isLoggedOut && html` <button class="link" onClick=${logIn}>${w.logIn}</button>`}
+    </p>`;
+}
+
+/** @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props */
+export function KeptCopy({ copy, source, isLive }) {
+  const { value: opensOffline } = useLoaded(async () => isLive && keepPages(), [isLive]);
+  return html`
+    <p class="kept hint no-print">
+      ${isLive && `${t.kept(readTime(copy))} `}${opensOffline && `${t.opensOffline} `}
+      <button class="link" onClick=${source.remove}>${t.removeCopy}</button>
+    </p>`;
+}
+
+export const FindTickets = () =>
+  useHasMail() && html`<p class="actions"><a class="button quiet" href="/find-tickets">${t.findTickets}</a></p>`;
