@@ -255,6 +255,7 @@ refusals:
   TOTAL_BELOW_MINIMUM: "Dieser Betrag ist für eine Kartenzahlung zu klein. Abgebucht wurde nichts. Bitte nehmen Sie eine Karte dazu oder fragen Sie an der Kasse."
   KIND_NOT_SOLD: "Diese Kartenart gibt es für diesen Platz nicht. Bitte wählen Sie eine andere."
   RATE_LIMITED: "Das waren zu viele Anfragen auf einmal. Sagen Sie gleich noch einmal Ja: Nichts geschieht je doppelt."
+  TICKET_TRANSFERRED: "Eine Karte dieser Buchung wurde weitergegeben, deshalb kann ich sie nicht stornieren. Die anderen Karten können Sie auf der Seite der Buchung zurückgeben, oder fragen Sie die Theaterkasse."
   TICKET_ALREADY_REDEEMED: "Eine Karte dieser Buchung wurde schon benutzt, deshalb kann ich sie nicht stornieren. Bitte fragen Sie die Theaterkasse."
   SEAT_LIMIT_PER_BOOKING: "Das sind mehr, als auf einmal gebucht werden können. Abgebucht wurde nichts. Bitte wählen Sie weniger Karten."
   SEAT_LIMIT_PER_USER: "Damit hätten Sie mehr Karten für diese Veranstaltung, als eine Person haben darf. Abgebucht wurde nichts. Bitte wählen Sie weniger."

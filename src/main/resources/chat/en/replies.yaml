@@ -255,6 +255,7 @@ refusals:
   TOTAL_BELOW_MINIMUM: "This amount is too small to pay by card. Nothing was charged. Please add a ticket, or ask the box office."
   KIND_NOT_SOLD: "That kind of ticket isn't sold for this seat. Please choose another kind."
   RATE_LIMITED: "Those were too many requests at once. Say yes again in a moment: nothing is ever done twice."
+  TICKET_TRANSFERRED: "A ticket of this booking was sent to somebody else, so I can't cancel it. You can return the other tickets on the booking's page, or ask the box office."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."
   SEAT_LIMIT_PER_BOOKING: "That is more than can be booked at once. Nothing was charged. Please choose fewer tickets."
   SEAT_LIMIT_PER_USER: "With these you would have more tickets for this event than one person may have. Nothing was charged. Please choose fewer."

@@ -359,6 +359,14 @@ export const de = {
       title: 'Zum Stornieren ist es zu spät',
       text: 'Die Theaterkasse hilft Ihnen weiter.',
     },
+    TICKET_TRANSFERRED: {
+      title: 'Eine Karte wurde weitergegeben',
+      text: 'Ihre anderen Karten können Sie zurückgeben. Die Theaterkasse kann die Weitergabe rückgängig machen.',
+    },
+    TRANSFER_LIMIT: {
+      title: 'Diese Karte kann nicht noch einmal weitergegeben werden',
+      text: 'Sie wurde zu oft weitergegeben und bleibt für Sie gültig.',
+    },
     TICKET_ALREADY_REDEEMED: {
       title: 'Eine Karte wurde schon benutzt',
       text: 'Diese Buchung kann nicht mehr storniert werden. Es hat sich nichts geändert.',

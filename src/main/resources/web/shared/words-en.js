@@ -342,6 +342,14 @@ export const en = {
       title: 'It is too late to cancel',
       text: 'The box office can help you.',
     },
+    TICKET_TRANSFERRED: {
+      title: 'A ticket was sent to somebody else',
+      text: 'You can still return your other tickets. The box office can undo the transfer.',
+    },
+    TRANSFER_LIMIT: {
+      title: 'This ticket cannot be sent again',
+      text: 'It was passed on too often, and stays valid for you.',
+    },
     TICKET_ALREADY_REDEEMED: {
       title: 'A ticket was used already',
       text: 'This booking can no longer be cancelled. Nothing has changed.',

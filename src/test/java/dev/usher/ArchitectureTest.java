@@ -75,6 +75,7 @@ class ArchitectureTest {
         "seats.price",
         "seats.storage");
     allow("seats.event", "seats.proto");
+    allow("seats.holder", "seats.proto");
     allow("seats.price", "seats.proto");
     allow("seats.promo", "seats", "seats.price", "seats.proto", "seats.table");
     allow("seats.table", "replica.statemachine", "seats.proto");
@@ -82,6 +83,7 @@ class ArchitectureTest {
     allow(
         "seats.state",
         "seats.promo",
+ "seats.holder",
         "seats.mail",
         "seats.event",
         "seats.table",
@@ -112,11 +114,11 @@ class ArchitectureTest {
     allow("picture");
     allow("planfile", "planfile.sheet", "seats", "seats.plan");
     allow("planfile.sheet");
-    allow("seats.mail", "seats.proto", "seats.ledger", "seats.table");
-    allow("document", "directory", "receipt", "seats", "seats.event", "seats.ledger", "ticket");
+    allow("seats.mail", "seats.holder", "seats.proto", "seats.ledger", "seats.table");
+    allow("document", "seats.holder", "directory", "receipt", "seats", "seats.event", "seats.ledger", "ticket");
     allow("document.pdf", "directory.proto", "document", "receipt", "seats.proto", "ticket");
     allow(
-        "mail.outbox",
+        "mail.outbox", "seats.holder",
         "auth.link",
         "directory",
         "document..",
@@ -127,7 +129,7 @@ class ArchitectureTest {
         "seats",
         "seats.ledger",
         "seats.mail");
-    allow("grpc.mail", "directory", "grpc", "mail..", "raft", "replica", "seats", "seats.mail");
+    allow("grpc.mail", "seats.holder", "directory", "grpc", "mail..", "raft", "replica", "seats", "seats.mail");
     allow("mail.transport");
     allow("mail.letter", "document", "picture", "mail.transport");
     allow("mail", "document", "mail.letter", "mail.transport");
@@ -156,7 +158,7 @@ class ArchitectureTest {
         "payment",
         "booking");
     allow(
-        "booking.audit",
+        "booking.audit", "seats.holder",
         "seats.mail",
         "raft",
         "replica..",
@@ -205,6 +207,7 @@ class ArchitectureTest {
         "grpc.booking",
         "seats.event",
         "seats.promo",
+ "seats.holder", "grpc.account",
         "seats.mail",
         "document..",
         "receipt",
@@ -222,7 +225,7 @@ class ArchitectureTest {
         "ticket",
         "grpc");
     allow(
-        "grpc.account",
+        "grpc.account", "seats.holder",
         "raft",
         "replica..",
         "seats",

@@ -27,6 +27,11 @@ public final class ResourceIds {
     return "r" + digest("redemption", userId, requestId);
   }
 
+  /** The guest to whom a request sends tickets: {@code u} and 32 hex digits. */
+  public static String recipientId(String userId, String bookingId, String requestId) {
+    return "u" + digest("recipient", userId, bookingId, requestId);
+  }
+
   private static String digest(String... parts) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");

@@ -55,7 +55,8 @@ final class TicketCommands {
   static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "ticket",
-        "Verify tickets without a connection, and replace the key that signs them.",
+        "Reissue tickets, verify them without a connection, and replace their key.",
+        new TransferCommands.Reissue(cli),
         new SaveKeys(cli),
         new Verify(cli),
         new RotateKey(cli));
@@ -145,12 +146,12 @@ final class TicketCommands {
           : booking.getTicketsList().stream()
               .map(
                   ticket ->
-                      "%s: %s%s%n%s"
+                      "%s: %s%s%s"
                           .formatted(
                               seats.text(List.of(ticket.getName())),
                               state(ticket, clock),
                               ticket.hasSeat() ? " · " + place(ticket.getSeat()) : "",
-                              ticket.getCode()))
+                              ticket.getCode().isEmpty() ? "" : "\n" + ticket.getCode()))
               .collect(Collectors.joining("\n"));
     }
   }
@@ -202,6 +203,14 @@ final class TicketCommands {
   }
 
   private static String state(Ticket ticket, EventClock clock) {
+    if (!ticket.getTransferred()) {
+      return validity(ticket, clock);
+    }
+    var email = Characters.printable(ticket.getRecipientEmail());
+    return "sent to " + (email.isEmpty() ? "somebody else" : email) + ", " + validity(ticket, clock);
+  }
+
+  private static String validity(Ticket ticket, EventClock clock) {
     return ticket.hasRedeemTime()
         ? "redeemed at " + clock.text(ticket.getRedeemTime(), ticket.getName())
         : "valid" + clock.start(ticket.getName()).map(start -> " for " + start).orElse("");
@@ -213,7 +222,7 @@ final class TicketCommands {
       description = {
         "",
         "Give scanned codes, or a booking and its seats. Tickets are redeemed in this order until"
-            + " one is rejected: forged, for another event, already redeemed, not paid, or"
+            + " one is rejected: forged, for another event, already redeemed, replaced, not paid, or"
             + " cancelled. A booking with a redeemed ticket cannot be cancelled.",
         "",
         "Requires the role gate or box-office."
@@ -392,7 +401,7 @@ final class TicketCommands {
       description = {
         "",
         "Checks whether the cluster issued the ticket, and for which event and seat. Only `usher"
-            + " redeem` can detect that it has since been cancelled or redeemed.",
+            + " redeem` can detect that it has since been cancelled, replaced by a newer code, or redeemed.",
         "",
         "Needs the keys that `usher ticket keys` saves. Exit code 3: the ticket is not genuine."
       })
@@ -425,9 +434,9 @@ final class TicketCommands {
               .out()
               .println(
                   common.json()
-                      ? ProtoJson.of(Ticket.newBuilder().setName(name).build())
-                      : "Genuine: %s, seat %s%n%s"
-                          .formatted(ticket.eventId(), ticket.seatId(), name));
+                      ? ProtoJson.of(Ticket.newBuilder().setName(name).setIssue(ticket.issue()).build())
+                      : "Genuine: %s, seat %s%s%n%s"
+                          .formatted(ticket.eventId(), ticket.seatId(), ticket.issue() == 0 ? "" : ", issue " + ticket.issue(), name));
           yield ExitCode.OK;
         }
         case TicketCode.Forged forged ->

@@ -205,6 +205,7 @@ public final class UsherCli {
             new BookingCommands.ListBookings(cli),
             new TicketCommands.ListTickets(cli),
             new BookingCommands.Cancel(cli),
+            new TransferCommands.Transfer(cli),
             new CreditCommands.ReturnTickets(cli),
             new ReceiptCommand(cli),
             new PaymentCommands.ListMethods(cli),

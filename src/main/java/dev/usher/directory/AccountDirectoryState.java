@@ -86,6 +86,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     return switch (command.getCommandCase()) {
       case CREATE_USER -> createUser(timeMs, command.getCreateUser());
       case CREATE_GUEST -> contacts.createGuest(timeMs, command.getCreateGuest());
+      case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
       case SET_CONTACT -> contacts.setContact(command.getSetContact());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());

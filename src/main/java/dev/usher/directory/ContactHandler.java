@@ -1,5 +1,6 @@
 package dev.usher.directory;
 
+import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ConfirmEmail;
 import dev.usher.directory.proto.CreateGuest;
@@ -54,6 +55,36 @@ final class ContactHandler {
       oldest.ifPresent(this::erase);
     }
     return result;
+  }
+
+  DirectoryResult createRecipient(long timeMs, CreateRecipient command) {
+    var userId = command.getUserId();
+    var problem =
+        DirectoryResults.checkId("user_id", userId)
+            .or(() -> DirectoryResults.malformedIf(command.getEmail().isEmpty(), "email: missing"))
+            .or(() -> UserTable.checkEmail(command.getEmail()))
+            .or(() -> UserTable.checkLanguage(command.getLanguage()));
+    if (problem.isPresent()) {
+      return problem.get();
+    }
+    var known = users.find(userId);
+    if (known.isPresent()) {
+      return known.get().guest() && known.get().email().equals(command.getEmail())
+          ? DirectoryResults.done()
+          : DirectoryResults.refused(
+              ErrorReason.REQUEST_ID_REUSED, "This request id was used with another address.");
+    }
+    if (guests.count() >= AccountDirectoryLimits.MAX_GUESTS) {
+      var oldest = guests.oldestWithoutEmail();
+      if (oldest.isEmpty()) {
+        return DirectoryResults.refused(
+            ErrorReason.DIRECTORY_FULL, "There are too many guests. Ask the box office.");
+      }
+      erase(oldest.get());
+    }
+    guests.create(timeMs, userId, command.getLanguage());
+    guests.put(guests.find(userId).orElseThrow().withEmail(command.getEmail()));
+    return DirectoryResults.done();
   }
 
   DirectoryResult setContact(SetContact command) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * one from {@link PapersReader}. Texts are empty where there is nothing to say.
  *
  * @param zone the event's
- * @param codes of the tickets that admit, by seat id
+ * @param codes of the reader's tickets that admit, by seat id
  * @param receipts the receipt, then the credit notes
  */
 public record BookingPapers(
@@ -42,6 +42,7 @@ public record BookingPapers(
    * @param records the booking's in the ledger, oldest first
    * @param series the group's current series of receipts
    * @param timeMs log time of the read
+   * @param readerId the buyer, or somebody to whom tickets were sent
    */
   public record Stored(
       EventRecord event,
@@ -49,7 +50,17 @@ public record BookingPapers(
       Map<String, PlanSeat> seats,
       List<LedgerRecord> records,
       String series,
-      long timeMs) {}
+      long timeMs,
+      String readerId) {
+    public Stored readBy(String userId) {
+      return new Stored(event, booking, seats, records, series, timeMs, userId);
+    }
+
+    /** Such a reader learns nothing about money, or about the other tickets. */
+    public boolean isReceived() {
+      return !readerId.equals(booking.getUserId());
+    }
+  }
 
   /**
    * A part of a seat's name, such as "Row" and "F".
@@ -158,6 +169,9 @@ public record BookingPapers(
 
   /** Until when the buyer can return tickets. */
   public String returnRule() {
+    if (stored.isReceived()) {
+      return words.say("return.received");
+    }
     long nowMs = stored.timeMs();
     if (EventRows.isReturnableAfterMove(event(), booking().getCreateTimeMillis(), nowMs)) {
       return words.say("return.moved", words.dayAndTime(at(event().getMoveReturnEndTimeMillis())));

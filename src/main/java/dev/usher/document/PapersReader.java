@@ -1,5 +1,7 @@
 package dev.usher.document;
 
+import java.util.List;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.directory.HouseSettings;
 import dev.usher.receipt.ReceiptDocument;
 import dev.usher.seats.SeatGroupView;
@@ -45,7 +47,8 @@ public record PapersReader(CodeSigner signer, Letterhead defaults, ZoneId cluste
             seats,
             view.ledger().ofBooking(eventId, bookingId),
             view.ledger().lastReceipt().getSeries(),
-            view.timeMs()));
+            view.timeMs(),
+            booking.getUserId()));
   }
 
   /**
@@ -65,7 +68,14 @@ public record PapersReader(CodeSigner signer, Letterhead defaults, ZoneId cluste
                     letterhead.wordsFor(language),
                     stored,
                     zone.isEmpty() ? clusterZone : ZoneId.of(zone),
-                    event.hasCancellation() ? Map.of() : codes,
-                    ReceiptDocument.allOf(stored.records(), house, clusterZone)));
+                    event.hasCancellation() ? Map.of() : ofReader(codes, stored),
+                    stored.isReceived() ? List.of() : ReceiptDocument.allOf(stored.records(), house, clusterZone)));
+  }
+
+  private static Map<String, String> ofReader(
+      Map<String, String> codes, BookingPapers.Stored stored) {
+    var own = new HashMap<>(codes);
+    own.keySet().retainAll(TicketHolders.seatsOf(stored.booking(), stored.readerId()));
+    return own;
   }
 }

@@ -97,6 +97,12 @@ public enum ErrorReason {
   CREDIT_EXCEEDS_PRICE(Code.FAILED_PRECONDITION),
   /** Metadata: {@code name}, {@code limit}. */
   REFUND_LIMIT(Code.FAILED_PRECONDITION),
+  /** The ticket has a newer code than the scanned one; name. */
+  TICKET_REPLACED(Code.FAILED_PRECONDITION),
+  /** The caller has sent the ticket to somebody else; name. */
+  TICKET_TRANSFERRED(Code.FAILED_PRECONDITION),
+  /** The ticket or its booking was transferred or reissued too often; name, limit. */
+  TRANSFER_LIMIT(Code.FAILED_PRECONDITION),
   TICKET_FORGED(Code.FAILED_PRECONDITION),
   TICKET_OF_OTHER_EVENT(Code.FAILED_PRECONDITION),
   /** The booking id was fenced, so it can never be committed; name. */
@@ -223,6 +229,7 @@ public enum ErrorReason {
           REFUND_LIMIT,
           TICKET_ALREADY_REDEEMED,
           TICKET_CANCELLED,
+          TICKET_TRANSFERRED,
           TICKET_UNPAID,
           BOOKING_FENCED,
           SEAT_LIMIT_PER_BOOKING,
@@ -256,6 +263,7 @@ public enum ErrorReason {
           GUEST_HOLD_LIMIT,
           LINK_INVALID,
           MAIL_UNAVAILABLE,
+          TRANSFER_LIMIT,
           LOGIN_THROTTLED,
           PAYMENT_METHOD_LIMIT);
 

@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import dev.usher.seats.proto.TransferTickets;
 import com.google.protobuf.ByteString;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
@@ -131,6 +132,12 @@ public interface SeatGroupView {
 
   /** A page of a user's bookings in this group. */
   List<BookingRecord> bookingsOf(UserBookingsQuery query);
+
+  /** The bookings of which a user was sent tickets, whoever has these now. */
+  List<BookingRecord> bookingsSentTo(String userId);
+
+  /** Whether a transfer would be refused; otherwise the booking as it is. */
+  SeatResult previewTransfer(TransferTickets command);
 
   /**
    * The bookings of an event that ever had seats, in no order, and some of them repeatedly. The

@@ -167,6 +167,7 @@ public final class SeatGroups {
           REFUSE_BOOKING,
           RELEASE_UNPAID,
           ADOPT_HOLDS,
+          TRANSFER_TICKETS,
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
           RECORD_REVERSALS,
@@ -190,6 +191,7 @@ public final class SeatGroups {
           EXTEND_HOLD,
           DELETE_HOLD,
           REDEEM_TICKET,
+          REISSUE_TICKETS,
           MAIL,
           RETURN_TICKETS,
           CREDIT_TICKETS,
@@ -234,6 +236,8 @@ public final class SeatGroups {
       case REFUSE_BOOKING -> command.getRefuseBooking().getOrder().getEventId();
       case FENCE -> command.getFence().getEventId();
       case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
+      case TRANSFER_TICKETS -> command.getTransferTickets().getEventId();
+      case REISSUE_TICKETS -> command.getReissueTickets().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
       case RECORD_CAPTURES, MAIL, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
           throw new IllegalArgumentException("no command for one group: " + command);

@@ -34,6 +34,22 @@ class TicketCodeTest {
   }
 
   @Test
+  void issue0HasFormat1AndLaterOnesFormat2() {
+    var later = new TicketCode("hamlet", TICKET.bookingId(), "stalls-a-1", 300);
+    var booking = TICKET.bookingId().substring(1);
+    var seat = "68616d6c65742f7374616c6c732d612d31";
+
+    assertThat(signedBytes(TICKET)).isEqualTo("01" + booking + seat);
+    assertThat(signedBytes(later)).isEqualTo("02" + booking + "012c" + seat);
+    assertThat(verify(later.sign(SIGNER))).isEqualTo(new Genuine(later));
+  }
+
+  private static String signedBytes(TicketCode ticket) {
+    byte[] code = new BigInteger(ticket.sign(SIGNER), 36).toByteArray();
+    return HexFormat.of().formatHex(code, 0, code.length - TicketSigner.SIGNATURE_BYTES);
+  }
+
+  @Test
   void everySeatIdSurvivesTheCode() {
     for (var seatId : List.of("A-1", "Parkett/links/7", "Süd ~ 12", "é".repeat(128))) {
       var ticket = new TicketCode("e".repeat(63), TICKET.bookingId(), seatId);

@@ -108,6 +108,7 @@ final class LedgerInvariantChecker {
         var check = new LedgerInvariantChecker(booking);
         check.checkSums(own);
         differences.addAll(check.differences);
+        differences.addAll(IssueInvariantChecker.check(booking, own));
       }
     }
     // A refused booking is purged, although a late payment has left records.

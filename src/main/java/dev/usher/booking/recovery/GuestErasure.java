@@ -110,16 +110,21 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
         untilMs = Math.max(untilMs, recheckMs);
       }
       if (booking.getState() != BookingRecord.State.STATE_RELEASED) {
-        long startMs =
-            view.event(booking.getEventId())
-                .map(SeatGroupView.Event::startTimeMs)
-                .orElse(booking.getCreateTimeMillis());
-        untilMs =
-            Math.max(
-                untilMs, Math.max(startMs, booking.getCreateTimeMillis()) + RETENTION.toMillis());
+        untilMs = Math.max(untilMs, retentionEndMs(view, booking));
       }
     }
+    for (var booking : view.bookingsSentTo(userId)) {
+      untilMs = Math.max(untilMs, retentionEndMs(view, booking));
+    }
     return GuestReview.newBuilder().setUserId(userId).setKeepUntilMillis(untilMs).build();
+  }
+
+  private static long retentionEndMs(SeatGroupView view, BookingRecord booking) {
+    long startMs =
+        view.event(booking.getEventId())
+            .map(SeatGroupView.Event::startTimeMs)
+            .orElse(booking.getCreateTimeMillis());
+    return Math.max(startMs, booking.getCreateTimeMillis()) + RETENTION.toMillis();
   }
 
   private static boolean isMoneyOpen(BookingRecord booking) {

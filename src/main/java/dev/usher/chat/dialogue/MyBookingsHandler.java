@@ -286,6 +286,7 @@ final class MyBookingsHandler {
       case REFUND_WINDOW_CLOSED,
           REFUND_LIMIT,
           TICKET_ALREADY_REDEEMED,
+          TICKET_TRANSFERRED,
           RESOURCE_NOT_FOUND,
           SESSION_REQUIRED,
           SESSION_REVOKED ->

@@ -87,6 +87,11 @@ public record ErrorExplanation(
           Map.entry("REFUND_LIMIT", "Cancel the booking, or refund at the payment provider"),
           Map.entry("TICKET_DISPUTED", "Send the visitor to the box office"),
           Map.entry("TICKET_UNPAID", "Try again once the booking is confirmed"),
+          Map.entry("TICKET_REPLACED", "Ask the visitor for the ticket from the newest mail"),
+          Map.entry(
+              "TICKET_TRANSFERRED",
+              "Name only the tickets that you still have, or ask the box office to undo the transfer"),
+          Map.entry("TRANSFER_LIMIT", "The last code stays valid; ask the box office for help"),
           Map.entry("TICKET_FORGED", "Send the visitor to the box office"),
           Map.entry("TICKET_OF_OTHER_EVENT", "Send the visitor to the entrance of that event"),
           Map.entry("SEAT_LIMIT_PER_BOOKING", "Book fewer seats at a time"),

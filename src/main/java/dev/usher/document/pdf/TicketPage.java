@@ -68,6 +68,8 @@ final class TicketPage {
     boolean hasLongName = parts.stream().skip(1).anyMatch(part -> part.value().length() > 4);
     float firstWidth = SEAT_WIDTH * (parts.size() == 3 && !hasLongName ? 0.5f : 1f / parts.size());
     float y = cells(parts, firstWidth, new Style(20, true, INK), top) + 14;
+    boolean isReceived = papers.stored().isReceived();
+    var kind = papers.kind(ticket.getKindDisplayName());
     var price =
         ticket.getPriceMinor() == 0
             ? words.say("ticket.free")
@@ -75,13 +77,13 @@ final class TicketPage {
     y =
         cells(
             List.of(
-                new BookingPapers.SeatPart(papers.kind(ticket.getKindDisplayName()), price),
+                isReceived ? new BookingPapers.SeatPart(words.say("tickets.one"), kind) : new BookingPapers.SeatPart(kind, price),
                 new BookingPapers.SeatPart(words.say("booking"), papers.number())),
             SEAT_WIDTH / 2,
             STRONG,
             y);
     var fee =
-        ticket.getFeeMinor() == 0
+        ticket.getFeeMinor() == 0 || isReceived
             ? ""
             : words.say("ticket.fee", papers.money(ticket.getFeeMinor()));
     y = sheet.text(fee, LABEL, new Box(INSIDE, y + 1, SEAT_WIDTH), 1);

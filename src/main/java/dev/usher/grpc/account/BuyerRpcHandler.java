@@ -220,7 +220,7 @@ public final class BuyerRpcHandler {
     return new Secret(violations.required("token", given.strip(), MAX_TOKEN_LENGTH));
   }
 
-  static String email(String typed) {
+  public static String email(String typed) {
     try {
       return EmailAddresses.read(typed);
     } catch (InvalidTextException e) {
@@ -230,7 +230,7 @@ public final class BuyerRpcHandler {
   }
 
   /** In the usual spelling: {@code de_at} is {@code de-AT}. Empty stays empty. */
-  static String language(String typed, Violations violations) {
+  public static String language(String typed, Violations violations) {
     var tag = typed.strip();
     if (tag.isEmpty()) {
       return "";

@@ -1,5 +1,6 @@
 package dev.usher.grpc.account;
 
+import dev.usher.seats.holder.TicketHolders;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.SendPasswordLinkRequest;
@@ -92,7 +93,7 @@ public final class LinkMailer {
     return mails.isOn() && directory.replica().clusterVersion() >= ClusterVersion.V5;
   }
 
-  void requireAvailable() {
+  public void requireAvailable() {
     if (!mails.isOn()) {
       throw ApiErrors.of(
           ErrorReason.MAIL_UNAVAILABLE,
@@ -211,7 +212,11 @@ public final class LinkMailer {
   }
 
   private static Stream<Upcoming> upcoming(SeatGroupView view, User user, long fromMs) {
-    return view.bookingsOf(UserBookingsQuery.newest(user.userId(), MAX_BOOKINGS_PER_USER)).stream()
+    var userId = user.userId();
+    return Stream.concat(
+            view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS_PER_USER)).stream(),
+            view.bookingsSentTo(userId).stream()
+                .filter(booking -> !TicketHolders.seatsOf(booking, userId).isEmpty()))
         .filter(
             booking ->
                 booking.getState() == BookingRecord.State.STATE_CONFIRMED

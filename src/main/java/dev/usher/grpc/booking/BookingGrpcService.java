@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import java.util.OptionalInt;
+import dev.usher.ticket.TicketCode;
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.BlockChange;
@@ -99,6 +101,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final BookingRpcHandler bookings;
   private final CreditRpcHandler credits;
   private final PdfRpcHandler pdfs;
+  private final TransferRpcHandler transfers;
   private final BuyerRules buyers;
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
@@ -112,6 +115,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       BookingRpcHandler bookings,
       CreditRpcHandler credits,
       PdfRpcHandler pdfs,
+      TransferRpcHandler transfers,
       TicketCodeService ticketCodes,
       RequestIds requestIds,
       SeatWatch.WatchSettings watchSettings,
@@ -124,6 +128,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.bookings = bookings;
     this.credits = credits;
     this.pdfs = pdfs;
+    this.transfers = transfers;
     this.buyers = bookings.buyers();
     this.promoCodes = new PromoCodeRpcHandler(seats, requestIds, buyers, credits.clock());
     this.ticketCodes = ticketCodes;
@@ -474,7 +479,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Booking> getBooking(GetBookingRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> bookings.get(in, call));
+    return authorizer.unary(in, metadata, call -> bookings.get(in, call).thenCompose(booking -> transfers.withRecipients(booking, call)));
   }
 
   @Override
@@ -507,17 +512,14 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Booking> transferTicket(TransferTicketRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> noTransfers());
+    return authorizer.unary(in, metadata, call -> transfers.transfer(in, call).thenCompose(booking -> buyers.withLink(booking, call)));
   }
 
   @Override
   public CompletionStage<Booking> reissueTicket(ReissueTicketRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> noTransfers());
+    return authorizer.unary(in, metadata, call -> transfers.reissue(in, call));
   }
 
-  private static CompletionStage<Booking> noTransfers() {
-    throw ApiErrors.of(ErrorReason.NOT_READY, "This node cannot transfer tickets yet.");
-  }
 
   @Override
   public CompletionStage<Ticket> redeemTicket(RedeemTicketRequest in, Metadata metadata) {
@@ -538,18 +540,24 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       violations.check();
       return ticketCodes
           .read(in, call.timeout())
-          .thenCompose(ticket -> redeem(ticket, admittedEvent, requestId, call));
+          .thenCompose(code -> redeem(ticketOf(code), OptionalInt.of(code.issue()), admittedEvent, requestId, call));
     }
     var ticket = ResourceNames.parseTicket(in.getName(), "name", violations);
     violations.check();
-    return redeem(ticket, admittedEvent, requestId, call);
+    return redeem(ticket, OptionalInt.empty(), admittedEvent, requestId, call);
+  }
+
+  private static ResourceNames.TicketResource ticketOf(TicketCode code) {
+    return new ResourceNames.TicketResource(code.eventId(), code.bookingId(), code.seatId());
   }
 
   /**
+   * @param issue of the scanned code; empty if the ticket was named
    * @param admittedEvent id of the only event whose tickets are accepted; empty for any
    */
   private CompletionStage<Ticket> redeem(
       ResourceNames.TicketResource ticket,
+      OptionalInt issue,
       String admittedEvent,
       String requestId,
       CallContext call) {
@@ -561,6 +569,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
           "This ticket is for " + event + ", not for " + ResourceNames.event(admittedEvent) + ".",
           Map.of("name", name, "event", event));
     }
+    boolean hasIssues = seats.groupOf(ticket.eventId()).clusterVersion() >= ClusterVersion.V5;
     var command =
         SeatCommand.newBuilder()
             .setRedeemTicket(
@@ -568,6 +577,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                     .setEventId(ticket.eventId())
                     .setBookingId(ticket.bookingId())
                     .setSeatId(ticket.seatId())
+.setIssue(issue.orElse(0)).setByName(issue.isEmpty() && hasIssues)
                     .setRedemptionId(ResourceIds.redemptionId(call.userId(), requestId)))
             .build();
     return propose(call, "RedeemTicket", requestId, ticket.eventId(), command)

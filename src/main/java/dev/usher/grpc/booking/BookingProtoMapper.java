@@ -193,6 +193,9 @@ public final class BookingProtoMapper {
   }
 
   static Booking withMailProblem(Booking booking, ResourceNames.EventResource name, MailView mail) {
+    if (booking.getReceived()) {
+      return booking;
+    }
     return mail.failure(name.eventId(), name.id())
         .map(failed -> mailProblem(failed.getStatus(), failed.getTimeMillis()).setFailed(true))
         .or(
@@ -343,9 +346,10 @@ public final class BookingProtoMapper {
             seatId -> {
               var name = ResourceNames.ticket(record.getEventId(), record.getBookingId(), seatId);
               var redemption = redeemed.get(seatId);
-              return redemption == null
+              var ticket = redemption == null
                   ? Ticket.newBuilder().setName(name).build()
                   : ticket(name, redemption);
+              return HolderViews.seenBy(ticket, record, record.getUserId());
             })
         .toList();
   }

@@ -262,7 +262,7 @@ public final class BookingRpcHandler {
         .read(
             view ->
                 view.booking(name.eventId(), name.id())
-                    .flatMap(BookingProtoMapper::booking)
+                    .flatMap(record -> HolderViews.of(record, call.userId(), isStaff(call)))
                     .map(
                         found ->
                             in.getIncludeSeats()
@@ -278,7 +278,7 @@ public final class BookingRpcHandler {
             booking ->
                 booking
                     .filter(
-                        b -> b.getUser().equals(ResourceNames.user(call.userId())) || isStaff(call))
+                        b -> b.getUser().equals(ResourceNames.user(call.userId())) || b.getReceived() || isStaff(call))
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(booking -> buyers.withLink(booking, call))
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))

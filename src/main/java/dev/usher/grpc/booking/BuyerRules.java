@@ -127,7 +127,7 @@ final class BuyerRules {
                 bookings.stream()
                     .map(
                         booking -> {
-                          if (signer.isEmpty() || !booking.getUser().equals(own)) {
+                          if (signer.isEmpty() || !(booking.getUser().equals(own) || booking.getReceived())) {
                             return booking;
                           }
                           var ids =

@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import java.util.Optional;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.auth.Role;
@@ -74,12 +76,12 @@ public final class PdfRpcHandler {
         .thenApply(
             found ->
                 found
-                    .filter(stored -> isStaff || stored.booking().getUserId().equals(call.userId()))
+                    .flatMap(stored -> isStaff ? Optional.of(stored) : readBy(stored, call.userId()))
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(
             stored ->
                 directory
-                    .read(view -> reader(view, stored.booking(), language), call.timeout())
+                    .read(view -> reader(view, stored.readerId(), language), call.timeout())
                     .thenCompose(
                         reader ->
                             papers.complete(
@@ -88,8 +90,15 @@ public final class PdfRpcHandler {
             found -> CompletableFuture.supplyAsync(() -> print(found, in.getName()), thread));
   }
 
-  private static Reader reader(AccountDirectoryView view, BookingRecord booking, String language) {
-    var own = view.user(booking.getUserId()).map(AccountDirectoryView.User::language).orElse("");
+  private static Optional<BookingPapers.Stored> readBy(BookingPapers.Stored stored, String userId) {
+    var booking = stored.booking();
+    return booking.getUserId().equals(userId) || TicketHolders.issueTo(booking, userId) > 0
+        ? Optional.of(stored.readBy(userId))
+        : Optional.empty();
+  }
+
+  private static Reader reader(AccountDirectoryView view, String userId, String language) {
+    var own = view.user(userId).map(AccountDirectoryView.User::language).orElse("");
     return new Reader(view.house(), language.isEmpty() ? own : language);
   }
 

@@ -112,16 +112,20 @@ public final class TicketCodeService {
     }
     var signed = booking.toBuilder();
     for (var ticket : signed.getTicketsBuilderList()) {
+      // Only staff see the holder.
+      if (ticket.getTransferred() && ticket.getHolder().isEmpty()) {
+        continue;
+      }
       var ids =
           ResourceNames.match(ticket.getName(), "events", "bookings", "tickets").orElseThrow();
-      ticket.setCode(new TicketCode(ids.get(0), ids.get(1), ids.get(2)).sign(signer));
+      ticket.setCode(new TicketCode(ids.get(0), ids.get(1), ids.get(2), ticket.getIssue()).sign(signer));
     }
     return signed.build();
   }
 
-  /** The codes of the tickets that admit, by seat id. Fails if the key cannot be read in time. */
+  /** The codes that admit, by seat id, whoever holds them. Fails if the key cannot be read in time. */
   public CompletionStage<Map<String, String>> codes(BookingRecord record, Duration timeout) {
-    var booking = BookingProtoMapper.booking(record).orElse(Booking.getDefaultInstance());
+    var booking = BookingProtoMapper.booking(record).map(found -> HolderViews.forStaff(found, record)).orElse(Booking.getDefaultInstance());
     return keys(timeout)
         .thenApply(
             keys -> {
@@ -254,7 +258,7 @@ public final class TicketCodeService {
   }
 
   /** The ticket whose code is redeemed; fails if the code is not genuine. */
-  CompletionStage<ResourceNames.TicketResource> read(RedeemTicketRequest in, Duration timeout) {
+  CompletionStage<TicketCode> read(RedeemTicketRequest in, Duration timeout) {
     return keys(timeout)
         .thenCompose(
             keys ->
@@ -265,9 +269,7 @@ public final class TicketCodeService {
         .thenApply(
             verification ->
                 switch (verification) {
-                  case TicketCode.Genuine(var ticket) ->
-                      new ResourceNames.TicketResource(
-                          ticket.eventId(), ticket.bookingId(), ticket.seatId());
+                  case TicketCode.Genuine(var ticket) -> ticket;
                   case TicketCode.Forged forged ->
                       throw ApiErrors.of(
                           ErrorReason.TICKET_FORGED,

@@ -1,5 +1,6 @@
 package dev.usher.grpc.mail;
 
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
@@ -80,6 +81,12 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
     if (reason != null) {
       throw ApiErrors.of(reason, name + " has no valid ticket.", Map.of("name", name));
     }
+    if (TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.TICKET_TRANSFERRED,
+          "The buyer has sent on all tickets of " + name + ". A reissue mails them to their holders.",
+          Map.of("name", name));
+    }
     return booking;
   }
 
@@ -132,11 +139,18 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
 
   private CompletionStage<MessageHoldersResponse.Builder> add(
       List<BookingRecord> bookings, MessageHoldersResponse.Builder counts, CallContext call) {
+    var userIds =
+        bookings.stream()
+            .flatMap(
+                booking ->
+                    MailRules.readers(booking).stream()
+                        .map(issue -> TicketHolders.holderOfIssue(booking, issue)))
+            .toList();
     return directory
         .read(
             view ->
-                bookings.stream()
-                    .flatMap(booking -> view.user(booking.getUserId()).stream())
+                userIds.stream()
+                    .flatMap(userId -> view.user(userId).stream())
                     .filter(JobMailer::hasAddress)
                     .mapToInt(user -> 1)
                     .sum(),
@@ -145,7 +159,7 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
             reached ->
                 counts
                     .setRecipientCount(counts.getRecipientCount() + reached)
-                    .setUnreachableCount(counts.getUnreachableCount() + bookings.size() - reached));
+                    .setUnreachableCount(counts.getUnreachableCount() + userIds.size() - reached));
   }
 
   CompletionStage<SeatOutcome.Applied> propose(

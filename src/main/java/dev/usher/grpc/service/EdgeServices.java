@@ -7,6 +7,7 @@ import static dev.usher.api.booking.v1.BookingService.Serializers.HoldSerializer
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsRequestSerializer;
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
 
+import dev.usher.grpc.booking.TransferRpcHandler;
 import com.google.rpc.ErrorDetailsProto;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.AuthServicePowerApiHandlerFactory;
@@ -402,6 +403,7 @@ public final class EdgeServices {
                 deps.payments().directory(),
                 deps.mail().papers(),
                 deps.mail().printer()),
+            new TransferRpcHandler(deps.seats(), deps.payments().directory(), links, limits.guests(), requestIds),
             ticketCodes,
             requestIds,
             watchSettings,

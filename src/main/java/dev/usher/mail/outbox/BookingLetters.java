@@ -2,6 +2,8 @@ package dev.usher.mail.outbox;
 
 import static dev.usher.document.BookingPapers.join;
 
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.holder.TicketHolders;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
@@ -54,8 +56,11 @@ final class BookingLetters {
                   || job.getPreviousStartTimeMillis() == papers.event().getStartTimeMillis()
               ? Optional.empty()
               : Optional.of(moved(job.getPreviousStartTimeMillis()));
-      case KIND_CANCELLED -> Optional.of(cancelled());
+      case KIND_CANCELLED ->
+          papers.stored().isReceived() ? cancelledForFriend() : Optional.of(cancelled());
       case KIND_MESSAGE -> notice.map(this::message);
+      case KIND_TRANSFER -> newCodes("transfer");
+      case KIND_REISSUE -> newCodes("reissue");
       case KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
   }
@@ -99,12 +104,47 @@ final class BookingLetters {
     return withTickets(letter, papers.receipts());
   }
 
+  /** Has no text from the sender, so that a transfer is no way to send spam. */
+  private Optional<Letter> newCodes(String kind) {
+    int count = papers.tickets().size();
+    if (count == 0) {
+      return Optional.empty();
+    }
+    var letter =
+        begin(kind)
+            .paragraph(words.count(kind + ".text", count))
+            .button(words.say("tickets.button"), link)
+            .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()))
+            .note(papers.returnRule());
+    return Optional.of(withTickets(letter, List.of()));
+  }
+
+  /** Empty unless the cancellation took a ticket that the reader held. */
+  private Optional<Letter> cancelledForFriend() {
+    var readerId = papers.stored().readerId();
+    return creditOf(each -> each.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION).stream()
+        .flatMap(credit -> credit.getLinesList().stream())
+        .filter(line -> line.getCount() < 0)
+        .filter(line -> TicketHolders.holderOf(papers.booking(), line.getSeatId()).equals(readerId))
+        .findFirst()
+        .map(
+            line ->
+                begin("cancelled")
+                    .paragraph(words.say("cancelled.text", words.dayAndTime(papers.start())))
+                    .quote(papers.event().getCancellation().getReason())
+                    .paragraph(words.say("cancelled.received"))
+                    .facts(List.of(number())));
+  }
+
   /** The booking ended before its mail was sent. The buyer still gets the receipt. */
   private Letter ticketsGone() {
+    var booking = papers.booking();
+    boolean areSent =
+        MailRules.hasTickets(booking) && TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty();
     var letter =
         letter("tickets.gone.subject")
             .heading(eventName())
-            .paragraph(words.say("tickets.gone"))
+            .paragraph(words.say(areSent ? "tickets.sent" : "tickets.gone"))
             .facts(List.of(when(), number()))
             .button(words.say("booking.button"), link);
     return papers.receipts().isEmpty()

@@ -3,6 +3,8 @@ package dev.usher.mail.outbox;
 import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 import static dev.usher.mail.outbox.JobMailer.await;
 
+import dev.usher.seats.holder.TicketHolders;
+import java.util.Locale;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
@@ -65,6 +67,7 @@ final class GroupOutbox {
   /**
    * The holders among the bookings of a range.
    *
+   * @param ids positions in the walk: see {@link #position}
    * @param lastId empty if the range reaches the event's end
    */
   private record Holders(long revision, String afterId, String lastId, List<String> ids) {
@@ -203,7 +206,7 @@ final class GroupOutbox {
             group,
             left.stream()
                 .limit(MAX_JOBS)
-                .map(id -> notice.getJob().toBuilder().setBookingId(id).build())
+                .map(id -> jobAt(id, notice))
                 .toList());
     if (outcomes.isEmpty() && !left.isEmpty()) {
       return false;
@@ -223,19 +226,45 @@ final class GroupOutbox {
   private Holders holders(MailNotice notice) {
     var eventId = notice.getJob().getEventId();
     var afterId = notice.getAfterBookingId();
-    var page =
-        await(group.readStale(view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ)))
-            .stream()
-            .filter(booking -> booking.getEventId().equals(eventId))
-            .toList();
+    var page = await(group.readStale(view -> bookingsFrom(view, eventId, bookingAt(afterId))));
     return new Holders(
         notice.getJob().getRevision(),
         afterId,
-        page.size() < BOOKINGS_PER_READ ? "" : page.getLast().getBookingId(),
+        page.size() < BOOKINGS_PER_READ ? "" : position(page.getLast(), TicketHolders.MAX_ISSUES + 1),
         page.stream()
             .filter(booking -> MailRules.concerns(notice, booking))
-            .map(BookingRecord::getBookingId)
+            .flatMap(
+                booking -> MailRules.readers(booking).stream().map(issue -> position(booking, issue)))
             .toList());
+  }
+
+  /** Includes the first, some of whose holders may be left. */
+  private static List<BookingRecord> bookingsFrom(SeatGroupView view, String eventId, String id) {
+    return Stream.concat(
+            view.booking(eventId, id).stream(),
+            view.bookingsAfter(eventId, id, BOOKINGS_PER_READ).stream())
+        .filter(booking -> booking.getEventId().equals(eventId))
+        .toList();
+  }
+
+  /** The booking's id for its buyer. Those of its holders sort between that and the next id. */
+  private static String position(BookingRecord booking, int issue) {
+    return issue == 0
+        ? booking.getBookingId()
+        : String.format(Locale.ROOT, "%s#%04d", booking.getBookingId(), issue);
+  }
+
+  private static String bookingAt(String position) {
+    int mark = position.indexOf('#');
+    return mark < 0 ? position : position.substring(0, mark);
+  }
+
+  private static MailJob jobAt(String position, MailNotice notice) {
+    int mark = position.indexOf('#');
+    return notice.getJob().toBuilder()
+        .setBookingId(bookingAt(position))
+        .setIssue(mark < 0 ? 0 : Integer.parseInt(position.substring(mark + 1)))
+        .build();
   }
 
   private boolean sendWaiting(List<WaitingMail> due) {

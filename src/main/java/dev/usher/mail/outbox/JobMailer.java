@@ -1,5 +1,6 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -46,8 +47,7 @@ public record JobMailer(
             group.readStale(
                 view ->
                     jobs.stream()
-                        .map(job -> view.booking(job.getEventId(), job.getBookingId()))
-                        .map(booking -> booking.map(BookingRecord::getUserId))
+                        .map(job -> view.booking(job.getEventId(), job.getBookingId()).map(booking -> TicketHolders.holderOfIssue(booking, job.getIssue())))
                         .toList()));
     return await(
         directory.read(
@@ -72,7 +72,7 @@ public record JobMailer(
     }
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
     var house = await(directory.replica().readStale(AccountDirectoryView::house));
-    var booking = await(papers.complete(stored.get(), house, to.language(), TIMEOUT));
+    var booking = await(papers.complete(stored.get().readBy(to.userId()), house, to.language(), TIMEOUT));
     var link =
         await(links.get(TIMEOUT))
             .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"))
@@ -86,7 +86,8 @@ public record JobMailer(
   /** A restored cluster gives revisions again, but has a new series. */
   private static String id(MailJob job, String series) {
     var kind = job.getKind().name().substring("KIND_".length()).toLowerCase(Locale.ROOT);
-    return String.join(".", kind, series, Long.toString(job.getRevision()), job.getBookingId());
+    var id = String.join(".", kind, series, Long.toString(job.getRevision()), job.getBookingId());
+    return job.getIssue() == 0 ? id : id + "." + job.getIssue();
   }
 
   static <T> T await(CompletionStage<T> stage) {

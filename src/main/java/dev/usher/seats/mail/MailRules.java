@@ -1,5 +1,8 @@
 package dev.usher.seats.mail;
 
+import java.util.stream.IntStream;
+import java.util.List;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.LedgerRecord;
@@ -19,6 +22,8 @@ public final class MailRules {
     }
     return switch (record.getType()) {
       case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
+      case TYPE_TRANSFER -> Optional.of(job(Kind.KIND_TRANSFER, record));
+      case TYPE_REISSUE -> Optional.of(job(Kind.KIND_REISSUE, record));
       case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));
       default -> Optional.empty();
     };
@@ -46,6 +51,7 @@ public final class MailRules {
         .setRevision(record.getRevision())
         .setEventId(record.getEvent().getEventId())
         .setBookingId(record.getBookingId())
+        .setIssue(record.getIssue())
         .setPreviousStartTimeMillis(record.getChange().getPreviousStartTimeMillis())
         .build();
   }
@@ -61,6 +67,14 @@ public final class MailRules {
             .anyMatch(action -> !action.getWriteOff() && action.getTimeMillis() >= sinceMs)
         || booking.getReceiptsList().stream()
             .anyMatch(note -> note.getAmountMinor() < 0 && note.getTimeMillis() >= sinceMs);
+  }
+
+  /** Who gets a booking's notices, as values of {@code MailJob.issue}: the buyer, then holders. */
+  public static List<Integer> readers(BookingRecord booking) {
+    var holders =
+        booking.getSeatIdsList().stream()
+            .mapToInt(id -> TicketHolders.issueTo(booking, TicketHolders.holderOf(booking, id)));
+    return IntStream.concat(IntStream.of(0), holders).distinct().sorted().boxed().toList();
   }
 
   public static boolean hasTickets(BookingRecord booking) {

@@ -96,7 +96,9 @@ public final class MailTables implements MailView {
   }
 
   private static String bookingOf(MailJob job) {
-    return bookingKey(job.getEventId(), job.getBookingId());
+    // A mail that does not reach a friend is no problem of the buyer's address.
+    var booking = bookingKey(job.getEventId(), job.getBookingId());
+    return job.getIssue() == 0 ? booking : booking + "/" + job.getIssue();
   }
 
   private static String bookingKey(String eventId, String bookingId) {

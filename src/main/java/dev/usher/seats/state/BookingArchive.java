@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.proto.TicketIssue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
@@ -78,7 +79,7 @@ final class BookingArchive {
   private final ScratchFile indexPages;
   private final HashIndex byId;
 
-  /** By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. */
+  /** By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. Lists buyers, and those to whom tickets were sent. */
   private final HashIndex byUser;
 
   private final HashIndex byEvent;
@@ -122,6 +123,7 @@ final class BookingArchive {
       byId.add(booking.getBookingId().hashCode(), address);
       int day = dayOf(booking.getCreateTimeMillis());
       byUser.add(userHash(booking.getUserId()) + day, address);
+      recipients(booking).forEach(id -> byUser.add(userHash(Codec.encodeId(id)) + day, address));
       firstDay = Math.min(firstDay, day);
       lastDay = Math.max(lastDay, day);
       if (!event.isArchived()) {
@@ -131,6 +133,22 @@ final class BookingArchive {
     eventIds.add(event.id());
     digest = new StateDigest().add(digest).add(piece).finish();
     count += block.getBookingsCount();
+  }
+
+  private static Stream<String> recipients(ArchivedBooking booking) {
+    return booking.getIssuesList().stream()
+        .filter(issue -> !issue.getByStaff())
+        .map(TicketIssue::getHolderId);
+  }
+
+  Stream<Sold> sentTo(String userId) {
+    int[] addresses =
+        blocksOf(Codec.encodeId(userId), firstDay).values().stream()
+            .flatMapToInt(Arrays::stream)
+            .sorted()
+            .distinct()
+            .toArray();
+    return read(addresses, booking -> recipients(booking).anyMatch(userId::equals));
   }
 
   Stream<BookingRecord> withReversals(ArchivedBookings block) {
@@ -373,6 +391,7 @@ final class BookingArchive {
               .addAllKindIds(booking.getKindIdsList())
               .addAllRefunds(booking.getRefundsList())
               .addAllReceipts(booking.getReceiptsList())
+              .addAllIssues(booking.getIssuesList())
               .setInLedger(booking.getInLedger())
               .setPromoId(booking.getPromoId())
               .setPromoSpelling(booking.getPromoSpelling())
@@ -457,6 +476,7 @@ final class BookingArchive {
               .addAllLines(archived.getLinesList())
               .addAllRefunds(archived.getRefundsList())
               .addAllReceipts(archived.getReceiptsList())
+              .addAllIssues(archived.getIssuesList())
               .setInLedger(archived.getInLedger())
               .setPromoId(archived.getPromoId())
               .setPromoSpelling(archived.getPromoSpelling())

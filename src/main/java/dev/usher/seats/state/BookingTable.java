@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.holder.TicketHolders;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
@@ -138,6 +139,8 @@ final class BookingTable {
   // These two index the sold bookings that are not in the archive. The inner key is soldRevision.
   private final Map<String, TreeMap<Long, ResourceKey>> byUser = new HashMap<>();
   private final Map<String, ResourceKey> soldById = new HashMap<>();
+  // Of all rows. A user gets tickets of one booking, as a rule.
+  private final Map<String, TreeSet<ResourceKey>> byRecipient = new HashMap<>();
   private final TreeSet<Pending> pendingSettlements =
       new TreeSet<>(Comparator.comparingLong(Pending::sinceRevision).thenComparing(Pending::key));
   private final TreeSet<Pending> pendingCapturesAndVoids =
@@ -233,6 +236,33 @@ final class BookingTable {
         .toList();
   }
 
+  /** The bookings of which a user was sent tickets, by event and id. */
+  List<BookingRecord> sentTo(String userId) {
+    var keys = new TreeSet<>(BY_EVENT);
+    archive.sentTo(userId).map(Sold::key).forEach(keys::add);
+    Optional.ofNullable(byRecipient.get(userId)).ifPresent(keys::addAll);
+    return keys.stream().map(this::get).toList();
+  }
+
+  private void indexRecipients(BookingRecord booking, ResourceKey key) {
+    if (booking.getIssuesCount() > 0) {
+      for (var userId : TicketHolders.recipients(booking)) {
+        byRecipient.computeIfAbsent(userId, user -> new TreeSet<>(BY_EVENT)).add(key);
+      }
+    }
+  }
+
+  private void removeRecipients(Sold sold) {
+    for (var userId : TicketHolders.recipients(sold.booking())) {
+      byRecipient.computeIfPresent(
+          userId,
+          (user, keys) -> {
+            keys.remove(sold.key());
+            return keys.isEmpty() ? null : keys;
+          });
+    }
+  }
+
   /** Seats that a user has at an event. */
   int seatsOf(String userId, String eventId) {
     return soldTo(userId, eventId)
@@ -241,11 +271,11 @@ final class BookingTable {
         .sum();
   }
 
-  /** The seats that are sold to a user at an event. */
+  /** The seats that are sold to a user at an event, without those that it has sent on. */
   List<String> seatIdsOf(String userId, String eventId) {
     return soldTo(userId, eventId)
         .filter(BookingTable::hasSeats)
-        .flatMap(booking -> booking.getSeatIdsList().stream())
+        .flatMap(booking -> TicketHolders.seatsOf(booking, userId).stream())
         .toList();
   }
 
@@ -446,6 +476,7 @@ final class BookingTable {
             before != null && before.isInArchive());
     putRow(row);
     indexReversals(booking);
+    indexRecipients(booking, key);
     if (openBefore.purgeMs() != NEVER) {
       purgeQueue.remove(openBefore.purgeMs(), key);
     }
@@ -568,6 +599,7 @@ final class BookingTable {
       var row = Objects.requireNonNull(rows.remove(sold.key()));
       removeSettled(row);
       removeSold(sold.booking().getUserId(), row);
+      removeRecipients(sold);
       if (hasSeats(sold.booking()) && !row.isInArchive()) {
         event.seats().forgetHolder(sold.booking().getSeatIdsList(), row.key().id());
       }
@@ -639,6 +671,7 @@ final class BookingTable {
             state.getPendingSinceMillis());
     putRow(Row.of(key, state.getBooking(), state.getSoldRevision(), open, isInArchive));
     indexReversals(state.getBooking());
+    indexRecipients(state.getBooking(), key);
     if (purgeMs != NEVER) {
       purgeQueue.add(purgeMs, key);
     }
@@ -666,6 +699,7 @@ final class BookingTable {
     settledByEvent.clear();
     settledCount = 0;
     byUser.clear();
+    byRecipient.clear();
     soldById.clear();
     pendingSettlements.clear();
     pendingCapturesAndVoids.clear();

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.ledger.TicketLines;
@@ -392,6 +393,14 @@ final class BookingTransitions {
 
   private SeatResult redeemConfirmed(
       long index, long timeMs, BookingRecord booking, RedeemTicket command) {
+    int issue = TicketHolders.issueOf(booking, command.getSeatId());
+    if (!command.getByName() && command.getIssue() != issue) {
+      var ticket = SeatResourceName.ticket(BookingTable.keyOf(booking), command.getSeatId());
+      return SeatResults.refused(
+          ErrorReason.TICKET_REPLACED,
+          ticket,
+          "This code is not valid: " + ticket + " was sent on or reissued, and has a new one.");
+    }
     var earlier = findRedemption(booking, command.getSeatId());
     if (earlier.isPresent()) {
       // A repeated request may arrive after the request table has forgotten the first one.
@@ -420,6 +429,7 @@ final class BookingTransitions {
             .build();
     var record =
         Bookkeeper.record(Type.TYPE_REDEMPTION)
+            .setIssue(issue)
             .setActor(LedgerRecord.Actor.ACTOR_STAFF)
             .addLines(LedgerLine.newBuilder().setSeatId(command.getSeatId()));
     books.put(

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
@@ -75,6 +76,18 @@ final class CompanionRule {
         kept,
         space -> !returned.contains(space),
         "Return both, or the companion seat first.");
+  }
+
+  /** Neither the friend nor the sender may be left with a companion seat alone. */
+  Optional<Refusal> checkTransfer(
+      EventTable.LiveEvent event, BookingRecord booking, String senderId, List<String> sent) {
+    var own =
+        booking.getUserId().equals(senderId)
+            ? bookings.seatIdsOf(senderId, event.id())
+            : TicketHolders.seatsOf(booking, senderId);
+    var kept = own.stream().filter(id -> !sent.contains(id)).sorted().toList();
+    return check(event.plan(), sent, space -> false, "Send both.")
+        .or(() -> check(event.plan(), kept, space -> !sent.contains(space), "Send both."));
   }
 
   private Optional<Refusal> check(

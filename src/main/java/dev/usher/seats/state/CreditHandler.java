@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
@@ -160,6 +161,7 @@ final class CreditHandler {
           var refusal =
               checkSeats(booking, command.getSeatIdsList())
                   .or(() -> checkNotReturned(booking, seatIds))
+                  .or(() -> command.hasStaff() ? Optional.empty() : checkNotSent(booking, seatIds))
                   .or(() -> takesRedeemed ? Optional.empty() : checkNotRedeemed(booking, seatIds))
                   .or(() -> checkInTime(timeMs, booking, command.hasStaff()))
                   .or(() -> checkPartial(booking, seatIds))
@@ -226,6 +228,18 @@ final class CreditHandler {
         .findFirst()
         .map(line -> ticketName(booking, line.getSeatId()))
         .map(name -> refusal(ErrorReason.TICKET_CANCELLED, name, " was already returned."));
+  }
+
+  private static Optional<Refusal> checkNotSent(BookingRecord booking, List<String> seatIds) {
+    return seatIds.stream()
+        .filter(seatId -> TicketHolders.isTransferred(booking, seatId))
+        .findFirst()
+        .map(
+            seatId ->
+                refusal(
+                    ErrorReason.TICKET_TRANSFERRED,
+                    ticketName(booking, seatId),
+                    " was sent to somebody else, so only the box office can take it back."));
   }
 
   private static Optional<Refusal> checkNotRedeemed(BookingRecord booking, List<String> seatIds) {

@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.proto.TransferTickets;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
@@ -83,6 +84,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final BookingTransitions transitions;
   private final Bookkeeper books;
   private final CreditHandler credits;
+  private final TransferHandler transfers;
   private final MailTables mail;
   private final EventCancellationHandler cancellations;
   private final int maxSettledBookings;
@@ -125,6 +127,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.blocks = new BlockHandler(events, tables);
     this.holds = new HoldHandler(events, bookings, blocks, tables);
     this.credits = new CreditHandler(events, books, holds.companions());
+    this.transfers = new TransferHandler(events, books, holds.companions());
     this.pictures = new PictureTable(tables, events, updates);
     this.deletions =
         new CatalogDeleteHandler(
@@ -279,6 +282,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               .fence(index, timeMs, command.getFence())
               .orElseGet(() -> transitions.fence(index, timeMs, command.getFence()));
       case RELEASE_UNPAID -> transitions.release(index, timeMs, command.getReleaseUnpaid());
+      case TRANSFER_TICKETS -> transfers.transfer(index, timeMs, command.getTransferTickets());
+      case REISSUE_TICKETS -> transfers.reissue(index, timeMs, command.getReissueTickets());
       case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("command", "missing"));
     };
@@ -614,6 +619,16 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
       return upgraded(bookings.bookingsOf(query));
+    }
+
+    @Override
+    public List<BookingRecord> bookingsSentTo(String userId) {
+      return bookings.sentTo(userId);
+    }
+
+    @Override
+    public SeatResult previewTransfer(TransferTickets command) {
+      return transfers.preview(command);
     }
 
     private List<BookingRecord> upgraded(List<BookingRecord> stored) {

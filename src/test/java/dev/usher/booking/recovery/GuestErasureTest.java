@@ -3,6 +3,7 @@ package dev.usher.booking.recovery;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.state.TestTransfers;
 import com.google.protobuf.ByteString;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
@@ -73,6 +74,17 @@ class GuestErasureTest {
 
     assertThat(existsOnDay(1)).isTrue();
     assertThat(join(erasure.find(Set.of()))).isEmpty();
+    assertThat(existsOnDay(209)).isTrue();
+    assertThat(existsOnDay(210)).isFalse();
+  }
+
+  @Test
+  void theHolderOfASentTicketIsErased180DaysAfterTheEvent() {
+    apply(SeatGroupStateFixture.commit("b", "ann", 2500, "a-1"));
+    apply(SeatGroupStateFixture.captured("b", 2500));
+    apply(TestTransfers.transfer("b", "ann", GUEST, "a-1"));
+
+    assertThat(existsOnDay(1)).isTrue();
     assertThat(existsOnDay(209)).isTrue();
     assertThat(existsOnDay(210)).isFalse();
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.seats.proto.TransferTickets;
 import com.google.protobuf.ByteString;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
@@ -228,6 +229,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Stream<SoldBooking> soldBookings(String eventId) {
       return empty ? Stream.empty() : now.soldBookings(eventId);
+    }
+
+    @Override
+    public List<BookingRecord> bookingsSentTo(String userId) {
+      return empty ? List.of() : now.bookingsSentTo(userId);
+    }
+
+    @Override
+    public SeatResult previewTransfer(TransferTickets command) {
+      return now.previewTransfer(command);
     }
 
     @Override

@@ -72,6 +72,24 @@ class CompanionRuleTest {
   }
 
   @Test
+  void theSpaceAndItsSeatAreSentTogether() {
+    group.confirmed("b", "ann", "a-1", "a-2", "a-3");
+
+    group.refused(ALONE, TestTransfers.transfer("b", "ann", "sam", "a-1"));
+    group.refused(ALONE, TestTransfers.transfer("b", "ann", "sam", "a-2", "a-3"));
+    group.done(TestTransfers.transfer("b", "ann", "sam", "a-1", "a-2"));
+    group.refused(ALONE, TestTransfers.transfer("b", "sam", "kim", "a-1"));
+  }
+
+  @Test
+  void aSpaceThatWasSentOnGivesNoRightToItsSeat() {
+    group.confirmed("b", "ann", "a-1");
+    group.done(TestTransfers.transfer("b", "ann", "sam", "a-1"));
+
+    group.refused(ALONE, hold("h", "ann", "a-2"));
+  }
+
+  @Test
   void staffMayOverrule() {
     group.done(byStaff(hold("h", "sam", "a-2")));
     group.done(commitHold("b", "sam", STALLS_PRICE, "h"));

@@ -56,6 +56,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     WITH_PROMO_CODE,
     FENCE,
     RELEASE,
+    TRANSFER,
+    REISSUE,
     REDEEM
   }
 
@@ -201,6 +203,10 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
           case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
+          case TRANSFER ->
+              TestTransfers.transfer(
+                  bookingId, amount < 9 ? userId : "friend-" + user, "friend-" + hold, seats[0]);
+          case REISSUE -> TestTransfers.reissue(bookingId, amount < 6, seats[0]);
           case REDEEM -> SeatGroupStateFixture.redeem(bookingId, seats[0], "r" + hold);
         };
     return new RandomLogEntry(command.build(), Duration.ofSeconds(seconds));

@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -90,7 +91,12 @@ class SeatTicketProperties {
     if (!group.booking(bookingId).getUserId().equals(cancel.getUserId())) {
       return "RESOURCE_NOT_FOUND";
     }
-    return cancel.getUnfinishedOnly() ? "done" : "TICKET_ALREADY_REDEEMED";
+    var booking = group.booking(bookingId);
+    boolean hasSent =
+        booking.getSeatIdsList().stream().anyMatch(id -> TicketHolders.isTransferred(booking, id));
+    return cancel.getUnfinishedOnly()
+        ? "done"
+        : hasSent ? "TICKET_TRANSFERRED" : "TICKET_ALREADY_REDEEMED";
   }
 
   private static String expected(
@@ -98,6 +104,10 @@ class SeatTicketProperties {
     var ticket = new Ticket(command.getBookingId(), command.getSeatId());
     if (isReturned(group, ticket)) {
       return "TICKET_CANCELLED";
+    }
+    var found = group.view().booking(EVENT, ticket.bookingId());
+    if (found.isPresent() && TicketHolders.issueOf(found.get(), ticket.seatId()) > 0) {
+      return "TICKET_REPLACED";
     }
     var before = redeemed.get(ticket);
     if (before != null) {

@@ -1,0 +1,42 @@
+package dev.usher.seats.state;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+
+import dev.usher.seats.proto.SeatCommand;
+import java.util.List;
+
+/** Transfers, reissues and scans of their codes, for a {@link SeatGroupStateFixture}. */
+public final class TestTransfers {
+  private TestTransfers() {}
+
+  public static SeatCommand.Builder transfer(
+      String bookingId, String from, String to, String... seatIds) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getTransferTicketsBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setUserId(from)
+        .setHolderId(to)
+        .addAllSeatIds(List.of(seatIds));
+    return command;
+  }
+
+  static SeatCommand.Builder reissue(String bookingId, boolean toBuyer, String... seatIds) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getReissueTicketsBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setStaffUserId("clerk")
+        .setToBuyer(toBuyer)
+        .addAllSeatIds(List.of(seatIds));
+    return command;
+  }
+
+  static SeatCommand.Builder scan(String bookingId, String seatId, int issue) {
+    var command = SeatGroupStateFixture.redeem(bookingId, seatId, "scan-" + issue);
+    command.getRedeemTicketBuilder().setIssue(issue);
+    return command;
+  }
+}
