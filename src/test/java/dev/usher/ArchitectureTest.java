@@ -83,7 +83,7 @@ class ArchitectureTest {
     allow(
         "seats.state",
         "seats.promo",
- "seats.holder",
+        "seats.holder",
         "seats.mail",
         "seats.event",
         "seats.table",
@@ -115,10 +115,19 @@ class ArchitectureTest {
     allow("planfile", "planfile.sheet", "seats", "seats.plan");
     allow("planfile.sheet");
     allow("seats.mail", "seats.holder", "seats.proto", "seats.ledger", "seats.table");
-    allow("document", "seats.holder", "directory", "receipt", "seats", "seats.event", "seats.ledger", "ticket");
+    allow(
+        "document",
+        "seats.holder",
+        "directory",
+        "receipt",
+        "seats",
+        "seats.event",
+        "seats.ledger",
+        "ticket");
     allow("document.pdf", "directory.proto", "document", "receipt", "seats.proto", "ticket");
     allow(
-        "mail.outbox", "seats.holder",
+        "mail.outbox",
+        "seats.holder",
         "auth.link",
         "directory",
         "document..",
@@ -129,7 +138,16 @@ class ArchitectureTest {
         "seats",
         "seats.ledger",
         "seats.mail");
-    allow("grpc.mail", "seats.holder", "directory", "grpc", "mail..", "raft", "replica", "seats", "seats.mail");
+    allow(
+        "grpc.mail",
+        "seats.holder",
+        "directory",
+        "grpc",
+        "mail..",
+        "raft",
+        "replica",
+        "seats",
+        "seats.mail");
     allow("mail.transport");
     allow("mail.letter", "document", "picture", "mail.transport");
     allow("mail", "document", "mail.letter", "mail.transport");
@@ -158,7 +176,8 @@ class ArchitectureTest {
         "payment",
         "booking");
     allow(
-        "booking.audit", "seats.holder",
+        "booking.audit",
+        "seats.holder",
         "seats.mail",
         "raft",
         "replica..",
@@ -207,7 +226,8 @@ class ArchitectureTest {
         "grpc.booking",
         "seats.event",
         "seats.promo",
- "seats.holder", "grpc.account",
+        "seats.holder",
+        "grpc.account",
         "seats.mail",
         "document..",
         "receipt",
@@ -225,7 +245,8 @@ class ArchitectureTest {
         "ticket",
         "grpc");
     allow(
-        "grpc.account", "seats.holder",
+        "grpc.account",
+        "seats.holder",
         "raft",
         "replica..",
         "seats",

@@ -207,7 +207,10 @@ final class TicketCommands {
       return validity(ticket, clock);
     }
     var email = Characters.printable(ticket.getRecipientEmail());
-    return "sent to " + (email.isEmpty() ? "somebody else" : email) + ", " + validity(ticket, clock);
+    return "sent to "
+        + (email.isEmpty() ? "somebody else" : email)
+        + ", "
+        + validity(ticket, clock);
   }
 
   private static String validity(Ticket ticket, EventClock clock) {
@@ -222,8 +225,8 @@ final class TicketCommands {
       description = {
         "",
         "Give scanned codes, or a booking and its seats. Tickets are redeemed in this order until"
-            + " one is rejected: forged, for another event, already redeemed, replaced, not paid, or"
-            + " cancelled. A booking with a redeemed ticket cannot be cancelled.",
+            + " one is rejected: forged, for another event, already redeemed, replaced, not paid,"
+            + " or cancelled. A booking with a redeemed ticket cannot be cancelled.",
         "",
         "Requires the role gate or box-office."
       },
@@ -401,7 +404,8 @@ final class TicketCommands {
       description = {
         "",
         "Checks whether the cluster issued the ticket, and for which event and seat. Only `usher"
-            + " redeem` can detect that it has since been cancelled, replaced by a newer code, or redeemed.",
+            + " redeem` can detect that it has since been cancelled, replaced by a newer code, or"
+            + " redeemed.",
         "",
         "Needs the keys that `usher ticket keys` saves. Exit code 3: the ticket is not genuine."
       })
@@ -434,9 +438,14 @@ final class TicketCommands {
               .out()
               .println(
                   common.json()
-                      ? ProtoJson.of(Ticket.newBuilder().setName(name).setIssue(ticket.issue()).build())
+                      ? ProtoJson.of(
+                          Ticket.newBuilder().setName(name).setIssue(ticket.issue()).build())
                       : "Genuine: %s, seat %s%s%n%s"
-                          .formatted(ticket.eventId(), ticket.seatId(), ticket.issue() == 0 ? "" : ", issue " + ticket.issue(), name));
+                          .formatted(
+                              ticket.eventId(),
+                              ticket.seatId(),
+                              ticket.issue() == 0 ? "" : ", issue " + ticket.issue(),
+                              name));
           yield ExitCode.OK;
         }
         case TicketCode.Forged forged ->

@@ -1,9 +1,9 @@
 package dev.usher.directory;
 
-import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ConfirmEmail;
 import dev.usher.directory.proto.CreateGuest;
+import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.ReviewGuests;
 import dev.usher.directory.proto.SetContact;

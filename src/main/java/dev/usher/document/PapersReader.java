@@ -1,15 +1,15 @@
 package dev.usher.document;
 
-import java.util.List;
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.directory.HouseSettings;
 import dev.usher.receipt.ReceiptDocument;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PlanSeat;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -69,7 +69,9 @@ public record PapersReader(CodeSigner signer, Letterhead defaults, ZoneId cluste
                     stored,
                     zone.isEmpty() ? clusterZone : ZoneId.of(zone),
                     event.hasCancellation() ? Map.of() : ofReader(codes, stored),
-                    stored.isReceived() ? List.of() : ReceiptDocument.allOf(stored.records(), house, clusterZone)));
+                    stored.isReceived()
+                        ? List.of()
+                        : ReceiptDocument.allOf(stored.records(), house, clusterZone)));
   }
 
   private static Map<String, String> ofReader(

@@ -1,6 +1,5 @@
 package dev.usher.seats;
 
-import dev.usher.seats.proto.TransferTickets;
 import com.google.protobuf.ByteString;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
@@ -20,6 +19,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VenueDetails;
 import java.time.ZoneId;

@@ -50,7 +50,10 @@ public record TicketCode(String eventId, String bookingId, String seatId, int is
   /** The result of {@link #verify}. */
   public sealed interface Verification {}
 
-  /** Issued by the cluster. Only the cluster knows whether it was cancelled, replaced or redeemed since. */
+  /**
+   * Issued by the cluster. Only the cluster knows whether it was cancelled, replaced or redeemed
+   * since.
+   */
   public record Genuine(TicketCode ticket) implements Verification {}
 
   /** Signed with none of the keys: fabricated, altered, or from another cluster. */
@@ -114,6 +117,6 @@ public record TicketCode(String eventId, String bookingId, String seatId, int is
                 seat.substring(0, slash),
                 "b" + HexFormat.of().formatHex(code, 1, HEADER_BYTES),
                 seat.substring(slash + 1),
- code[0] == FORMAT ? 0 : ByteBuffer.wrap(code).getChar(HEADER_BYTES)));
+                code[0] == FORMAT ? 0 : ByteBuffer.wrap(code).getChar(HEADER_BYTES)));
   }
 }

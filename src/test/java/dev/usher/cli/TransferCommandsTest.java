@@ -2,13 +2,13 @@ package dev.usher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.cli.client.FakeNode;
-import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TransferTicketRequest;
+import dev.usher.cli.client.FakeNode;
+import dev.usher.cli.client.FakeNode.Answering;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;

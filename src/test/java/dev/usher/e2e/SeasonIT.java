@@ -83,6 +83,7 @@ class SeasonIT {
   @AutoClose private static EndToEndFixture fixture;
   private static UsherClient staff;
   private static List<Buyer> buyers;
+  private static SeasonGuests guests;
 
   private SandboxClient.LedgerTotals before;
 
@@ -113,13 +114,14 @@ class SeasonIT {
             .setEmail("season-staff@example.org")
             .setDisplayName("Staff")
             .addRoles(Role.ROLE_ORGANIZER)
+            .addRoles(Role.ROLE_GATE)
             .addRoles(Role.ROLE_FINANCE);
     var operator = fixture.sale().operator();
     operator.call(
         AuthServiceGrpc.getCreateUserMethod(),
         CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
     staff = Buyer.logIn(operator, user.getEmail(), password);
-    buyers = fixture.buyers(16);
+    guests = new SeasonGuests(fixture, staff);
   }
 
   @BeforeEach
@@ -133,6 +135,7 @@ class SeasonIT {
   @Test
   @Order(1)
   void aSeasonAddsUp() throws Exception {
+    buyers = guests.accounts(16);
     var first = new ArrayList<>(soldOutWithReturns());
     first.addAll(racedForACode());
     var second = repricedAndMoved();
@@ -161,6 +164,13 @@ class SeasonIT {
     assertThat(staff.call(LedgerServiceGrpc.getListEventBookingsMethod(), listed).getBookingsList())
         .hasSize(50)
         .allMatch(each -> each.getBuyerEmail().contains("@"));
+
+    guests.transfer(first.get(20).buyer(), first.get(20).name());
+    guests.erase(first.get(21).buyer(), first.get(21).name());
+    fixture.assertSeatsAndMoneyAgree();
+    assertThat(guests.mailCounts())
+        .isEqualTo(
+            Map.of("tickets", 150L, "refund", 9L, "moved", 40L, "cancelled", 50L, "transfer", 1L));
   }
 
   private static Stream<String> series(String letter, int count) {
@@ -196,8 +206,10 @@ class SeasonIT {
   /** 3,364.00 are sold and 128.00 go back: buyers who return a ticket lose its fee. */
   private static List<Sale> soldOutWithReturns() throws Exception {
     var seats = openHamlet("hamlet-1");
-    var sales = new ArrayList<>(sell(seats.subList(0, 80), 2));
-    sales.addAll(sell(seats.subList(80, 104), 2, "full", "reduced"));
+    var sales = new ArrayList<>(sell(seats.subList(0, 40), 2));
+    sales.addAll(sellToGuests(seats.subList(40, 80)));
+    sales.addAll(sell(seats.subList(80, 92), 2, "full", "reduced"));
+    sales.addAll(sellToGuests(seats.subList(92, 104), "full", "reduced"));
 
     var provider = fixture.sale().sandbox();
     provider.enableFault("down", Map.of("times", "100000"));
@@ -270,6 +282,8 @@ class SeasonIT {
 
     var nextWeek = Timestamp.newBuilder().setSeconds(START_SECONDS + 7 * 86_400);
     update("start_time", Event.newBuilder().setName(event).setStartTime(nextWeek));
+    // A buyer who has cancelled by then gets no notice.
+    guests.awaitMail();
     sales.subList(0, 5).forEach(sale -> assertThat(sale.giveBack()).isEqualTo(67_00));
     return sales;
   }
@@ -282,7 +296,7 @@ class SeasonIT {
     assertThat(sales.getFirst().giveBack(seats.getFirst())).isEqualTo(32_00);
     assertThat(cancel(event, true).getRefund()).isEqualTo(eur("3318"));
 
-    cancelAndKillLeader(event, "groups/seats-1", () -> {});
+    guests.withoutMailServer(() -> cancelAndKillLeader(event, "groups/seats-1", () -> {}));
 
     var unlucky = sales.getLast();
     var payment = ShortNames.id(unlucky.read().getPayment());
@@ -301,6 +315,7 @@ class SeasonIT {
 
   @Test
   void twentyThousandTicketsAreRefundedOnceWhileTheLeaderDiesAndAnotherEventSells() {
+    buyers = fixture.buyers(16);
     var arena = new OrganizerClient(staff).importVenue("season", SeatSupply.ArenaPlan.of(200, 100));
     var show =
         Event.newBuilder()
@@ -442,6 +457,17 @@ class SeasonIT {
       fixture.confirmed(buyer, booking);
     }
     return new Sale(buyer, booking.getName());
+  }
+
+  /** Two seats to each new guest. */
+  private static List<Sale> sellToGuests(List<String> seats, String... kindIds) {
+    return Parallel.map(
+        seats.size() / 2,
+        CONCURRENT_CALLS,
+        i -> {
+          var sold = guests.buy(seats.subList(2 * i, 2 * i + 2), kindIds);
+          return new Sale(sold.guest(), sold.booking().getName());
+        });
   }
 
   private static List<Booking> read(List<Sale> sales) {

@@ -26,7 +26,8 @@ final class IssueInvariantChecker {
     var problems = new ArrayList<String>();
     var issued =
         records.stream()
-            .filter(each -> each.getType() == Type.TYPE_TRANSFER || each.getType() == Type.TYPE_REISSUE)
+            .filter(
+                each -> each.getType() == Type.TYPE_TRANSFER || each.getType() == Type.TYPE_REISSUE)
             .map(each -> each.getLinesList().stream().map(LedgerLine::getSeatId).toList())
             .toList();
     var stated = booking.getIssuesList().stream().map(each -> List.copyOf(each.getSeatIdsList()));
@@ -45,7 +46,8 @@ final class IssueInvariantChecker {
       int newest = TicketHolders.issueOf(booking, seatId);
       if (admitted != newest) {
         problems.add(
-            "redeemed: issue %s of seat %s, but its newest is %s".formatted(admitted, seatId, newest));
+            "redeemed: issue %s of seat %s, but its newest is %s"
+                .formatted(admitted, seatId, newest));
       }
     }
     var name = BookingInvariantChecker.bookingName(booking);

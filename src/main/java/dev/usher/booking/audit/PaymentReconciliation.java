@@ -378,7 +378,8 @@ public final class PaymentReconciliation {
           numbering.add(record);
           mails.add(record);
           if (!record.getBookingId().isEmpty()
-              && (record.getType() != LedgerRecord.Type.TYPE_REDEMPTION || IssueInvariantChecker.hasLaterIssue(record))) {
+              && (record.getType() != LedgerRecord.Type.TYPE_REDEMPTION
+                  || IssueInvariantChecker.hasLaterIssue(record))) {
             file.add(record);
           }
         }

@@ -90,7 +90,8 @@ public record ErrorExplanation(
           Map.entry("TICKET_REPLACED", "Ask the visitor for the ticket from the newest mail"),
           Map.entry(
               "TICKET_TRANSFERRED",
-              "Name only the tickets that you still have, or ask the box office to undo the transfer"),
+              "Name only the tickets that you still have, or ask the box office to undo the"
+                  + " transfer"),
           Map.entry("TRANSFER_LIMIT", "The last code stays valid; ask the box office for help"),
           Map.entry("TICKET_FORGED", "Send the visitor to the box office"),
           Map.entry("TICKET_OF_OTHER_EVENT", "Send the visitor to the entrance of that event"),

@@ -77,7 +77,9 @@ final class TicketPage {
     y =
         cells(
             List.of(
-                isReceived ? new BookingPapers.SeatPart(words.say("tickets.one"), kind) : new BookingPapers.SeatPart(kind, price),
+                isReceived
+                    ? new BookingPapers.SeatPart(words.say("tickets.one"), kind)
+                    : new BookingPapers.SeatPart(kind, price),
                 new BookingPapers.SeatPart(words.say("booking"), papers.number())),
             SEAT_WIDTH / 2,
             STRONG,

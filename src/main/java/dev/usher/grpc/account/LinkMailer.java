@@ -1,6 +1,5 @@
 package dev.usher.grpc.account;
 
-import dev.usher.seats.holder.TicketHolders;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.SendPasswordLinkRequest;
@@ -20,6 +19,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingNumber;
 import java.time.Clock;

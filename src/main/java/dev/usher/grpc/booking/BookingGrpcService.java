@@ -1,7 +1,5 @@
 package dev.usher.grpc.booking;
 
-import java.util.OptionalInt;
-import dev.usher.ticket.TicketCode;
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.BlockChange;
@@ -74,10 +72,12 @@ import dev.usher.seats.proto.ExtendHold;
 import dev.usher.seats.proto.RedeemTicket;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateHold;
+import dev.usher.ticket.TicketCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
@@ -479,7 +479,11 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Booking> getBooking(GetBookingRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> bookings.get(in, call).thenCompose(booking -> transfers.withRecipients(booking, call)));
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
+            bookings.get(in, call).thenCompose(booking -> transfers.withRecipients(booking, call)));
   }
 
   @Override
@@ -512,14 +516,17 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   @Override
   public CompletionStage<Booking> transferTicket(TransferTicketRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> transfers.transfer(in, call).thenCompose(booking -> buyers.withLink(booking, call)));
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
+            transfers.transfer(in, call).thenCompose(booking -> buyers.withLink(booking, call)));
   }
 
   @Override
   public CompletionStage<Booking> reissueTicket(ReissueTicketRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> transfers.reissue(in, call));
   }
-
 
   @Override
   public CompletionStage<Ticket> redeemTicket(RedeemTicketRequest in, Metadata metadata) {
@@ -540,7 +547,14 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       violations.check();
       return ticketCodes
           .read(in, call.timeout())
-          .thenCompose(code -> redeem(ticketOf(code), OptionalInt.of(code.issue()), admittedEvent, requestId, call));
+          .thenCompose(
+              code ->
+                  redeem(
+                      ticketOf(code),
+                      OptionalInt.of(code.issue()),
+                      admittedEvent,
+                      requestId,
+                      call));
     }
     var ticket = ResourceNames.parseTicket(in.getName(), "name", violations);
     violations.check();
@@ -577,7 +591,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                     .setEventId(ticket.eventId())
                     .setBookingId(ticket.bookingId())
                     .setSeatId(ticket.seatId())
-.setIssue(issue.orElse(0)).setByName(issue.isEmpty() && hasIssues)
+                    .setIssue(issue.orElse(0))
+                    .setByName(issue.isEmpty() && hasIssues)
                     .setRedemptionId(ResourceIds.redemptionId(call.userId(), requestId)))
             .build();
     return propose(call, "RedeemTicket", requestId, ticket.eventId(), command)

@@ -346,9 +346,10 @@ public final class BookingProtoMapper {
             seatId -> {
               var name = ResourceNames.ticket(record.getEventId(), record.getBookingId(), seatId);
               var redemption = redeemed.get(seatId);
-              var ticket = redemption == null
-                  ? Ticket.newBuilder().setName(name).build()
-                  : ticket(name, redemption);
+              var ticket =
+                  redemption == null
+                      ? Ticket.newBuilder().setName(name).build()
+                      : ticket(name, redemption);
               return HolderViews.seenBy(ticket, record, record.getUserId());
             })
         .toList();

@@ -278,7 +278,10 @@ public final class BookingRpcHandler {
             booking ->
                 booking
                     .filter(
-                        b -> b.getUser().equals(ResourceNames.user(call.userId())) || b.getReceived() || isStaff(call))
+                        b ->
+                            b.getUser().equals(ResourceNames.user(call.userId()))
+                                || b.getReceived()
+                                || isStaff(call))
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(booking -> buyers.withLink(booking, call))
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))

@@ -127,7 +127,8 @@ final class BuyerRules {
                 bookings.stream()
                     .map(
                         booking -> {
-                          if (signer.isEmpty() || !(booking.getUser().equals(own) || booking.getReceived())) {
+                          if (signer.isEmpty()
+                              || !(booking.getUser().equals(own) || booking.getReceived())) {
                             return booking;
                           }
                           var ids =

@@ -1,7 +1,5 @@
 package dev.usher.grpc.booking;
 
-import java.util.Optional;
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.auth.Role;
@@ -18,8 +16,10 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -76,7 +76,8 @@ public final class PdfRpcHandler {
         .thenApply(
             found ->
                 found
-                    .flatMap(stored -> isStaff ? Optional.of(stored) : readBy(stored, call.userId()))
+                    .flatMap(
+                        stored -> isStaff ? Optional.of(stored) : readBy(stored, call.userId()))
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(
             stored ->

@@ -118,14 +118,20 @@ public final class TicketCodeService {
       }
       var ids =
           ResourceNames.match(ticket.getName(), "events", "bookings", "tickets").orElseThrow();
-      ticket.setCode(new TicketCode(ids.get(0), ids.get(1), ids.get(2), ticket.getIssue()).sign(signer));
+      ticket.setCode(
+          new TicketCode(ids.get(0), ids.get(1), ids.get(2), ticket.getIssue()).sign(signer));
     }
     return signed.build();
   }
 
-  /** The codes that admit, by seat id, whoever holds them. Fails if the key cannot be read in time. */
+  /**
+   * The codes that admit, by seat id, whoever holds them. Fails if the key cannot be read in time.
+   */
   public CompletionStage<Map<String, String>> codes(BookingRecord record, Duration timeout) {
-    var booking = BookingProtoMapper.booking(record).map(found -> HolderViews.forStaff(found, record)).orElse(Booking.getDefaultInstance());
+    var booking =
+        BookingProtoMapper.booking(record)
+            .map(found -> HolderViews.forStaff(found, record))
+            .orElse(Booking.getDefaultInstance());
     return keys(timeout)
         .thenApply(
             keys -> {

@@ -1,6 +1,5 @@
 package dev.usher.grpc.mail;
 
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
@@ -20,6 +19,7 @@ import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.mail.MailRules;
 import dev.usher.seats.mail.MailTables;
 import dev.usher.seats.proto.BookingRecord;
@@ -84,7 +84,9 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
     if (TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty()) {
       throw ApiErrors.of(
           ErrorReason.TICKET_TRANSFERRED,
-          "The buyer has sent on all tickets of " + name + ". A reissue mails them to their holders.",
+          "The buyer has sent on all tickets of "
+              + name
+              + ". A reissue mails them to their holders.",
           Map.of("name", name));
     }
     return booking;

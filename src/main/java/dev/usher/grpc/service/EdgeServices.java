@@ -7,7 +7,6 @@ import static dev.usher.api.booking.v1.BookingService.Serializers.HoldSerializer
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsRequestSerializer;
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
 
-import dev.usher.grpc.booking.TransferRpcHandler;
 import com.google.rpc.ErrorDetailsProto;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.AuthServicePowerApiHandlerFactory;
@@ -57,6 +56,7 @@ import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.grpc.booking.TransferRpcHandler;
 import dev.usher.grpc.cluster.ClusterGrpcService;
 import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
@@ -403,7 +403,8 @@ public final class EdgeServices {
                 deps.payments().directory(),
                 deps.mail().papers(),
                 deps.mail().printer()),
-            new TransferRpcHandler(deps.seats(), deps.payments().directory(), links, limits.guests(), requestIds),
+            new TransferRpcHandler(
+                deps.seats(), deps.payments().directory(), links, limits.guests(), requestIds),
             ticketCodes,
             requestIds,
             watchSettings,

@@ -2,8 +2,6 @@ package dev.usher.mail.outbox;
 
 import static dev.usher.document.BookingPapers.join;
 
-import dev.usher.seats.mail.MailRules;
-import dev.usher.seats.holder.TicketHolders;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
@@ -12,6 +10,8 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.mail.MailRules;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
@@ -140,7 +140,8 @@ final class BookingLetters {
   private Letter ticketsGone() {
     var booking = papers.booking();
     boolean areSent =
-        MailRules.hasTickets(booking) && TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty();
+        MailRules.hasTickets(booking)
+            && TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty();
     var letter =
         letter("tickets.gone.subject")
             .heading(eventName())

@@ -3,13 +3,12 @@ package dev.usher.mail.outbox;
 import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 import static dev.usher.mail.outbox.JobMailer.await;
 
-import dev.usher.seats.holder.TicketHolders;
-import java.util.Locale;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.mail.MailRules;
 import dev.usher.seats.mail.MailTables;
 import dev.usher.seats.proto.AdvanceMail;
@@ -25,6 +24,7 @@ import dev.usher.seats.proto.WaitingMail;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -202,12 +202,7 @@ final class GroupOutbox {
             .filter(id -> id.compareTo(notice.getAfterBookingId()) > 0)
             .toList();
     var outcomes =
-        batches.send(
-            group,
-            left.stream()
-                .limit(MAX_JOBS)
-                .map(id -> jobAt(id, notice))
-                .toList());
+        batches.send(group, left.stream().limit(MAX_JOBS).map(id -> jobAt(id, notice)).toList());
     if (outcomes.isEmpty() && !left.isEmpty()) {
       return false;
     }
@@ -230,11 +225,14 @@ final class GroupOutbox {
     return new Holders(
         notice.getJob().getRevision(),
         afterId,
-        page.size() < BOOKINGS_PER_READ ? "" : position(page.getLast(), TicketHolders.MAX_ISSUES + 1),
+        page.size() < BOOKINGS_PER_READ
+            ? ""
+            : position(page.getLast(), TicketHolders.MAX_ISSUES + 1),
         page.stream()
             .filter(booking -> MailRules.concerns(notice, booking))
             .flatMap(
-                booking -> MailRules.readers(booking).stream().map(issue -> position(booking, issue)))
+                booking ->
+                    MailRules.readers(booking).stream().map(issue -> position(booking, issue)))
             .toList());
   }
 

@@ -1,6 +1,5 @@
 package dev.usher.mail.outbox;
 
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -10,7 +9,7 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.MailJob;
 import java.time.Duration;
 import java.util.List;
@@ -47,7 +46,12 @@ public record JobMailer(
             group.readStale(
                 view ->
                     jobs.stream()
-                        .map(job -> view.booking(job.getEventId(), job.getBookingId()).map(booking -> TicketHolders.holderOfIssue(booking, job.getIssue())))
+                        .map(
+                            job ->
+                                view.booking(job.getEventId(), job.getBookingId())
+                                    .map(
+                                        booking ->
+                                            TicketHolders.holderOfIssue(booking, job.getIssue())))
                         .toList()));
     return await(
         directory.read(
@@ -72,7 +76,8 @@ public record JobMailer(
     }
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
     var house = await(directory.replica().readStale(AccountDirectoryView::house));
-    var booking = await(papers.complete(stored.get().readBy(to.userId()), house, to.language(), TIMEOUT));
+    var booking =
+        await(papers.complete(stored.get().readBy(to.userId()), house, to.language(), TIMEOUT));
     var link =
         await(links.get(TIMEOUT))
             .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"))

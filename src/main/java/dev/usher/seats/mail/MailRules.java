@@ -1,7 +1,5 @@
 package dev.usher.seats.mail;
 
-import java.util.stream.IntStream;
-import java.util.List;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -9,7 +7,9 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailJob.Kind;
 import dev.usher.seats.proto.MailNotice;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Which mails a record of the ledger calls for. */
 public final class MailRules {

@@ -1,6 +1,5 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.proto.TicketIssue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
@@ -13,6 +12,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.TicketIssue;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
@@ -79,7 +79,10 @@ final class BookingArchive {
   private final ScratchFile indexPages;
   private final HashIndex byId;
 
-  /** By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. Lists buyers, and those to whom tickets were sent. */
+  /**
+   * By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. Lists
+   * buyers, and those to whom tickets were sent.
+   */
   private final HashIndex byUser;
 
   private final HashIndex byEvent;

@@ -1,6 +1,5 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.holder.TicketHolders;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
@@ -12,6 +11,7 @@ import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.BookingState;

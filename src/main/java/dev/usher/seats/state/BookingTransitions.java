@@ -1,8 +1,8 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;

@@ -1,7 +1,7 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;

@@ -1,10 +1,10 @@
 package dev.usher.seats.state;
 
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;

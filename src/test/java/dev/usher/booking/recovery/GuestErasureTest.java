@@ -3,7 +3,6 @@ package dev.usher.booking.recovery;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.state.TestTransfers;
 import com.google.protobuf.ByteString;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
@@ -19,6 +18,7 @@ import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.state.SeatGroupStateFixture;
+import dev.usher.seats.state.TestTransfers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -88,8 +88,7 @@ class TransferTicketTest {
     assertThat(booking.get("tickets")).hasSize(1);
     assertThat(booking.toString())
         .doesNotContain("currencyCode", "seats/a-1", buyerEmail, sold.get("user").asText());
-    for (var method :
-        List.of("booking/CancelBooking", "booking/ReturnTickets")) {
+    for (var method : List.of("booking/CancelBooking", "booking/ReturnTickets")) {
       assertThat(friend.reason(method, Map.of("name", name))).isEqualTo("RESOURCE_NOT_FOUND");
     }
     assertThat(friend.reason("ledger/ListReceipts", Map.of("parent", name)))
@@ -153,7 +152,10 @@ class TransferTicketTest {
   void staffCanAdmitASentTicketByItsName() {
     buyer.ok(TRANSFER, request("a-1", friendEmail));
 
-    assertThat(office.ok("booking/RedeemTicket", Map.of("name", name + "/tickets/a-1")).has("redeemTime"))
+    assertThat(
+            office
+                .ok("booking/RedeemTicket", Map.of("name", name + "/tickets/a-1"))
+                .has("redeemTime"))
         .isTrue();
   }
 

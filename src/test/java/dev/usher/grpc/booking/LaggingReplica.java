@@ -1,6 +1,5 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.seats.proto.TransferTickets;
 import com.google.protobuf.ByteString;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
@@ -22,6 +21,7 @@ import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import java.time.Duration;
 import java.util.List;

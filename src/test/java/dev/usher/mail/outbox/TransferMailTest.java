@@ -48,7 +48,8 @@ class TransferMailTest {
             .setEmail(email)
             .setLanguage(language)
             .setRequestId("seat-" + seat);
-    box.call("booking.v1.BookingService/TransferTicket", request, Booking.getDefaultInstance(), ALICE);
+    box.call(
+        "booking.v1.BookingService/TransferTicket", request, Booking.getDefaultInstance(), ALICE);
   }
 
   private List<Mail> all(String address, String kind) {
@@ -113,7 +114,10 @@ class TransferMailTest {
             .setName(OutboxFixture.name(1))
             .addAllSeats(box.booking(1).getSeatsList());
     box.call(
-        "booking.v1.BookingService/ReissueTicket", reissue, Booking.getDefaultInstance(), BOX_OFFICE);
+        "booking.v1.BookingService/ReissueTicket",
+        reissue,
+        Booking.getDefaultInstance(),
+        BOX_OFFICE);
 
     assertThat(codes(only(BUYER, "reissue"))).containsExactly(code(0));
     assertThat(codes(only(FRIEND, "reissue"))).containsExactly(code(1));

@@ -125,7 +125,9 @@ class SeatGroupStateProperties {
     var group = SeatGroupStateFixture.withEvent();
     for (var step : log) {
       var first = play(group, step);
-      if (step.command().hasReturnTickets() || step.command().hasCreditTickets() || step.command().hasReissueTickets()) {
+      if (step.command().hasReturnTickets()
+          || step.command().hasCreditTickets()
+          || step.command().hasReissueTickets()) {
         // The request table keeps these from being applied twice.
         continue;
       }

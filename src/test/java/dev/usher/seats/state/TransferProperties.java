@@ -131,7 +131,8 @@ class TransferProperties {
     var group =
         new SeatGroupStateFixture(ClusterVersion.NEWEST, files, 1)
             .with(SeatGroupStateFixture.event(EVENT));
-    IntStream.range(0, BOOKINGS).forEach(i -> group.confirmed("b" + i, "user-" + i, "a-" + (i + 1)));
+    IntStream.range(0, BOOKINGS)
+        .forEach(i -> group.confirmed("b" + i, "user-" + i, "a-" + (i + 1)));
     return group;
   }
 }
