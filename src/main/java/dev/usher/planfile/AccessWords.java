@@ -47,7 +47,7 @@ final class AccessWords {
   private static final PlanWords NEGATION =
       new PlanWords(
           """
-          no, not, non, without, except, unsuitable, inaccessible*, nicht, kein*, ohne, nein, \
+          no, not, cannot, non, without, except, unsuitable, inaccessible*, nicht, kein*, ohne, nein, \
           ungeeignet, pas, sans, sauf, sin, senza, sem, não, niet, geen, zonder, ej, inte, ingen, \
           utan, ikke, uden, uten, ei, nie, brak, bez, niedostępn*, není, nevhodn*, nem, fără, \
           değil, όχι, χωρίς, μη, не, нет, без, недоступ*\
@@ -58,7 +58,7 @@ final class AccessWords {
       new PlanWords(
           """
           suitable, allowed, possible, permitted, access*, acces*, geeignet, möglich, zugänglich, \
-          erreichbar, adapté*, geschikt, mogelijk\
+          erreichbar, sit, reach, enter, adapté*, geschikt, mogelijk\
           """);
 
   private static final PlanWords AND =

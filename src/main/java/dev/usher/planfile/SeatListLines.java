@@ -40,6 +40,8 @@ import java.util.stream.Stream;
 /** Reads the lines of one sheet. A line is a seat, a range of seats, a standing area or a note. */
 final class SeatListLines {
   private static final String DEFAULT_SECTION = "Hall";
+  private static final String IS_DATE =
+      "the cell is a date; format the column as text, and type it again";
 
   private static final PlanWords TOTAL =
       new PlanWords(
@@ -55,6 +57,16 @@ final class SeatListLines {
 
   private static final Pattern RANGE =
       Pattern.compile("(\\d{1,6}) ?(?:[-–—]|\\.\\.\\.?|to|bis|à) ?(\\d{1,6})");
+  private static final Pattern LIST_SEPARATOR = Pattern.compile(" ?[,;] ?");
+
+  /** What a spreadsheet makes of a typed range such as 1-12, and saves in CSV. */
+  private static final Pattern DATE =
+      Pattern.compile(
+          "(?iu)\\d{1,2}\\.?[- /]%1$s([- /]\\d{2,4})?|%1$s[- /]\\d{2}"
+                  .formatted(
+                      "(jan|feb|m[aä]r|mrz|apr|ma[iy]|ju[nl]|aug|sept?|o[ck]t|nov|de[cz])\\.?")
+              + "|\\d{1,2}([-./])\\d{1,2}[-./]20\\d\\d|20\\d\\d-\\d\\d-\\d\\d");
+
   private static final Pattern UNSPLIT =
       Pattern.compile("(?=.*\\d)[^;,\\t|]*+(?:[;,\\t|](?! )[^;,\\t|]*+){2,20}");
   private static final Pattern ROW_AND_SEAT = Pattern.compile("(\\p{L}{1,2})[- ./]?(\\d{1,4})");
@@ -260,9 +272,19 @@ final class SeatListLines {
   }
 
   private List<String> seatNumbers(Line line, String seat) {
-    var range = RANGE.matcher(seat);
-    if (hasRanges && range.matches()) {
-      return range(line, Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)));
+    var parts = List.of(LIST_SEPARATOR.split(seat, -1));
+    if (DATE.matcher(seat).matches()) {
+      fault(line, SEAT, IS_DATE);
+      return List.of();
+    } else if (parts.size() > 1
+        && parts.stream().allMatch(part -> part.matches("\\d+") || RANGE.matcher(part).matches())) {
+      report.repairOne("line", "with several seats in one cell: a seat for each number.");
+      return parts.stream()
+          .flatMap(part -> numbers(line, part).stream())
+          .limit(SeatLimits.MAX_SEATS_PER_PLAN + 1)
+          .toList();
+    } else if (hasRanges && RANGE.matcher(seat).matches()) {
+      return numbers(line, seat);
     } else if (!raw(line, LAST).isEmpty()) {
       return range(line, count(line, SEAT), count(line, LAST));
     } else if (!raw(line, SEAT).isEmpty()) {
@@ -275,6 +297,13 @@ final class SeatListLines {
         columns.has(SEAT) ? SEAT : CAPACITY,
         "the seat is empty; fill it in, or remove the line");
     return List.of();
+  }
+
+  private List<String> numbers(Line line, String numberOrRange) {
+    var range = RANGE.matcher(numberOrRange);
+    return range.matches()
+        ? range(line, Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)))
+        : List.of(numberOrRange);
   }
 
   private List<String> range(Line line, int first, int last) {
@@ -392,7 +421,7 @@ final class SeatListLines {
   private String name(Line line, Column column, int maxLength) {
     var text = raw(line, column);
     if (text.equals(CellSheet.DATE)) {
-      fault(line, column, "the cell is a date; format the column as text, and type it again");
+      fault(line, column, IS_DATE);
       return "";
     }
     if (ERROR.matcher(text).matches()) {

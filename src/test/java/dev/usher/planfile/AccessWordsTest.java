@@ -107,6 +107,12 @@ class AccessWordsTest {
         .isEqualTo("line 2, column C: 'maybe' must be yes, no or empty");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Wheelchair users cannot sit here", "Wheelchairs cannot reach this row"})
+  void whatWheelchairUsersCannotUseIsNoPlaceForThem(String name) {
+    assertThat(AccessWords.of(name)).isEqualTo(AccessWords.Meaning.DENIED);
+  }
+
   @Test
   void optionsOverruleTheGuess() {
     assertThat(marks(imported(LIST))).isEqualTo("----WC");

@@ -178,6 +178,21 @@ class SeatListTest {
     assertThat(faults(start.getBytes(ISO_8859_1), options())).contains(name, "xlsx or CSV");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"01-Dec", "12-Jan", "01. Dez", "Jan-12", "1/12/2027", "2027-01-12"})
+  void aRangeThatASpreadsheetHasTurnedIntoADateIsAFault(String cell) {
+    assertThat(PlanFiles.faults("Section,Row,Seat\nStalls,A,1-4\nStalls,B," + cell))
+        .startsWith("line 3, column C: the cell is a date");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1,2,3,5", "1-3, 5", "1; 2–3; 5"})
+  void aCellMayListSeveralSeats(String cell) {
+    var list = PlanFiles.imported("Section,Row,Seats\nS,A,\"" + cell + "\"\nS,B,1");
+
+    assertThat(PlanFiles.names(list)).containsExactly("S/A/1", "S/A/2", "S/A/3", "S/A/5", "S/B/1");
+  }
+
   @Test
   void otherJsonIsNamed() {
     assertThat(faults("{\"subChart\": {}}".getBytes(UTF_8), options())).contains("seats.io", "CSV");
