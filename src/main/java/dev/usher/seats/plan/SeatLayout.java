@@ -66,6 +66,7 @@ public final class SeatLayout {
         blocks.addAll(cut(row, Math.min(widest, pitch * MAX_NEIGHBOUR_GAP)));
       }
     }
+    new Floors(places, pitch).moveUpperBack(seats, depths);
     for (var area : plan.getStandingAreasList()) {
       int first = area.getFirstPosition();
       blocks.add(IntStream.range(first, first + area.getCapacity()).toArray());
@@ -173,7 +174,7 @@ public final class SeatLayout {
     return depth(seat) + ASIDE_WEIGHT * aside(seat);
   }
 
-  /** From the stage to the nearest seat of this seat's row; 0 to 1. */
+  /** From the stage to the nearest seat of this seat's row, more on an upper floor; 0 to 1. */
   public double depth(int seat) {
     return depths[seat] / size;
   }

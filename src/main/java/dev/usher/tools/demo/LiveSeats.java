@@ -1,5 +1,6 @@
 package dev.usher.tools.demo;
 
+import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.SeatMap;
@@ -127,9 +128,12 @@ final class LiveSeats {
     return seat;
   }
 
-  /** The free seat nearest to the stage; empty if there is none. */
+  /** The seat that a node offers first; empty if there is none. */
   OptionalInt bestFree() {
-    return free().reduce((a, b) -> distance(a) <= distance(b) ? a : b);
+    var request = SuggestSeatsRequest.newBuilder().setParent(event).setCount(1).build();
+    return client.call(BookingServiceGrpc.getSuggestSeatsMethod(), request).getOffersList().stream()
+        .mapToInt(offer -> index(offer.getSeats(0).getName()))
+        .findFirst();
   }
 
   /** A free seat in the middle of the hall; empty if there is none. */

@@ -65,12 +65,12 @@ final class VisitorBookingSession {
 
   /** Holds a free seat, instead of an earlier one. Without a seat, the best free one. */
   synchronized Reply hold(Optional<Integer> wanted) {
-    int seat = wanted.orElseGet(() -> hall.bestFree().orElse(-1));
-    if (seat < 0 || seat >= hall.size()) {
-      return new Reply(false, "There is no such free seat.", 0);
-    }
     long begin = System.nanoTime();
     try {
+      int seat = wanted.orElseGet(() -> hall.bestFree().orElse(-1));
+      if (seat < 0 || seat >= hall.size()) {
+        return new Reply(false, "There is no such free seat.", 0);
+      }
       var earlier = hold;
       hold = buyer().hold(hall.event(), hall.name(seat));
       if (earlier != null) {

@@ -179,6 +179,36 @@ class SeatLayoutTest {
     assertThat(offers(request(6), Set.of(), "")).containsExactly(numbers(3, 8));
   }
 
+  @ParameterizedTest
+  @ValueSource(doubles = {0, -0.04, -0.45})
+  void floorsThatAreDrawnOnTopOfEachOtherFillFromTheFirstInThePlan(double offset) {
+    var rows = List.of("A", "B", "C", "D", "E", "F");
+    for (int r = 0; r < rows.size(); r++) {
+      int floor = r / 2;
+      for (int number = 1; number <= 4; number++) {
+        double shift = floor == 0 ? 0 : offset;
+        seat(rows.get(r), number, number + shift, r % 2 + shift).setSection("Floor " + floor);
+      }
+    }
+    stage(2.5, -3);
+    publish();
+
+    rows.forEach(row -> assertThat(best(4)).allMatch(id -> id.startsWith(row)));
+  }
+
+  @Test
+  void aSectionBesideAnotherIsNoFloor() {
+    for (int number = 1; number <= 2; number++) {
+      seat("A", number, number, 0);
+      seat("B", number, number, 1);
+      seat("C", number, number + 2, 0).setSection("Right");
+    }
+    stage(3, -3);
+    publish();
+
+    assertThat(best(2)).containsExactly("C-1", "C-2");
+  }
+
   @Test
   void oneRowOfTwentyThousandShuffledSeatsIsOrdered() {
     IntStream.range(0, 20_000).map(i -> i * 7919 % 20_000).forEach(i -> seat("A", i + 1, i, 0));
