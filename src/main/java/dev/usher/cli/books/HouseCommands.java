@@ -178,22 +178,12 @@ public final class HouseCommands {
                                 House.getDescriptor().findFieldByName(field),
                                 value.equals(NONE) ? "" : value);
                       }));
-      // Read first, so that a wrong file changes nothing.
-      var picture = logo.map(UpdateHouse::readLogo);
-      if (!request.hasHouse() && picture.isEmpty()) {
+      logo.map(UpdateHouse::readLogo).ifPresent(request::setLogoContent);
+      if (!request.hasHouse() && !request.hasLogoContent()) {
         throw CliException.usage("name a setting to change; usher house update --help lists them");
       }
-      var house = House.getDefaultInstance();
-      if (request.hasHouse()) {
-        house =
-            requestId.call(cli, client, HouseServiceGrpc.getUpdateHouseMethod(), request.build());
-      }
-      if (picture.isPresent()) {
-        var set =
-            SetHouseLogoRequest.newBuilder().setContent(picture.get()).setRequestId(requestId.id());
-        house = requestId.call(cli, client, HouseServiceGrpc.getSetHouseLogoMethod(), set.build());
-      }
-      var updated = house;
+      var updated =
+          requestId.call(cli, client, HouseServiceGrpc.getUpdateHouseMethod(), request.build());
       return print(updated, () -> text(updated));
     }
 

@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import java.util.List;
 import com.google.protobuf.ByteString;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
@@ -68,12 +69,22 @@ final class HouseGrpcService implements HouseServicePowerApi {
   private CompletionStage<House> update(UpdateHouseRequest in, CallContext call) {
     var violations = new Violations();
     var house = in.getHouse();
-    var paths = UpdateMasks.paths(in.getUpdateMask(), house, HouseMapper::isEditable, violations);
+    boolean isOnlyLogo =
+        in.hasLogoContent()
+            && in.getUpdateMask().getPathsCount() == 0
+            && house.toBuilder().clearEtag().build().equals(House.getDefaultInstance());
+    var paths =
+        isOnlyLogo
+            ? List.<String>of()
+            : UpdateMasks.paths(in.getUpdateMask(), house, HouseMapper::isEditable, violations);
     var update =
         UpdateHouse.newBuilder()
             .addAllFields(paths)
             .setValues(HouseMapper.parse(house, paths, violations))
             .setVersion(Etags.parse("house.etag", house.getEtag(), violations));
+    if (in.hasLogoContent()) {
+      update.setLogo(parseLogo("logo_content", in.getLogoContent(), violations));
+    }
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     return propose("UpdateHouse", requestId, update.build(), call);
@@ -86,19 +97,23 @@ final class HouseGrpcService implements HouseServicePowerApi {
 
   private CompletionStage<House> setLogo(SetHouseLogoRequest in, CallContext call) {
     var violations = new Violations();
-    var logo = HouseLogo.newBuilder().setContent(in.getContent());
-    if (in.getContent().size() > HouseSettings.MAX_LOGO_BYTES) {
-      violations.add("content", "is larger than " + (HouseSettings.MAX_LOGO_BYTES >> 10) + " KiB");
-    } else if (!in.getContent().isEmpty()) {
-      logo.setPictureId(PictureRpcHandler.idOf(in.getContent(), violations));
-    }
     var update =
         UpdateHouse.newBuilder()
-            .setLogo(logo)
+            .setLogo(parseLogo("content", in.getContent(), violations))
             .setVersion(Etags.parse("etag", in.getEtag(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     return propose("SetHouseLogo", requestId, update.build(), call);
+  }
+
+  private static HouseLogo parseLogo(String field, ByteString content, Violations violations) {
+    var logo = HouseLogo.newBuilder().setContent(content);
+    if (content.size() > HouseSettings.MAX_LOGO_BYTES) {
+      violations.add(field, "is larger than " + (HouseSettings.MAX_LOGO_BYTES >> 10) + " KiB");
+    } else if (!content.isEmpty()) {
+      logo.setPictureId(PictureRpcHandler.idOf(field, content, violations));
+    }
+    return logo.build();
   }
 
   private CompletionStage<House> propose(

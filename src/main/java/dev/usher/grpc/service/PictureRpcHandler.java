@@ -41,7 +41,7 @@ final class PictureRpcHandler {
   CompletionStage<Event> set(SetEventPictureRequest in, CallContext call) {
     var violations = new Violations();
     var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
-    var pictureId = in.getContent().isEmpty() ? "" : idOf(in.getContent(), violations);
+    var pictureId = in.getContent().isEmpty() ? "" : idOf("content", in.getContent(), violations);
     var set =
         SetEventPicture.newBuilder()
             .setEventId(eventId)
@@ -66,14 +66,14 @@ final class PictureRpcHandler {
         .thenCompose(done -> ApiErrors.readBack(events.read(eventId, true, call)));
   }
 
-  static String idOf(ByteString content, Violations violations) {
+  static String idOf(String field, ByteString content, Violations violations) {
     if (content.size() > SeatLimits.MAX_PICTURE_BYTES) {
-      violations.add("content", "is larger than " + (SeatLimits.MAX_PICTURE_BYTES >> 20) + " MiB");
+      violations.add(field, "is larger than " + (SeatLimits.MAX_PICTURE_BYTES >> 20) + " MiB");
       return "";
     }
     var format = PictureFormat.of(content);
     if (format.isEmpty()) {
-      violations.add("content", "is not a complete JPEG, PNG or WebP file");
+      violations.add(field, "is not a complete JPEG, PNG or WebP file");
       return "";
     }
     var digest = RequestIds.sha256(content.toString(StandardCharsets.ISO_8859_1));

@@ -1,5 +1,7 @@
 package dev.usher.cli.books;
 
+import javax.imageio.ImageIO;
+import java.awt.image.BufferedImage;
 import static dev.usher.grpc.testing.BooksFixture.FIRST_EVENT;
 import static dev.usher.grpc.testing.TestAuthActor.ALICE;
 import static dev.usher.grpc.testing.TestAuthActor.BOB;
@@ -133,6 +135,25 @@ class BooksCommandsTest {
         .containsEntry("seats", "A-2")
         .containsEntry("refund_pending", "12.50");
     assertThat(run(books, ALICE, "bookings hamlet-1 --all").err()).contains("role");
+  }
+
+  @Test
+  void settingsAndLogoChangeInOneEntryOrNotAtAll() throws IOException {
+    var logo = home.resolve("logo.png");
+    ImageIO.write(new BufferedImage(8, 8, BufferedImage.TYPE_INT_RGB), "png", logo.toFile());
+    try (var fresh = new BooksFixture()) {
+      int entries = fresh.edge.system.applied().size();
+
+      assertThat(run(fresh, ORGANIZER, "house update --color nice --logo " + logo).code())
+          .isNotEqualTo(ExitCode.OK);
+      assertThat(ok(fresh, ORGANIZER, "house update --name Globe --logo " + logo))
+          .contains("Globe", ".png");
+
+      assertThat(fresh.edge.system.applied()).hasSize(entries + 1);
+      assertThat(ok(fresh, ORGANIZER, "house update --logo none"))
+          .contains("Globe")
+          .doesNotContain(".png");
+    }
   }
 
   @Test
