@@ -63,6 +63,9 @@ public interface SeatGroupView {
   /** All seats of an event; empty when there is no such event. */
   EventSeatList seats(String eventId);
 
+  /** Costs no pass over the seats. */
+  Optional<SeatNames> seatNames(String eventId);
+
   Optional<Seat> seat(String eventId, String seatId);
 
   /** The id of the wheelchair space to which the companion seat at this position belongs. */
@@ -441,4 +444,7 @@ public interface SeatGroupView {
   }
 
   record Price(String category, long priceMinor) {}
+
+  /** The names of an event's sections, rows and categories. */
+  record SeatNames(Map<String, Set<String>> rowsBySection, List<String> categories) {}
 }

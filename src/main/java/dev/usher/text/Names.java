@@ -123,6 +123,15 @@ public final class Names {
     return List.of();
   }
 
+  /** The one name that a typed one means; else, or if it is empty, as it was typed. */
+  public static String spelledAs(String typed, Collection<String> names) {
+    if (typed.isEmpty() || names.contains(typed)) {
+      return typed;
+    }
+    var found = matching(typed, names, name -> name);
+    return found.size() == 1 ? found.getFirst() : typed;
+  }
+
   /**
    * Lower-case ASCII letters and digits, joined by single hyphens: {@code theatre} for Théâtre.
    * Empty if the name has no Latin letter and no digit.

@@ -60,11 +60,10 @@ final class BlockRpcHandler {
     }
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    return propose(
-        eventId,
-        SeatCommand.newBuilder().setBlockSeats(command).build(),
-        RequestIds.idempotencyKey(call.userId(), "BlockSeats", requestId),
-        call);
+    var key = RequestIds.idempotencyKey(call.userId(), "BlockSeats", requestId);
+    return spelled(command.getSelection(), eventId, call)
+        .thenApply(found -> SeatCommand.newBuilder().setBlockSeats(command.setSelection(found)))
+        .thenCompose(whole -> propose(eventId, whole.build(), key, call));
   }
 
   CompletionStage<BlockChange> unblock(UnblockSeatsRequest in, CallContext call) {
@@ -81,11 +80,10 @@ final class BlockRpcHandler {
     }
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    return propose(
-        eventId,
-        SeatCommand.newBuilder().setUnblockSeats(command).build(),
-        RequestIds.idempotencyKey(call.userId(), "UnblockSeats", requestId),
-        call);
+    var key = RequestIds.idempotencyKey(call.userId(), "UnblockSeats", requestId);
+    return spelled(command.getSelection(), eventId, call)
+        .thenApply(found -> SeatCommand.newBuilder().setUnblockSeats(command.setSelection(found)))
+        .thenCompose(whole -> propose(eventId, whole.build(), key, call));
   }
 
   private static String label(String typed, Violations violations) {
@@ -119,6 +117,18 @@ final class BlockRpcHandler {
       violations.add("selector", "give seats, or standing, or section, row and category");
     }
     return selection.build();
+  }
+
+  private CompletionStage<SeatSelection.Builder> spelled(
+      SeatSelection typed, String eventId, CallContext call) {
+    return new SeatScope(typed.getSection(), typed.getRow(), typed.getCategory())
+        .spelledAs(seats, eventId, call)
+        .thenApply(
+            scope ->
+                typed.toBuilder()
+                    .setSection(scope.section())
+                    .setRow(scope.row())
+                    .setCategory(scope.category()));
   }
 
   private CompletionStage<BlockChange> propose(

@@ -320,6 +320,22 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     PromoCodeRpcHandler.requireSupported(hold.getPromoKey(), seats, eventId);
     hold.setByStaff(isV5 && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
+    if (!hold.hasBest()) {
+      return proposeHold(hold, seatCount, requestId, call);
+    }
+    var best = hold.getBestBuilder();
+    return new SeatScope(best.getSection(), best.getRow(), best.getCategory())
+        .spelledAs(seats, eventId, call)
+        .thenCompose(
+            scope -> {
+              best.setSection(scope.section()).setRow(scope.row()).setCategory(scope.category());
+              return proposeHold(hold, seatCount, requestId, call);
+            });
+  }
+
+  private CompletionStage<Hold> proposeHold(
+      CreateHold.Builder hold, int seatCount, String requestId, CallContext call) {
+    var eventId = hold.getEventId();
     return buyers
         .tryCode(
             hold.getPromoKey(),

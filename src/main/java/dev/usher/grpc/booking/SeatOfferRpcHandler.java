@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.seats.SeatGroupView.Price;
+import dev.usher.text.Names;
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.grpc.ApiErrors;
@@ -75,10 +77,10 @@ final class SeatOfferRpcHandler {
     if (in.getMaxPriceCategory().isEmpty()) {
       return Long.MAX_VALUE;
     }
-    var price =
-        event.prices().stream()
-            .filter(each -> each.category().equals(in.getMaxPriceCategory()))
-            .findFirst();
+    var category =
+        Names.spelledAs(
+            in.getMaxPriceCategory(), event.prices().stream().map(Price::category).toList());
+    var price = event.prices().stream().filter(each -> each.category().equals(category)).findFirst();
     if (price.isEmpty()) {
       var violations = new Violations();
       violations.add("max_price_category", "must be a category in the event's prices");

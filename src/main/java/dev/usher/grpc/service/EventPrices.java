@@ -75,20 +75,14 @@ record EventPrices(PriceUpdate update) {
             .build());
   }
 
-  /** With each category as the venue spells it. */
-  EventPrices spelledAs(SeatGroupView.Venue venue) {
+  /** With each category as the plan spells it. */
+  EventPrices spelledAs(List<String> categories) {
     var spelled = update.toBuilder();
     var prices = new ArrayList<>(spelled.getValuesBuilder().getPricesBuilderList());
     for (var kind : spelled.getValuesBuilder().getKindsBuilderList()) {
       prices.addAll(kind.getPricesBuilderList());
     }
-    var byKey = venue.categories().stream().collect(Collectors.groupingBy(Names::key));
-    for (var price : prices) {
-      var same = byKey.getOrDefault(Names.key(price.getCategory()), List.of());
-      if (same.size() == 1) {
-        price.setCategory(same.getFirst());
-      }
-    }
+    prices.forEach(price -> price.setCategory(Names.spelledAs(price.getCategory(), categories)));
     return new EventPrices(spelled.build());
   }
 

@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import java.util.List;
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.DeleteEventRequest;
@@ -96,7 +97,7 @@ final class EventRpcHandler {
                         "CreateEvent",
                         requestId,
                         eventId,
-                        createCommand(row, prices.spelledAs(venue.venue()), venue))
+                        createCommand(row, prices.spelledAs(venue.venue().categories()), venue))
                     .thenCompose(done -> attach(eventId, venue.venue(), requestId, call)))
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
   }
@@ -177,11 +178,31 @@ final class EventRpcHandler {
             .build();
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    var command = SeatCommand.newBuilder().setUpdateEvent(update).build();
-    CatalogProposer.requireVersion(command, seats.groupOf(eventId).clusterVersion());
-    if (in.getValidateOnly()) {
-      return preview(update, call);
+    CatalogProposer.requireVersion(
+        SeatCommand.newBuilder().setUpdateEvent(update).build(),
+        seats.groupOf(eventId).clusterVersion());
+    return withCategoriesOfPlan(update, call)
+        .thenCompose(
+            spelled ->
+                in.getValidateOnly() ? preview(spelled, call) : store(spelled, requestId, call));
+  }
+
+  private CompletionStage<UpdateEvent> withCategoriesOfPlan(UpdateEvent update, CallContext call) {
+    var values = update.getPrices().getValues();
+    if (values.getPricesCount() + values.getKindsCount() == 0) {
+      return CompletableFuture.completedStage(update);
     }
+    return seats
+        .groupOf(update.getEventId())
+        .read(view -> view.seatNames(update.getEventId()), call.timeout())
+        .thenApply(names -> names.map(SeatGroupView.SeatNames::categories).orElse(List.of()))
+        .thenApply(categories -> new EventPrices(update.getPrices()).spelledAs(categories))
+        .thenApply(prices -> update.toBuilder().setPrices(prices.update()).build());
+  }
+
+  private CompletionStage<Event> store(UpdateEvent update, String requestId, CallContext call) {
+    var eventId = update.getEventId();
+    var command = SeatCommand.newBuilder().setUpdateEvent(update).build();
     // Before the move, in case this node stops; and after it, in case a key is replaced meanwhile.
     return keepTicketsValid(update, call)
         .thenCompose(kept -> proposer.propose(call, "UpdateEvent", requestId, eventId, command))

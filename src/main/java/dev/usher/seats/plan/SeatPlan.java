@@ -1,5 +1,7 @@
 package dev.usher.seats.plan;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.Plan;
@@ -34,6 +36,7 @@ public final class SeatPlan {
   private volatile @Nullable SeatPlanGeometry version4Rows;
   private final SortedMap<Integer, Integer> spaces;
   private final Set<String> categoriesSoldAlone;
+  private final Map<String, Set<String>> rowsBySection;
 
   private SeatPlan(Plan definition) {
     this.definition = definition;
@@ -51,6 +54,18 @@ public final class SeatPlan {
             .filter(position -> !spaces.containsKey(position))
             .mapToObj(position -> definition.getSeats(position).getCategory())
             .collect(Collectors.toUnmodifiableSet());
+    this.rowsBySection =
+        Map.copyOf(
+            definition.getSeatsList().stream()
+                .collect(
+                    Collectors.groupingBy(
+                        PlanSeat::getSection,
+                        Collectors.mapping(PlanSeat::getRow, Collectors.toUnmodifiableSet()))));
+  }
+
+  /** The names of the rows, by the name of their section. In no particular order. */
+  public Map<String, Set<String>> rowsBySection() {
+    return rowsBySection;
   }
 
   public Plan definition() {

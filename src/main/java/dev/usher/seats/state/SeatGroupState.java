@@ -1,5 +1,6 @@
 package dev.usher.seats.state;
 
+import dev.usher.seats.state.EventTable.LiveEvent;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
@@ -518,6 +519,14 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public EventSeatList seats(String eventId) {
       return events.find(eventId).map(event -> event.seats().all()).orElse(EventSeatList.NONE);
+    }
+
+    @Override
+    public Optional<SeatNames> seatNames(String eventId) {
+      return events
+          .find(eventId)
+          .map(LiveEvent::plan)
+          .map(plan -> new SeatNames(plan.rowsBySection(), plan.definition().getCategoriesList()));
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.CatalogService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.BestAvailable;
@@ -65,6 +69,37 @@ class BestAvailableTest {
         .containsEntry("event_free", "1");
     hold(best(1));
     assertThat(refused(best(1)).reason()).isEqualTo("SOLD_OUT");
+  }
+
+  @Test
+  void namesMayDifferFromThePlanInCaseSpacesAndUnicodeForm() {
+    plays.open(2, 4);
+    var request = best(2).setRequestId("typed");
+    request.getBestAvailableBuilder().setSection(" STALLS").setRow("ｂ").setCategory("Stalls");
+
+    var held = hold(request);
+
+    assertThat(held.getSeatsList()).hasSize(2).allMatch(seat -> seat.contains("/B-"));
+    assertThat(hold(request)).isEqualTo(held);
+    request.clearRequestId().getBestAvailableBuilder().clearSection();
+    assertThat(hold(request).getSeatsList()).allMatch(seat -> seat.contains("/B-"));
+    request.getBestAvailableBuilder().setSection("Circle");
+    assertThat(refused(request).reason()).isEqualTo("RESOURCE_NOT_FOUND");
+  }
+
+  @Test
+  void aPriceUpdateMaySpellItsCategoryInAnotherCase() {
+    var update = UpdateEventRequest.newBuilder();
+    var event = update.getEventBuilder().setName(plays.event());
+    event.addPricesBuilder().setCategory("STALLS").setPrice(BooksFixture.eur(2000));
+
+    plays.edge.client.call(
+        CatalogService.name + "/UpdateEvent",
+        update.build(),
+        Event.getDefaultInstance(),
+        TestAuthActor.ORGANIZER);
+
+    assertThat(hold(best(2)).getTotal().getUnits()).isEqualTo(40);
   }
 
   /** Seats are chosen when the command is applied, so concurrent requests do not collide. */

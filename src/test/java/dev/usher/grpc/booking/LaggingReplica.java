@@ -162,6 +162,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public Optional<SeatNames> seatNames(String eventId) {
+      return empty ? Optional.empty() : now.seatNames(eventId);
+    }
+
+    @Override
     public Optional<Seat> seat(String eventId, String seatId) {
       return empty ? Optional.empty() : now.seat(eventId, seatId);
     }

@@ -1,0 +1,46 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.grpc.CallContext;
+import dev.usher.seats.SeatGroupView.SeatNames;
+import dev.usher.seats.SeatGroups;
+import dev.usher.text.Names;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/**
+ * The section, row and category that a request names; each may be empty. The log compares names
+ * exactly, so the edge forgives case, spaces and Unicode form before it proposes.
+ */
+record SeatScope(String section, String row, String category) {
+  /**
+   * Unknown and ambiguous names stay as they are, for the log to refuse. Reads nothing if there is
+   * no name, and asks the leader only if this node does not have the event yet.
+   */
+  CompletionStage<SeatScope> spelledAs(SeatGroups seats, String eventId, CallContext call) {
+    if (section.isEmpty() && row.isEmpty() && category.isEmpty()) {
+      return CompletableFuture.completedStage(this);
+    }
+    var group = seats.groupOf(eventId);
+    return group
+        .readStale(view -> view.seatNames(eventId))
+        .thenCompose(
+            names ->
+                names.isPresent()
+                    ? CompletableFuture.completedStage(names)
+                    : group.read(view -> view.seatNames(eventId), call.timeout()))
+        .thenApply(names -> names.map(this::spelledAs).orElse(this));
+  }
+
+  private SeatScope spelledAs(SeatNames names) {
+    var rows = names.rowsBySection();
+    var found = Names.spelledAs(section, rows.keySet());
+    var candidates =
+        found.isEmpty() && !row.isEmpty()
+            ? rows.values().stream().flatMap(Set::stream).collect(Collectors.toSet())
+            : rows.getOrDefault(found, Set.of());
+    return new SeatScope(
+        found, Names.spelledAs(row, candidates), Names.spelledAs(category, names.categories()));
+  }
+}
