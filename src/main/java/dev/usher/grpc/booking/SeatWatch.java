@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.seats.SeatLimits;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -204,6 +205,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
     private void onWake() {
       if (!isTimerActive(END_OF_PAUSE)) {
         woken.set(false);
+        buffer.mergeIfLarge();
         emit();
       }
     }
@@ -305,7 +307,11 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
    * the latest state of each seat, so the buffer never exceeds the size of the event. Thread-safe.
    */
   static final class SeatChangeBuffer {
+    /** One change can have every seat: a new price, or a block of the whole hall. */
+    static final int MAX_SEATS = 2 * SeatLimits.MAX_SEATS_PER_PLAN;
+
     private final int maxChanges;
+    private int seatCount;
     private final ArrayDeque<SeatChanges> pending = new ArrayDeque<>();
 
     SeatChangeBuffer(int maxChanges) {
@@ -321,13 +327,23 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
         return;
       }
       pending.addLast(changes);
+      seatCount += changes.seats().size();
       if (pending.size() > maxChanges) {
         merge();
       }
     }
 
     synchronized Optional<SeatChanges> next() {
-      return Optional.ofNullable(pending.pollFirst());
+      var first = Optional.ofNullable(pending.pollFirst());
+      seatCount -= first.map(changes -> changes.seats().size()).orElse(0);
+      return first;
+    }
+
+    /** For the stream's thread: {@link #add} runs on the state machine's, for every watch. */
+    synchronized void mergeIfLarge() {
+      if (seatCount > MAX_SEATS) {
+        merge();
+      }
     }
 
     /** Merges all changes into one. */
@@ -345,6 +361,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       }
       long revision = pending.getLast().revision();
       pending.clear();
+      seatCount = latest.size();
       pending.add(new SeatChanges(revision, List.copyOf(latest.values())));
     }
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.SeatGroupView.Seat;
@@ -57,6 +58,21 @@ class SeatChangeBufferTest {
     buffer.add(change(1, seat("A-1", SeatState.HELD)));
     buffer.add(change(7));
     assertThat(drain()).containsExactly(change(7, seat("A-1", SeatState.HELD)));
+  }
+
+  @Test
+  void changesOfAWholeHallDoNotPileUp() {
+    var hall =
+        IntStream.range(0, SeatWatch.SeatChangeBuffer.MAX_SEATS / 2)
+            .mapToObj(i -> seat("A-" + i, SeatState.FREE))
+            .toList();
+    for (int count : new int[] {2, 3, 2}) {
+      for (int revision = 1; revision <= count; revision++) {
+        buffer.add(new SeatChanges(revision, hall));
+        buffer.mergeIfLarge();
+      }
+      assertThat(drain()).hasSize(count == 2 ? 2 : 1).last().returns(hall, SeatChanges::seats);
+    }
   }
 
   @Test

@@ -1,5 +1,8 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.api.booking.v1.UnblockSeatsRequest;
+import dev.usher.api.booking.v1.BlockChange;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -217,6 +220,26 @@ class WatchSeatsTest {
 
   private static WatchSeatsResponse next(SinkQueue<WatchSeatsResponse> responses) {
     return EdgeFixture.await(responses.pull().toCompletableFuture()).orElseThrow();
+  }
+
+  @Test
+  void unblockingTheLargestHallIsOneResponseOfLessThan50Kilobytes() {
+    plays.open(20, 1000);
+    var block = BlockSeatsRequest.newBuilder().setParent(plays.event()).setLabel("Closed");
+    block.getSelectorBuilder().setSection("stalls");
+    var change = BlockChange.getDefaultInstance();
+    plays.call("BlockSeats", block.build(), change, TestAuthActor.ORGANIZER);
+    var request = request(0).toBuilder().setMapOnly(true).build();
+    var watch =
+        plays.edge.client.stream(METHOD, request, WatchSeatsResponse.getDefaultInstance(), "");
+    watch.next();
+
+    var unblock = UnblockSeatsRequest.newBuilder().setParent(plays.event()).setLabel("Closed");
+    plays.call("UnblockSeats", unblock.build(), change, TestAuthActor.ORGANIZER);
+
+    var freed = watch.next();
+    assertThat(freed.getMapChange().getFreeCount()).isEqualTo(20_000);
+    assertThat(freed.getSerializedSize()).isLessThan(50_000);
   }
 
   @Test
