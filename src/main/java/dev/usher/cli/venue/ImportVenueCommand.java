@@ -1,5 +1,6 @@
 package dev.usher.cli.venue;
 
+import java.time.Duration;
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
@@ -130,8 +131,10 @@ public final class ImportVenueCommand extends ApiCommand {
     if (dryRun) {
       return preview(content, options.build(), venue);
     }
+    // Reading a large file takes a node longer than the usual attempt lasts.
+    var patient = client.withAttemptTimeout(Duration.ofSeconds(timeoutSeconds));
     Venue created =
-        client.call(
+        patient.call(
             CatalogServiceGrpc.getCreateVenueMethod(),
             CreateVenueRequest.newBuilder()
                 .setVenueId(venueId().orElseThrow(ImportVenueCommand::noId))

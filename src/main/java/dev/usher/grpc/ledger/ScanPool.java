@@ -1,5 +1,6 @@
 package dev.usher.grpc.ledger;
 
+import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import java.io.UncheckedIOException;
@@ -20,26 +21,11 @@ final class ScanPool {
   static final int MAX_RUNNING = 2;
   static final int MAX_WAITING = 16;
 
-  private final ThreadPoolExecutor threads =
-      new ThreadPoolExecutor(
-          MAX_RUNNING,
-          MAX_RUNNING,
-          1,
-          TimeUnit.MINUTES,
-          new ArrayBlockingQueue<>(MAX_WAITING),
-          Thread.ofPlatform().name("usher-scan-", 1).daemon().factory());
-
-  ScanPool() {
-    threads.allowCoreThreadTimeOut(true);
-  }
+  private final BoundedPool threads = new BoundedPool("scan", MAX_RUNNING, MAX_WAITING);
 
   /** Fails with OVERLOADED if too many scans wait. */
   <T> CompletionStage<T> run(Supplier<T> scan) {
-    try {
-      return CompletableFuture.supplyAsync(() -> retriable(scan), threads);
-    } catch (RejectedExecutionException full) {
-      return CompletableFuture.failedStage(ApiErrors.overloaded());
-    }
+    return threads.run(() -> retriable(scan));
   }
 
   private static <T> T retriable(Supplier<T> scan) {

@@ -75,6 +75,8 @@ final class VenueMapper {
         .setTimeZone(venue.getTimeZone().isEmpty() ? defaultZone : venue.getTimeZone())
         .addAllCategories(venue.getPlan().getCategoriesList())
         .setSeatCount(venue.getPlan().getSeatsCount())
+        .addAllStandingAreas(
+            venue.getPlan().getStandingAreasList().stream().map(VenueMapper::toProto).toList())
         .addAllRepairs(venue.getRepairsList());
   }
 

@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import dev.usher.grpc.BoundedPool;
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.DeleteVenueRequest;
@@ -40,6 +41,12 @@ import java.util.concurrent.CompletionStage;
 final class VenueRpcHandler {
   private static final Paginator VENUE_PAGES = new Paginator("ListVenues", 50, 500);
 
+  /** Each holds a file of up to 4 MiB. */
+  private static final int MAX_WAITING_IMPORTS = 16;
+
+  /** Reading a file can take seconds. */
+  private final BoundedPool imports = new BoundedPool("import", 1, MAX_WAITING_IMPORTS);
+
   private final SeatGroups seats;
   private final AccountDirectoryClient directory;
   private final CatalogProposer proposer;
@@ -67,6 +74,13 @@ final class VenueRpcHandler {
   }
 
   CompletionStage<Venue> create(CreateVenueRequest in, CallContext call) {
+    return imports.run(() -> parseAndCreate(in, call)).thenCompose(created -> created);
+  }
+
+  private CompletionStage<Venue> parseAndCreate(CreateVenueRequest in, CallContext call) {
+    if (call.isExpired()) {
+      throw ApiErrors.deadlineExceeded();
+    }
     var violations = new Violations();
     var parsed = VenueImport.parse(in, !canChange(), violations);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);

@@ -1,5 +1,10 @@
 package dev.usher.grpc.service;
 
+import java.util.concurrent.TimeUnit;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.stub.ClientCalls;
+import io.grpc.CallOptions;
+import dev.usher.grpc.testing.GrpcTestClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -163,6 +168,26 @@ class VenueImportTest {
   }
 
   @Test
+  void aDryRunHasTheStandingAreasThatTheVenueWillHave() {
+    var request = request("yard", "Section,Row,Seat,Capacity\nStalls,A,1,\nYard,,,150");
+
+    var preview = call("CreateVenue", request.clone().setValidateOnly(true).build(), VENUE);
+
+    assertThat(preview.getStandingAreas(0).getCapacity()).isEqualTo(150);
+    assertThat(preview.getStandingAreasList())
+        .isEqualTo(call("CreateVenue", request.build(), VENUE).getStandingAreasList());
+  }
+
+  @Test
+  void filesAreReadOnAThreadOfTheirOwn() {
+    call("CreateVenue", request("aside", CLUB).setValidateOnly(true).build(), VENUE);
+
+    assertThat(Thread.getAllStackTraces().keySet())
+        .map(Thread::getName)
+        .anyMatch(name -> name.startsWith("usher-import-"));
+  }
+
+  @Test
   void twentyThousandIndentedSeatsWithUuidsGetThroughCompressed() throws IOException {
     var random = new Random(1);
     var json = new ObjectMapper().createObjectNode();
@@ -199,8 +224,13 @@ class VenueImportTest {
   }
 
   private static <A extends Message> A call(String method, Message request, A answer) {
-    return edge.client.call(
-        CatalogService.name + "/" + method, request, answer, TestAuthActor.ORGANIZER);
+    // On a slow machine, the largest file takes longer than the default deadline.
+    return ClientCalls.blockingUnaryCall(
+        edge.client.with(GrpcTestClient.bearer(TestAuthActor.ORGANIZER)),
+        GrpcTestClient.descriptor(
+            MethodType.UNARY, CatalogService.name + "/" + method, request, answer),
+        CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.MINUTES),
+        request);
   }
 
   private static <A extends Message> A asBuyer(String method, Message request, A answer) {
