@@ -1,5 +1,6 @@
 package dev.usher.document;
 
+import java.text.Bidi;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -28,6 +29,8 @@ import java.util.stream.Collectors;
 public final class Wording {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
   private static final Pattern BREAKS = Pattern.compile("[\\p{Cc}\\u2028\\u2029]+");
+  private static final int FIRST_STRONG_ISOLATE = 0x2068;
+  private static final int END_OF_ISOLATE = 0x2069;
 
   public static final Wording ENGLISH = new Wording(Locale.UK);
   public static final List<Wording> ALL = List.of(ENGLISH, new Wording(Locale.GERMANY));
@@ -135,6 +138,13 @@ public final class Wording {
     var format = NumberFormat.getPercentInstance(locale);
     format.setMaximumFractionDigits(2);
     return format.format(BigDecimal.valueOf(hundredths, 4));
+  }
+
+  /** A user's text that cannot reorder what follows it, even if it is written right to left. */
+  public static String isolated(String text) {
+    return Bidi.requiresBidi(text.toCharArray(), 0, text.length())
+        ? Character.toString(FIRST_STRONG_ISOLATE) + text + Character.toString(END_OF_ISOLATE)
+        : text;
   }
 
   /** A user's text without line breaks and other control characters. */

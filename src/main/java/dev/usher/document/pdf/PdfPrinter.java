@@ -38,6 +38,9 @@ public final class PdfPrinter {
   /** A small file can claim a huge picture. */
   private static final int MAX_LOGO_SIDE = 8192;
 
+  /** A WebP file is decoded whole. */
+  private static final long MAX_WEBP_PIXELS = 8_000_000;
+
   private final List<Path> fontPlaces;
   private @Nullable PdfFonts fonts;
   private ByteString logoFile = ByteString.EMPTY;
@@ -113,7 +116,7 @@ public final class PdfPrinter {
         : Optional.empty();
   }
 
-  /** Empty for WebP, which the JDK cannot read, and for a damaged file. */
+  /** Empty for a file that is damaged or too large. */
   private static Optional<BufferedImage> decode(ByteString file) {
     try (var in = new MemoryCacheImageInputStream(file.newInput())) {
       var reader = ImageIO.getImageReaders(in).next();
@@ -121,10 +124,15 @@ public final class PdfPrinter {
         reader.setInput(in, true, true);
         int width = reader.getWidth(0);
         int height = reader.getHeight(0);
-        if (Math.max(width, height) > MAX_LOGO_SIDE) {
+        boolean isWebp = reader.getFormatName().equalsIgnoreCase("webp");
+        if (Math.max(width, height) > MAX_LOGO_SIDE
+            || (isWebp && (long) width * height > MAX_WEBP_PIXELS)) {
           throw new IOException("too large");
         }
         int step = Math.max(1, Math.max(width / LOGO_WIDTH, height / LOGO_HEIGHT));
+        if (isWebp) {
+          return Optional.of(thinned(reader.read(0), step));
+        }
         var options = reader.getDefaultReadParam();
         options.setSourceSubsampling(step, step, 0, 0);
         return Optional.of(reader.read(0, options));
@@ -132,8 +140,20 @@ public final class PdfPrinter {
         reader.dispose();
       }
     } catch (IOException | RuntimeException | LinkageError e) {
-      log.warn("PDFs have no logo; use a PNG or JPEG of at most {} pixels a side", MAX_LOGO_SIDE);
+      log.warn("PDFs have no logo, since it is damaged or too large; set a smaller one");
       return Optional.empty();
     }
+  }
+
+  private static BufferedImage thinned(BufferedImage whole, int step) {
+    int width = Math.ceilDiv(whole.getWidth(), step);
+    int height = Math.ceilDiv(whole.getHeight(), step);
+    var small = new BufferedImage(width, height, BufferedImage.TYPE_INT_ARGB);
+    for (int y = 0; y < height; y++) {
+      for (int x = 0; x < width; x++) {
+        small.setRGB(x, y, whole.getRGB(x * step, y * step));
+      }
+    }
+    return small;
   }
 }

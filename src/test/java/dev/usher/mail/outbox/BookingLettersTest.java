@@ -1,5 +1,11 @@
 package dev.usher.mail.outbox;
 
+import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
+import org.apache.pdfbox.Loader;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.awt.Color;
+import java.text.Bidi;
 import static dev.usher.grpc.testing.TestAuthActor.ALICE;
 import static dev.usher.grpc.testing.TestAuthActor.BOB;
 import static dev.usher.grpc.testing.TestAuthActor.BOX_OFFICE;
@@ -219,6 +225,57 @@ class BookingLettersTest {
         .allSatisfy(
             line ->
                 assertThat(line.getBytes(StandardCharsets.UTF_8).length).isLessThanOrEqualTo(75));
+  }
+
+  @Test
+  void aNameFromRightToLeftLeavesTheDateOfTheSubjectInOrder() {
+    box.update("display_name", EventRecord.newBuilder().setDisplayName("המלט"));
+    box.sellTwo(ALICE);
+
+    var subject = next("tickets").subject();
+
+    var bidi = new Bidi(subject, Bidi.DIRECTION_DEFAULT_LEFT_TO_RIGHT);
+    assertThat(subject).contains("המלט").endsWith(", 5 March 2027");
+    assertThat(bidi.getLevelAt(subject.indexOf('5'))).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lossless", "lossy"})
+  void aWebpLogoIsPrintedWithItsTransparency(String kind) throws IOException {
+    var logo = Files.readAllBytes(Path.of("src/test/resources/logos", kind + ".webp"));
+    box.call(
+        "house.v1.HouseService/SetHouseLogo",
+        SetHouseLogoRequest.newBuilder().setContent(ByteString.copyFrom(logo)),
+        House.getDefaultInstance(),
+        ORGANIZER);
+    box.sellTwo(ALICE);
+
+    try (var pdf = Loader.loadPDF(TestPdfs.attachment(next("tickets"), ".pdf").toByteArray())) {
+      var resources = pdf.getPage(0).getResources();
+      var name = resources.getXObjectNames().iterator().next();
+      var image = ((PDImageXObject) resources.getXObject(name)).getImage();
+      // The left half is red, the right half transparent.
+      var left = new Color(image.getRGB(100, 80), true);
+      assertThat(image.getWidth()).isEqualTo(600);
+      assertThat(List.of(left.getRed(), left.getAlpha())).allMatch(value -> value > 180);
+      assertThat(left.getGreen()).isLessThan(30);
+      assertThat(new Color(image.getRGB(500, 80), true).getAlpha()).isZero();
+    }
+  }
+
+  /** Releases have stored such names. */
+  @Test
+  void controlCharactersOfANameAddNothingToTheCalendarFile() {
+    var name = "A\rEND:VEVENT\r\nB\u001b[2J\0C";
+    box.update("display_name", EventRecord.newBuilder().setDisplayName(name));
+    box.sellTwo(ALICE);
+
+    var lines = TestPdfs.attachment(next("tickets"), ".ics").toStringUtf8().split("\r\n");
+
+    assertThat(lines)
+        .contains("SUMMARY:A\\nEND:VEVENT\\nB [2J C")
+        .containsOnlyOnce("END:VEVENT")
+        .allMatch(line -> line.chars().noneMatch(Character::isISOControl));
   }
 
   @Test
