@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Normalizes email addresses and passwords; creates tokens and ids. */
-final class CredentialFormat {
+public final class CredentialFormat {
   private static final int TOKEN_BYTES = 32;
   private static final int ID_BYTES = 16;
 
@@ -38,7 +38,7 @@ final class CredentialFormat {
    * The account of an address as somebody typed it. Releases kept brackets, invisible characters
    * and decomposed accents, so one address can have several accounts; the exact spelling wins.
    */
-  static Optional<User> account(AccountDirectoryView view, String typed) {
+  public static Optional<User> account(AccountDirectoryView view, String typed) {
     return spellings(typed).stream().flatMap(each -> view.userByEmail(each).stream()).findFirst();
   }
 

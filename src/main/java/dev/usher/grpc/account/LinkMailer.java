@@ -1,5 +1,7 @@
 package dev.usher.grpc.account;
 
+import dev.usher.text.EmailAddresses;
+import dev.usher.auth.CredentialFormat;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.SendPasswordLinkRequest;
@@ -140,7 +142,7 @@ public final class LinkMailer {
         email,
         signer ->
             directory
-                .read(view -> view.userByEmail(email).filter(LinkMailer::mayReset), TIMEOUT)
+                .read(view -> CredentialFormat.account(view, in.getEmail()).filter(LinkMailer::mayReset), TIMEOUT)
                 .thenAccept(
                     found ->
                         found.ifPresent(
@@ -168,8 +170,7 @@ public final class LinkMailer {
                 .read(
                     view ->
                         Stream.concat(
-                                view
-                                    .userByEmail(email)
+                                CredentialFormat.account(view, in.getEmail())
                                     .filter(user -> !user.account().getDisabled())
                                     .stream(),
                                 view.guestsByEmail(email).limit(MAX_GUESTS))
@@ -269,8 +270,9 @@ public final class LinkMailer {
   }
 
   private static AccountMails.Addressee addressee(User user, String language) {
+    // Releases stored addresses with brackets and invisible characters, which no relay takes.
     return new AccountMails.Addressee(
-        user.email(), language.isEmpty() ? user.language() : language);
+        EmailAddresses.find(user.email()).orElse(user.email()), language.isEmpty() ? user.language() : language);
   }
 
   private static String language(String typed) {

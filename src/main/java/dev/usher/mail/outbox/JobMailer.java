@@ -1,5 +1,6 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.text.EmailAddresses;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -85,7 +86,7 @@ public record JobMailer(
     return () ->
         new BookingLetters(booking, link.pathAndFragment(), printer)
             .write(job, notice)
-            .map(letter -> letter.to(to.email(), id(job, stored.get().series())));
+            .map(letter -> letter.to(EmailAddresses.find(to.email()).orElse(to.email()), id(job, stored.get().series())));
   }
 
   /** A restored cluster gives revisions again, but has a new series. */

@@ -1,5 +1,12 @@
 package dev.usher.grpc.account;
 
+import org.junit.jupiter.api.io.TempDir;
+import java.util.Locale;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import dev.usher.cli.TestCli;
+import dev.usher.text.EmailAddresses;
 import static dev.usher.grpc.account.ShopFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -181,6 +188,58 @@ class MailedLinksTest {
 
     assertThat(shop.mailedLinks(email, "/tickets/"))
         .containsExactly(soon.get("link").asText(), own.get("link").asText());
+  }
+
+  @Test
+  void aResetFindsAnAddressAsAReleaseStoredIt() {
+    var stored = Map.of("<" + email + ">", "<" + email + ">", "z@the\u0301.example", "z@thé.example");
+    stored.forEach(
+        (old, typed) -> {
+          shop.edge.createUser("old" + old.length(), old);
+
+          shop.visitor().ok("auth/SendPasswordLink", Map.of("email", typed));
+
+          var token = shop.mailedToken(EmailAddresses.read(typed), RESET);
+          var visitor = shop.visitor();
+          visitor.ok("auth/RecoverAccount", recovery(token, NEW_PASSWORD, ""));
+          visitor.ok("auth/CreateSession", Map.of("email", typed, "password", NEW_PASSWORD));
+        });
+  }
+
+  @Test
+  void aBookingsLinkListsItsReceiptsAndNoOthers() {
+    var event = shop.event();
+    var booking = owner.buy(email, event, "a-1");
+    var second = owner.book(owner.hold(event, "a-2"));
+    other.withLink(booking.get("link").asText());
+
+    var listed = other.ok("ledger/ListReceipts", Map.of("parent", booking.get("name")));
+
+    assertThat(listed.get("receipts")).hasSize(1);
+    assertThat(other.reason("ledger/ListReceipts", Map.of("parent", second.get("name"))))
+        .isEqualTo("LINK_INVALID");
+    assertThat(other.reason("ledger/GetReceipt", Map.of("name", listed.at("/receipts/0/name"))))
+        .isEqualTo("SESSION_REQUIRED");
+  }
+
+  @Test
+  void staffFindAGuestAndCorrectTheAddressOnTheCommandLine(@TempDir Path home) throws IOException {
+    var booking = owner.buy(email, shop.event(), "a-1");
+    var right = shop.newEmail();
+    var session = "{\"token\": \"" + shop.staff("OPERATOR").cookie + "\"}";
+    Files.writeString(home.resolve("session.json"), session);
+    var cli = new TestCli(home).withEnvironment("USHER_NODES", shop.address());
+
+    var listed = cli.run("", "user", "list", "--guests", email.toUpperCase(Locale.ROOT));
+    assertThat(listed.out()).as(listed.err()).contains(email);
+    var id = listed.out().strip().replaceFirst("(?s).*\\s", "");
+    assertThat(cli.run("", "user", "set-email", email, right).err()).contains("--guests");
+    assertThat(cli.run("", "user", "set-email", id, right).out()).contains(right);
+
+    assertThat(cli.run("", "user", "list", "--guests", email).out()).isEqualTo("No guests.\n");
+    other.withLink(booking.get("link").asText());
+    assertThat(other.reason("booking/GetBooking", Map.of("name", booking.get("name"))))
+        .isEqualTo("LINK_INVALID");
   }
 
   @Test

@@ -68,6 +68,10 @@ final class ShopFixture implements AutoCloseable {
     return "events/" + id;
   }
 
+  String address() {
+    return "127.0.0.1:" + server.address().getPort();
+  }
+
   String newEmail() {
     return "buyer" + ids.incrementAndGet() + "@example.org";
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.testing;
 
+import dev.usher.replica.ClusterVersion;
 import com.google.protobuf.Message;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
@@ -30,7 +31,15 @@ public final class BooksFixture implements AutoCloseable {
   /** In the group {@code seats-1}, with the series B. */
   public static final String SECOND_EVENT = "hamlet-3";
 
-  public final EdgeFixture edge = new EdgeFixture(EdgeFixture.UnreachableProvider.get());
+  public final EdgeFixture edge;
+
+  public BooksFixture() {
+    this(ClusterVersion.NEWEST);
+  }
+
+  public BooksFixture(int clusterVersion) {
+    edge = new EdgeFixture(clusterVersion);
+  }
 
   /** Has the seats. */
   public void open(String eventId) {

@@ -1,5 +1,6 @@
 package dev.usher.grpc.testing;
 
+import dev.usher.replica.ClusterVersion;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
@@ -104,13 +105,12 @@ public final class EdgeFixture implements AutoCloseable {
   public final ActorTestKit kit =
       ActorTestKit.create(
           ConfigFactory.parseResources("usher-edge.conf").withFallback(ConfigFactory.load()));
-  public final LocalReplica<SeatGroupView> first = seatReplica(0);
-  public final LocalReplica<SeatGroupView> second = seatReplica(1);
-  public final LocalReplica<AccountDirectoryView> system =
-      new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
-  public final SeatGroups seats = new SeatGroups(List.of(first, second));
+  public final LocalReplica<SeatGroupView> first;
+  public final LocalReplica<SeatGroupView> second;
+  public final LocalReplica<AccountDirectoryView> system;
+  public final SeatGroups seats;
   public final TestClusterControl cluster = new TestClusterControl();
-  public final DirectBookings bookings = new DirectBookings(seats);
+  public final DirectBookings bookings;
   public final Path auditDirectory = temporaryDirectory();
   private final AuditLogs audit = openAudit(auditDirectory);
   public final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
@@ -134,6 +134,29 @@ public final class EdgeFixture implements AutoCloseable {
       PaymentProvider provider,
       PaymentWebhookHandler webhook,
       SeatWatch.WatchSettings watchSettings) {
+    this(provider, webhook, watchSettings, ClusterVersion.NEWEST);
+  }
+
+  /** Without a payment provider, in a cluster that may still have older nodes. */
+  public EdgeFixture(int clusterVersion) {
+    this(
+        UnreachableProvider.get(),
+        PaymentWebhookHandler.disabled(),
+        SeatWatch.WatchSettings.DEFAULT,
+        clusterVersion);
+  }
+
+  private EdgeFixture(
+      PaymentProvider provider,
+      PaymentWebhookHandler webhook,
+      SeatWatch.WatchSettings watchSettings,
+      int version) {
+    first = seatReplica(0, version);
+    second = seatReplica(1, version);
+    system =
+        new LocalReplica<>(new GroupId("system"), new AccountDirectoryState(), () -> {}, version);
+    seats = new SeatGroups(List.of(first, second));
+    bookings = new DirectBookings(seats);
     this.webhook = webhook;
     server = bind(provider, seats, watchSettings);
     client = new GrpcTestClient(server.address());
@@ -157,9 +180,9 @@ public final class EdgeFixture implements AutoCloseable {
     return edge;
   }
 
-  private static LocalReplica<SeatGroupView> seatReplica(int number) {
+  private static LocalReplica<SeatGroupView> seatReplica(int number, int version) {
     var model = new SeatGroupState(number, ScratchFile.Factory.inTemporaryDirectory());
-    return new LocalReplica<>(new GroupId("seats-" + number), model, model::publishChanges);
+    return new LocalReplica<>(new GroupId("seats-" + number), model, model::publishChanges, version);
   }
 
   /** A second client port over the same state, as another node has it. */
@@ -333,12 +356,16 @@ public final class EdgeFixture implements AutoCloseable {
 
   /** Creates the account of a user of {@link TestAuthActor}; needed for payment methods. */
   public void createUser(String userId) {
+    createUser(userId, userId + "@example.org");
+  }
+
+  public void createUser(String userId, String email) {
     var command =
         DirectoryCommand.newBuilder()
             .setCreateUser(
                 CreateUser.newBuilder()
                     .setUserId(userId)
-                    .setEmail(userId + "@example.org")
+                    .setEmail(email)
                     .setPasswordHash("none")
                     .addRoles("CUSTOMER"))
             .build();
