@@ -1,11 +1,11 @@
 package dev.usher.document;
 
-import java.text.Bidi;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.text.Bidi;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.time.ZonedDateTime;

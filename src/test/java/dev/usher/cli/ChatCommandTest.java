@@ -151,6 +151,14 @@ class ChatCommandTest {
   }
 
   @Test
+  void controlCharactersOfAReplyDoNotReachTheTerminal() {
+    var shown = chat(TestTerminal.piped("a\u001b[2Jb\u009b1mc\u0007d\n"));
+
+    assertThat(messages().getFirst().getText()).contains("\u001b[2J");
+    assertThat(shown).isEqualTo("You said a [2Jb 1mc d\n");
+  }
+
+  @Test
   void showsSuggestionsAndHowToContinueOnATerminal() {
     var terminals = TestTerminal.typed("hello\n/help\n");
 

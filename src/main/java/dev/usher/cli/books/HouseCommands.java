@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.HouseServiceGrpc;
-import dev.usher.api.house.v1.SetHouseLogoRequest;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;

@@ -1,10 +1,9 @@
 package dev.usher.grpc.account;
 
-import dev.usher.text.EmailAddresses;
-import dev.usher.auth.CredentialFormat;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.SendPasswordLinkRequest;
+import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigner.Purpose;
@@ -23,6 +22,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
 import java.time.Duration;
@@ -142,7 +142,10 @@ public final class LinkMailer {
         email,
         signer ->
             directory
-                .read(view -> CredentialFormat.account(view, in.getEmail()).filter(LinkMailer::mayReset), TIMEOUT)
+                .read(
+                    view ->
+                        CredentialFormat.account(view, in.getEmail()).filter(LinkMailer::mayReset),
+                    TIMEOUT)
                 .thenAccept(
                     found ->
                         found.ifPresent(
@@ -272,7 +275,8 @@ public final class LinkMailer {
   private static AccountMails.Addressee addressee(User user, String language) {
     // Releases stored addresses with brackets and invisible characters, which no relay takes.
     return new AccountMails.Addressee(
-        EmailAddresses.find(user.email()).orElse(user.email()), language.isEmpty() ? user.language() : language);
+        EmailAddresses.find(user.email()).orElse(user.email()),
+        language.isEmpty() ? user.language() : language);
   }
 
   private static String language(String typed) {

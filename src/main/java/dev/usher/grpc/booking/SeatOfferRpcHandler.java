@@ -1,7 +1,5 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.seats.SeatGroupView.Price;
-import dev.usher.text.Names;
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.grpc.ApiErrors;
@@ -10,10 +8,12 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.SeatGroupView.Price;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOffers;
 import dev.usher.seats.proto.BestSeats;
+import dev.usher.text.Names;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -80,7 +80,8 @@ final class SeatOfferRpcHandler {
     var category =
         Names.spelledAs(
             in.getMaxPriceCategory(), event.prices().stream().map(Price::category).toList());
-    var price = event.prices().stream().filter(each -> each.category().equals(category)).findFirst();
+    var price =
+        event.prices().stream().filter(each -> each.category().equals(category)).findFirst();
     if (price.isEmpty()) {
       var violations = new Violations();
       violations.add("max_price_category", "must be a category in the event's prices");

@@ -1,6 +1,5 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.seats.SeatLimits;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -12,6 +11,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatChanges;
 import dev.usher.seats.SeatGroupView.Subscription;
+import dev.usher.seats.SeatLimits;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;

@@ -1,16 +1,11 @@
 package dev.usher.grpc.ledger;
 
-import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedChannelException;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**

@@ -27,7 +27,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Converts between the public Event and a price list: prices, kinds of ticket, fee and VAT. Each

@@ -1,6 +1,5 @@
 package dev.usher.grpc.service;
 
-import java.util.List;
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.DeleteEventRequest;
@@ -32,6 +31,7 @@ import dev.usher.seats.proto.UpdateEvent;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

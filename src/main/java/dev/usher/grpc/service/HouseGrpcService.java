@@ -1,6 +1,5 @@
 package dev.usher.grpc.service;
 
-import java.util.List;
 import com.google.protobuf.ByteString;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
@@ -24,6 +23,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroups;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,5 @@
 package dev.usher.grpc.service;
 
-import dev.usher.grpc.BoundedPool;
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.DeleteVenueRequest;
@@ -13,6 +12,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;

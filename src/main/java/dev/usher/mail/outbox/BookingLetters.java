@@ -81,7 +81,9 @@ final class BookingLetters {
 
   private Letter letter(String subjectKey) {
     return new Letter(
-        papers.house(), words, words.say(subjectKey, Wording.isolated(eventName()), words.date(papers.start())));
+        papers.house(),
+        words,
+        words.say(subjectKey, Wording.isolated(eventName()), words.date(papers.start())));
   }
 
   private String eventName() {

@@ -1,6 +1,5 @@
 package dev.usher.mail.outbox;
 
-import dev.usher.text.EmailAddresses;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -12,6 +11,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.MailJob;
+import dev.usher.text.EmailAddresses;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -86,7 +86,11 @@ public record JobMailer(
     return () ->
         new BookingLetters(booking, link.pathAndFragment(), printer)
             .write(job, notice)
-            .map(letter -> letter.to(EmailAddresses.find(to.email()).orElse(to.email()), id(job, stored.get().series())));
+            .map(
+                letter ->
+                    letter.to(
+                        EmailAddresses.find(to.email()).orElse(to.email()),
+                        id(job, stored.get().series())));
   }
 
   /** A restored cluster gives revisions again, but has a new series. */

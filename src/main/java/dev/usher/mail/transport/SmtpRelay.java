@@ -5,9 +5,11 @@ import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
 import jakarta.mail.Transport;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
@@ -46,6 +48,14 @@ public final class SmtpRelay implements MailTransport {
    * @param ownHost the name by which this node greets the relay
    */
   public SmtpRelay(Server server, Supplier<String> password, String ownHost) {
+    this(server, password, ownHost, Optional.empty());
+  }
+
+  /**
+   * @param trust decides on certificates in place of the JVM's trust store
+   */
+  public SmtpRelay(
+      Server server, Supplier<String> password, String ownHost, Optional<SSLContext> trust) {
     this.server = server;
     this.password = password;
     var timeout = Long.toString(server.timeout().toMillis());
@@ -60,6 +70,7 @@ public final class SmtpRelay implements MailTransport {
     var startTls = Boolean.toString(server.tls() == Tls.STARTTLS);
     properties.setProperty("mail.smtp.starttls.enable", startTls);
     properties.setProperty("mail.smtp.starttls.required", startTls);
+    trust.ifPresent(own -> properties.put("mail.smtp.ssl.socketFactory", own.getSocketFactory()));
     this.session = Session.getInstance(properties);
   }
 

@@ -44,7 +44,10 @@ final class Floors {
     for (var section : sections.values()) {
       var own = section.stream().mapToDouble(seat -> depths[seat]).summaryStatistics();
       var below =
-          section.stream().mapToDouble(this::backDepthBelow).filter(d -> d >= 0).summaryStatistics();
+          section.stream()
+              .mapToDouble(this::backDepthBelow)
+              .filter(d -> d >= 0)
+              .summaryStatistics();
       boolean isAbove = 2 * below.getCount() > section.size();
       double shift = isAbove ? Math.max(0, below.getMax() + pitch - own.getMin()) : 0;
       for (int seat : section) {

@@ -1,7 +1,5 @@
 package dev.usher.seats.plan;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.Plan;

@@ -1,9 +1,9 @@
 package dev.usher.tools.demo;
 
-import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.SeatMap;
+import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;

@@ -1,7 +1,5 @@
 package dev.usher.cli.books;
 
-import javax.imageio.ImageIO;
-import java.awt.image.BufferedImage;
 import static dev.usher.grpc.testing.BooksFixture.FIRST_EVENT;
 import static dev.usher.grpc.testing.TestAuthActor.ALICE;
 import static dev.usher.grpc.testing.TestAuthActor.BOB;
@@ -16,6 +14,7 @@ import dev.usher.api.house.v1.House;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.grpc.testing.BooksFixture;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import javax.imageio.ImageIO;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;

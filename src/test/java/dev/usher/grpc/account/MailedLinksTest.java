@@ -1,22 +1,22 @@
 package dev.usher.grpc.account;
 
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Locale;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import dev.usher.cli.TestCli;
-import dev.usher.text.EmailAddresses;
 import static dev.usher.grpc.account.ShopFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestTotp;
+import dev.usher.cli.TestCli;
+import dev.usher.text.EmailAddresses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MailedLinksTest {
   private static final String CONFIRM = "/account/confirm#";
@@ -192,7 +192,8 @@ class MailedLinksTest {
 
   @Test
   void aResetFindsAnAddressAsAReleaseStoredIt() {
-    var stored = Map.of("<" + email + ">", "<" + email + ">", "z@the\u0301.example", "z@thé.example");
+    var stored =
+        Map.of("<" + email + ">", "<" + email + ">", "z@the\u0301.example", "z@thé.example");
     stored.forEach(
         (old, typed) -> {
           shop.edge.createUser("old" + old.length(), old);

@@ -1,15 +1,15 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.grpc.testing.BooksFixture;
-import dev.usher.api.catalog.v1.UpdateEventRequest;
-import dev.usher.api.catalog.v1.Event;
-import dev.usher.api.catalog.v1.CatalogService;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.grpc.testing.ApiError;
+import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.TestAuthActor;
 import io.grpc.Status.Code;
 import java.util.concurrent.Callable;

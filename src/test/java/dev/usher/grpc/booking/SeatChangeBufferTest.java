@@ -1,6 +1,5 @@
 package dev.usher.grpc.booking;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.SeatGroupView.Seat;
@@ -10,6 +9,7 @@ import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SeatChangeBufferTest {

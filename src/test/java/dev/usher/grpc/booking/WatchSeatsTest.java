@@ -1,13 +1,13 @@
 package dev.usher.grpc.booking;
 
-import dev.usher.api.booking.v1.UnblockSeatsRequest;
-import dev.usher.api.booking.v1.BlockChange;
-import dev.usher.api.booking.v1.BlockSeatsRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.usher.api.booking.v1.BlockChange;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.grpc.testing.ApiError;

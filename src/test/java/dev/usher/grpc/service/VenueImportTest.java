@@ -1,10 +1,5 @@
 package dev.usher.grpc.service;
 
-import java.util.concurrent.TimeUnit;
-import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.stub.ClientCalls;
-import io.grpc.CallOptions;
-import dev.usher.grpc.testing.GrpcTestClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,13 +25,18 @@ import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAuthActor;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.SeatCommand;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,5 @@
 package dev.usher.grpc.testing;
 
-import dev.usher.replica.ClusterVersion;
 import com.google.protobuf.Message;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
@@ -15,6 +14,7 @@ import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.HouseService;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.UUID;

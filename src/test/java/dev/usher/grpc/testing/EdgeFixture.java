@@ -1,6 +1,5 @@
 package dev.usher.grpc.testing;
 
-import dev.usher.replica.ClusterVersion;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
@@ -40,6 +39,7 @@ import dev.usher.payment.stripe.StripeProvider;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.PeerAddress;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.replica.statemachine.LocalReplica;
@@ -182,7 +182,8 @@ public final class EdgeFixture implements AutoCloseable {
 
   private static LocalReplica<SeatGroupView> seatReplica(int number, int version) {
     var model = new SeatGroupState(number, ScratchFile.Factory.inTemporaryDirectory());
-    return new LocalReplica<>(new GroupId("seats-" + number), model, model::publishChanges, version);
+    return new LocalReplica<>(
+        new GroupId("seats-" + number), model, model::publishChanges, version);
   }
 
   /** A second client port over the same state, as another node has it. */
