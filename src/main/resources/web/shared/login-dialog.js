@@ -93,7 +93,8 @@ function Login({ done, why, mode: firstMode = 'logIn', isForStaff }) {
           ${isLogin && (canMail || !isForStaff) && switchTo('forgot', w.forgot)}
           ${isLogin && !isForStaff && switchTo('signUp', w.noAccount)}
           ${!isLogin && switchTo('logIn', isNew ? w.haveAccount : w.backToLogin)}
-          ${isLogin && canMail && !isForStaff && !user.value && !why && html`<a class="link" href="/find-tickets" onClick=${close}>${w.boughtAsGuest}</a>`}
+          ${isLogin && canMail && !isForStaff && !user.value?.email && !why && html`<a class="link" href="/find-tickets" onClick=${close}>${w.boughtAsGuest}</a>`}
+          ${isLogin && !isForStaff && user.value?.email && !why && html`<a class="link" href="/account" onClick=${close}>${w.notYou}</a>`}
         </div>
         <button type="button" class="close" aria-label=${w.close} onClick=${close}>×</button>
       </form>

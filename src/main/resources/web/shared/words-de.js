@@ -140,6 +140,7 @@ export const de = {
   forgotWithoutMail: 'Dieser Shop versendet keine E-Mails. Die Kasse kann Ihnen ein neues Passwort geben.',
   forgotSent: (email) => `Wenn es zu ${email} ein Konto gibt, ist ein Link unterwegs. Er gilt eine Stunde.`,
   sendLink: 'Link senden',
+  notYou: 'Das sind nicht Sie? Gerät freigeben',
   backToLogin: 'Zurück zur Anmeldung',
   boughtAsGuest: 'Ohne Konto gekauft? Karten wiederfinden',
   accountNeeded: {

@@ -140,6 +140,7 @@ export const en = {
   forgotWithoutMail: 'This shop sends no email. The box office can give you a new password.',
   forgotSent: (email) => `If there is an account for ${email}, a link is on its way. It works for an hour.`,
   sendLink: 'Send the link',
+  notYou: 'Not you? Leave this device',
   backToLogin: 'Back to the login',
   boughtAsGuest: 'Bought without an account? Find your tickets',
   accountNeeded: {

@@ -43,8 +43,8 @@ export function useContact() {
   };
 }
 
-/** @param {{ contact: ReturnType<typeof useContact>, isBusy: boolean, sendsMail: boolean }} props */
-export function Contact({ contact: { person, email, type }, isBusy, sendsMail }) {
+/** @param {{ contact: ReturnType<typeof useContact>, isBusy: boolean, sendsMail: boolean, children: unknown }} props */
+export function Contact({ contact: { person, email, type }, isBusy, sendsMail, children }) {
   const isOther = Boolean(person?.guest && person.email) && email.trim().toLowerCase() !== person?.email;
   const earlier = useLoaded(async () => (isOther ? listBookings({ parent: 'events/-' }) : []), [isOther]);
   if (isAccount(person))
@@ -56,6 +56,7 @@ export function Contact({ contact: { person, email, type }, isBusy, sendsMail })
       <${Field} name="email" label=${w.email} inputmode="email" autocomplete="email" autocapitalize="none"
         spellcheck=${false} value=${email} readonly=${isBusy} hint=${earlier.value?.length ? t.earlierMails : t.emailHint}
         onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => type(target.value)} />
+      ${children}
       <p class="hint">
         ${t.haveAccount}${' '}
         <button type="button" class="link" disabled=${isBusy} onClick=${() => askForLogin()}>${w.logIn}</button>

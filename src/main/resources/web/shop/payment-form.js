@@ -96,16 +96,19 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
     }
     ${!selected && config.error && html`<${Refusal} error=${config.error} retry=${config.reload} />`}
     ${!selected && !config.error && (isLoaded && provider ? newCard : html`<${Waiting} lines=${2} />`)}`;
+  const isAboutEmail = pay.error instanceof CallError && pay.error.reason === 'EMAIL_MALFORMED';
   const problem =
     pay.error instanceof CallError
       ? html`<${Refusal} error=${pay.error} />`
       : pay.error && html`<${Note}><p>${pay.error.message}</p><//>`;
   return html`
     <form class="payment" ref=${form} onSubmit=${submit}>
-      <${Contact} contact=${contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)} />
+      <${Contact} contact=${contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)}>
+        ${isAboutEmail && problem}
+      <//>
       ${needsCard && ways}
       ${children}
-      ${problem}
+      ${!isAboutEmail && problem}
       <${Conditions} event=${event} />
       <button class="primary" disabled=${!canPay}>
         ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : w.getTickets}

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.protobuf.util.FieldMaskUtil;
+import com.google.protobuf.util.Timestamps;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -16,8 +18,15 @@ import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.Role;
 import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
+import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
+import dev.usher.api.booking.v1.SeatSelector;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.term.Amounts;
@@ -157,6 +166,105 @@ class GuestIT {
     click(tab, "Get tickets");
 
     tab.locator(".ticket").nth(1).waitFor();
+  }
+
+  @Test
+  void aCodeOpensThePresaleAndABlockAndTakesItsDiscountOff() throws IOException {
+    var event = publishPresale();
+    var tab = open("/" + event);
+    tab.getByText("The sale has not started yet").waitFor();
+    enterCode(tab, "Have a presale code?", "strangers");
+    tab.getByText("This code is not valid for this performance").waitFor();
+    assertFits(tab);
+    tab.getByLabel("Code").fill(" friends ");
+    click(tab, "Apply");
+    click(tab, "Find the best seats");
+    tab.getByText("Reserve 2 seats · €82").waitFor();
+
+    tab = open("/" + event + "?code=friends");
+    tab.getByText("10% off each ticket").waitFor();
+    assertThat(tab.url()).doesNotContain("code");
+    click(tab, "List");
+    tab.locator(".opener").getByText("Stalls").click();
+    tab.locator(".opener").getByText("Row A").click();
+    tab.locator(".seats").getByText("Seat ").first().click();
+    assertFits(tab);
+    click(tab, "Reserve 1 seat · €41");
+    tab.locator(".countdown").waitFor();
+    click(tab, "Remove the code");
+    tab.getByText("These seats come only with your code").waitFor();
+    assertThat(tab.locator(".order").innerText())
+        .contains("Stalls, row A", "saves you €4", "incl. €5 fee", "Includes €2.69 VAT at 7%");
+    tab.setViewportSize(1280, 800);
+    BrowserBuyer.enterCard(tab, GOOD_CARD);
+    assertFits(tab);
+    click(tab, "Pay €41");
+    tab.getByText("You paid €41").waitFor();
+  }
+
+  /** Seats cost 45 euros with a fee of 5. Row A of the stalls is blocked. */
+  private String publishPresale() throws IOException {
+    var event = publish("presale", "For friends first", "45");
+    var change =
+        Event.newBuilder()
+            .setName(event)
+            .setFee(Amounts.parse("5", "EUR"))
+            .setVatPercent("7")
+            .setSaleStartTime(
+                Timestamps.fromMillis(Instant.now().plus(Duration.ofHours(1)).toEpochMilli()));
+    var organizer = fixture.sale().operator();
+    organizer.call(
+        CatalogServiceGrpc.getUpdateEventMethod(),
+        UpdateEventRequest.newBuilder()
+            .setEvent(change)
+            .setUpdateMask(FieldMaskUtil.fromString("fee,vat_percent,sale_start_time"))
+            .build());
+    organizer.call(
+        BookingServiceGrpc.getBlockSeatsMethod(),
+        BlockSeatsRequest.newBuilder()
+            .setParent(event)
+            .setLabel("friends")
+            .setSelector(SeatSelector.newBuilder().setSection("Stalls").setRow("A"))
+            .build());
+    createCode(
+        event,
+        "10",
+        PromoCode.newBuilder().setCode("FRIENDS").setOpensPresale(true).setBlock("friends"));
+    return event;
+  }
+
+  @Test
+  void aCodeAtTheCheckoutCanMakeTheCardNeedless() throws IOException {
+    var event = publish("invited", "By invitation", "45");
+    createCode(event, "100", PromoCode.newBuilder().setCode("ON-THE-HOUSE"));
+    var tab = open("/" + event);
+    reserve(tab);
+    tab.locator(".contact input").fill(email);
+
+    enterCode(tab, "Have a code?", "on the house");
+    tab.locator(".total").getByText("Free").waitFor();
+    click(tab, "Remove the code");
+    tab.locator(".total").getByText("€90").waitFor();
+    enterCode(tab, "Have a code?", "on the house");
+    tab.locator(".total").getByText("Free").waitFor();
+    assertThat(tab.locator(".card-form").count()).isZero();
+    assertFits(tab);
+    click(tab, "Get tickets");
+
+    tab.locator(".ticket").nth(1).waitFor();
+    fixture.mail().await(email, "tickets");
+  }
+
+  private void createCode(String event, String percent, PromoCode.Builder code) {
+    code.getDiscountBuilder().setPercent(percent);
+    var request = CreatePromoCodeRequest.newBuilder().setParent(event).setPromoCode(code).build();
+    fixture.sale().operator().call(BookingServiceGrpc.getCreatePromoCodeMethod(), request);
+  }
+
+  private static void enterCode(Page tab, String opener, String code) {
+    click(tab, opener);
+    tab.locator(".code-field input").fill(code);
+    click(tab, "Apply");
   }
 
   @Test

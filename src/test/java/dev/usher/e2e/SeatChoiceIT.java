@@ -137,7 +137,7 @@ class SeatChoiceIT {
       assertThat(Chromium.barriers(tab)).isEmpty();
       click(tab, "Reserve 2 tickets · €20");
       tab.locator(".countdown").waitFor();
-      tab.getByText("Yard, 2 standing places").waitFor();
+      assertThat(tab.locator(".kinds").getByText("Yard, standing").count()).isEqualTo(2);
 
       buyer.openTab(event).getByText("1 place left").waitFor();
       assertThat(buyer.scriptErrors).isEmpty();
