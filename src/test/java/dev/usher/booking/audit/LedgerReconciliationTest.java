@@ -16,6 +16,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.AdvanceMail;
 import dev.usher.seats.proto.BookingRecord;
@@ -27,6 +28,7 @@ import dev.usher.seats.proto.StartMail;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -65,6 +67,27 @@ class LedgerReconciliationTest {
     cancelEvent("the next entry ends the walk");
     assertThat(fixture.record("ann", "r1").orElseThrow().getRefundPending()).isTrue();
     assertThat(broken()).isEmpty();
+  }
+
+  @Test
+  void aBookingThatItsPromoCodeHasNotCountedBreaksG14() {
+    var create = SeatCommand.newBuilder();
+    create
+        .getSetPromoCodeBuilder()
+        .getCodeBuilder()
+        .setEventId(BookingFixture.EVENT)
+        .getTermsBuilder()
+        .setKey("TEN")
+        .setSpelling("Ten")
+        .setDiscountRate(1000);
+    var applied =
+        (SeatOutcome.Applied)
+            await(fixture.seats.propose("code", create.build(), Duration.ofSeconds(10)));
+    assertThat(broken()).isEmpty();
+
+    plantInBooking("ann", booking -> booking.setPromoId(applied.revision()));
+
+    assertThat(broken()).containsOnly(Promise.SEATS_AND_PRICES_STAY);
   }
 
   @Test

@@ -79,6 +79,25 @@ class BookingLettersTest {
   }
 
   @Test
+  void theReceiptNamesThePromoCodeAndItsDiscount() throws IOException {
+    var create = SeatCommand.newBuilder();
+    create
+        .getSetPromoCodeBuilder()
+        .setCurrency("EUR")
+        .getCodeBuilder()
+        .setEventId(EVENT)
+        .getTermsBuilder()
+        .setKey("SPRING")
+        .setSpelling("Spring")
+        .setDiscountMinor(500);
+    box.propose(create);
+    box.sell(OutboxFixture.order(ALICE, 1).setPromoKey("SPRING").setTotalMinor(2850));
+
+    assertThat(TestPdfs.text(TestPdfs.attachment(next("tickets"), ".pdf")))
+        .contains("After a discount of €5.00 with the code Spring", "Total €28.50");
+  }
+
+  @Test
   void theTicketsMailHasScannableTicketsTheReceiptACalendarFileAndALink() throws IOException {
     var logo = ByteString.newOutput();
     ImageIO.write(new BufferedImage(1200, 400, BufferedImage.TYPE_INT_ARGB), "png", logo);

@@ -184,7 +184,7 @@ final class OutboxFixture implements AutoCloseable {
         .setPaymentId("pi_" + seat);
   }
 
-  private void sell(CommitBooking.Builder order) {
+  void sell(CommitBooking.Builder order) {
     propose(SeatCommand.newBuilder().setCommitBooking(order));
     propose(
         SeatCommand.newBuilder()
