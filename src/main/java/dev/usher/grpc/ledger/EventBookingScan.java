@@ -12,6 +12,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.ledger.LedgerScan.PageLimits;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatGroups;
@@ -57,11 +58,18 @@ final class EventBookingScan {
     }
   }
 
+  private final PageLimits limits;
   private final SeatGroups seats;
   private final AccountDirectoryClient directory;
   private final ScanPool scans;
 
   EventBookingScan(SeatGroups seats, AccountDirectoryClient directory, ScanPool scans) {
+    this(seats, directory, scans, new PageLimits(MAX_READ_PER_PAGE, LedgerScan.MAX_PAGE_BYTES));
+  }
+
+  EventBookingScan(
+      SeatGroups seats, AccountDirectoryClient directory, ScanPool scans, PageLimits limits) {
+    this.limits = limits;
     this.seats = seats;
     this.directory = directory;
     this.scans = scans;
@@ -144,13 +152,13 @@ final class EventBookingScan {
           continue;
         }
         var last = eventId.equals(after.eventId()) ? after.booking() : BEFORE_FIRST;
-        if (idsRead >= MAX_READ_PER_PAGE) {
+        if (idsRead >= limits.maxRead()) {
           return new Position(eventId, last).text();
         }
         var ids = nextIds(eventId, last);
         while (!ids.isEmpty()) {
           int count = Math.min(Math.min(BOOKINGS_PER_STEP, ids.size()), size - bookings.size());
-          if (count == 0 || bytes >= LedgerScan.MAX_PAGE_BYTES) {
+          if (count == 0 || bytes >= limits.maxBytes()) {
             return new Position(eventId, last).text();
           }
           add(eventId, ids.subList(0, count));

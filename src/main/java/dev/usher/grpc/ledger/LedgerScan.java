@@ -27,11 +27,20 @@ final class LedgerScan {
   /** A page ends with the item that takes it past this size. Clients accept 4 MiB by default. */
   static final int MAX_PAGE_BYTES = 1 << 20;
 
+  /** What ends a page before it has as many items as the caller asked for. */
+  record PageLimits(int maxRead, int maxBytes) {}
+
+  private final PageLimits limits;
   private final SeatGroups seats;
   private final ScanPool scans;
   private final ZoneId clusterZone;
 
   LedgerScan(SeatGroups seats, ScanPool scans, ZoneId clusterZone) {
+    this(seats, scans, clusterZone, new PageLimits(MAX_READ_PER_PAGE, MAX_PAGE_BYTES));
+  }
+
+  LedgerScan(SeatGroups seats, ScanPool scans, ZoneId clusterZone, PageLimits limits) {
+    this.limits = limits;
     this.seats = seats;
     this.scans = scans;
     this.clusterZone = clusterZone;
@@ -72,8 +81,8 @@ final class LedgerScan {
       for (var records = range.records().iterator(); records.hasNext(); read++) {
         var record = records.next();
         boolean matches = query.matches(record);
-        boolean isFull = page.getRecordsCount() == size || bytes >= MAX_PAGE_BYTES;
-        if (read == MAX_READ_PER_PAGE || (matches && isFull)) {
+        boolean isFull = page.getRecordsCount() == size || bytes >= limits.maxBytes();
+        if (read == limits.maxRead() || (matches && isFull)) {
           return page.setNextPageToken(pages.encodeToken(i + "/" + record.getNumber())).build();
         }
         if (matches) {

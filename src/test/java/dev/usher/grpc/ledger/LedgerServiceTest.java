@@ -36,6 +36,7 @@ import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.EraseUser;
+import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -50,6 +51,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Alice has two tickets in the first group, and Bob one in the second. */
 class LedgerServiceTest {
@@ -291,6 +294,35 @@ class LedgerServiceTest {
     assertThat(names("-", typed, 1)).containsExactly(bobs.getName());
     assertThat(names(FIRST_EVENT, typed, 1)).isEmpty();
     assertThat(refused("ListEventBookings", request, FINANCE).fields()).containsExactly("number");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 1000000", "1000, 1"})
+  void aPageEndsAtItsLimitOfReadsOrBytesAndTheNextGoesOn(int maxRead, int maxBytes) {
+    var limits = new LedgerScan.PageLimits(maxRead, maxBytes);
+    var seats = books.edge.seats;
+    var ledger = new LedgerScan(seats, new ScanPool(), EdgeFixture.WEB.timeZone(), limits);
+    var request = ListLedgerRecordsRequest.newBuilder();
+    var all = new ArrayList<LedgerRecord>();
+    do {
+      var page = ScanPool.await(ledger.list(request.build(), TestCalls.anonymous()));
+      assertThat(page.getRecordsList()).hasSize(1);
+      all.addAll(page.getRecordsList());
+      request.setPageToken(page.getNextPageToken());
+    } while (!request.getPageToken().isEmpty());
+    assertThat(all).hasSizeGreaterThan(1).isEqualTo(records(filter(), 100));
+
+    var directory = new AccountDirectoryClient(books.edge.system);
+    var scan = new EventBookingScan(seats, directory, new ScanPool(), limits);
+    var next = ListEventBookingsRequest.newBuilder().setParent("events/-");
+    for (var booking : List.of(alices, bobs)) {
+      var page = ScanPool.await(scan.list(next.build(), TestCalls.anonymous()));
+      assertThat(page.getBookingsList())
+          .map(found -> found.getBooking().getName())
+          .containsExactly(booking.getName());
+      next.setPageToken(page.getNextPageToken());
+    }
+    assertThat(next.getPageToken()).isEmpty();
   }
 
   @Test
