@@ -36,7 +36,7 @@ class WordingTest {
 
   @Test
   void everyKeyInTheCodeHasWords() throws IOException {
-    var key = Pattern.compile("(?:say|note|fact|part)\\(\\s*\"([a-z.-]+)\"[,)]");
+    var key = Pattern.compile("\\b(?:say|note|fact|part)\\(\\s*\"([a-z.-]+)\"[,)]");
     for (var name : new String[] {"document", "mail"}) {
       try (var files = Files.walk(Path.of("src/main/java/dev/usher", name))) {
         for (var file : files.filter(Files::isRegularFile).toList()) {
