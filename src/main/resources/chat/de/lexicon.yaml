@@ -15,6 +15,7 @@ quantities:
   first: [frühere, früheren]
   choice_leads: [nummer, nr, option]
   choice_ends: [bitte, für, klingt, nehme, nehmen, dann, denn, an, stornieren, buchen]
+  event_leads: [für]
   age_leads: [wird, alter, alter von, sie ist, er ist]
   units: [jahre, jahren, jährige, jährigen, jähriger, jähriges, monate, minuten, stunden]
 
@@ -27,6 +28,7 @@ people:
   leaving: [kommt nicht, kommt doch nicht, kann nicht, kann doch nicht, kommen nicht, nicht mitkommen]
   adjectives: [beste, bester, besten, kleine, kleiner, kleinen, kleines, große, großer, großen, weitere]
   spaces: [rollstuhlplatz, rollstuhlplätze, rollstuhlfahrer, rollstuhlfahrerin]
+  pairs: [paare, pärchen, ehepaare]
   escorts: [mit]
   copulas: [ist, sind]
 
@@ -78,9 +80,9 @@ times:
 wishes:
   cheapest: [billig, billige, billigen, billiges, billiger, billigere, billigeren, billigeres, billigste, billigsten, günstig, günstige, günstigen, günstiges, günstiger, günstigere, günstigeren, günstigeres, günstigste, günstigsten, preiswert, preiswerte, preiswerten, preiswerter, zu teuer, weniger teuer, nicht so teuer, nicht zu teuer, nicht teuer, nicht ganz so teuer, nicht allzu teuer, nichts teures, schön teuer, wenig geld, knapp bei kasse, preiswerteste, preiswertesten, zu viel]
   best: [beste, besten, die teuersten, teuerste, bessere, besseren, schönsten]
-  front: [vorne, vorn, weiter vorne, weiter vorn, ganz vorne, erste reihe, ersten reihe, ersten reihen, vordere, vorderen, vorderste, vordersten, nah an der bühne, nahe der bühne, näher, dichter, nah dran, zu weit weg]
+  front: [vorne, vorn, weiter vorne, weiter vorn, ganz vorne, erste reihe, ersten reihe, ersten reihen, vordere, vorderen, vorderste, vordersten, nah an der bühne, nahe der bühne, näher, dichter, nah dran, zu weit weg, zu weit von]
   middle: [mitte, in der mitte, mittig, mittlere, mittleren, zentral, zentrale, etwas weiter hinten, bisschen weiter hinten, zu nah, zu weit vorne, zu weit vorn, zu weit hinten]
-  back: [hinten, weiter hinten, ganz hinten, letzte reihe, letzten reihe, letzten reihen, hintere, hinteren, hinterste, hintersten]
+  back: [hinten, weiter hinten, ganz hinten, letzte reihe, letzten reihe, letzten reihen, hintere, hinteren, hinterste, hintersten, weit von der bühne, weit weg, weg von der bühne]
   aisle: [gang, am gang, gangplatz, gangplätze, am rand, außen, randplatz, randplätze]
   accessible: [rollstuhl, rollstuhlplatz, rollstuhlplätze, rollstuhlplätzen, rollstuhlfahrer, rollstuhlfahrerin, rollstuhlgerecht, rollstuhlgerechte, barrierefrei, barrierefreie, barrierefreien, rolli, behindertengerecht, behindertengerechte]
   altogether: [insgesamt, zusammen, alles zusammen, für alle, für beide, für uns alle, für uns beide, wir haben, ich habe, unser budget, mein budget, gesamt]
@@ -112,12 +114,12 @@ undo_phrases: [storniere das, storniere es, storniere sie, stornier das, stornie
 money_words: [euro, euros, pfund, dollar, franken, eur]
 # Diese Wörter können auch zum Namen einer Veranstaltung gehören.
 event_kinds: [jazz, rock, pop, blues, klassik, komödie, krimi, ballett, tanz, kabarett, oper, operette, musical, festival, sport, fußball, comedy, drama, lesung, zirkus, theater]
-rejections: [nicht, statt, anstatt, anstelle, außer, auf keinen fall, keinesfalls]
+rejections: [nicht, statt, anstatt, anstelle, außer, auf keinen fall, keinesfalls, bloß kein, bloß nicht, abgesehen von]
 rejection_fillers: [so, zu, ganz, allzu, direkt, weit, alle, gerade]
 
 cues:
   questions: [was, wann, wo, wer, wen, wie, welche, welcher, warum, worum, ist, sind, gibt, gibts, kann, können, darf, dürfen, habt, hat]
-  staff: [beschwerde, beschweren, reklamation, unfreundlich, unverschämt, unverschämtheit, frechheit, zumutung, dreckig, schmutzig, enttäuscht, katastrophe, war kaputt, liegen lassen, liegen gelassen, fundbüro, telefonnummer]
+  staff: [beschwerde, beschweren, reklamation, unfreundlich, unverschämt, unverschämtheit, frechheit, zumutung, dreckig, schmutzig, enttäuscht, katastrophe, war kaputt, liegen lassen, liegen gelassen, fundbüro, telefonnummer, öffnungszeiten, kasse geöffnet, kasse offen, theaterkasse geöffnet, die kasse erreichen, erreiche ich, anrufen]
   programme: [läuft, laufen, spielt, gespielt, programm, spielplan, veranstaltungen, vorstellungen, stücke, konzert, konzerte, was, etwas, irgendwas, welche, sehen, empfehlen, suche, zeig]
   also: [auch, außerdem, und noch, dann noch, danach, zusätzlich, dazu, ja und]
   same: [dasselbe, das gleiche, dieselbe, die gleiche, weitere karten]
@@ -125,7 +127,7 @@ cues:
   corrections: [nein, doch, ich meine, sondern, lieber, quatsch, jetzt]
   hold: [halten, hältst, reserviert, zurücklegen]
   keep: [nicht stornieren, das nicht, es nicht, sie nicht, falls, später]
-  unsupported: [links, rechts, linke seite, rechte seite, beinfreiheit, ausgang, gute sicht, guter sicht, säule, treppen]
+  unsupported: [links, rechts, linke seite, rechte seite, beinfreiheit, ausgang, gute sicht, guter sicht, säule, treppen, akustik, lautsprecher, toilette, toiletten, aufzug, freie sicht, freier sicht, zugluft, induktionsschleife]
   past: [gestern, vorgestern, letztes mal, letzten mal, letzte woche]
   trade: [karte, karten, ticket, tickets, platz, plätze, buchen, buchung, kaufen, reservieren, bestellen, zahlen, bezahlen, viel, kostet, kosten, preis, preise, teuer, frei, noch, ausverkauft, sehen, stornieren, geld]
   pause: [moment, sekunde, augenblick, warte, überlegen, nachfragen]
@@ -133,8 +135,8 @@ cues:
   # ob eine Zahlung geklappt hat
   outcome: [geklappt, funktioniert hat, zahlung funktioniert, es funktioniert, das funktioniert, durchgegangen, zahlung durch, zahlung erfolgreich, buchung erfolgreich, kauf erfolgreich, zahlung angekommen, zahlung eingegangen, zahlung erhalten, zahlung bestätigt, zahlung abgeschlossen, zahlungsstatus, status meiner zahlung, status der zahlung, mit meiner zahlung, schon abgebucht, etwas abgebucht, was abgebucht, geld abgebucht, betrag abgebucht, doppelt abgebucht, karte belastet, schon belastet, schon bezahlt, ich bezahlt, habe bezahlt, jetzt bezahlt, es bezahlt, gerade bezahlt, nochmal zahlen, nochmal bezahlen, noch einmal zahlen, noch einmal bezahlen, jetzt gebucht, es gebucht]
   # vor dem Namen einer Veranstaltung
-  titles: [karte für, karten für, platz für, plätze für, ticket für, tickets für, was kostet]
-  codes: [qr, barcode, strichcode, ticketcode]
+  titles: [karte für, karten für, platz für, plätze für, ticket für, tickets für, was kostet, preise für, preis für, karten zu]
+  codes: [qr, barcode, strichcode, ticketcode, wo sind meine karten, wo sind unsere karten, wo sind meine tickets, wo ist mein ticket, wo ist meine karte, finde ich meine karten, finde ich meine tickets, finde meine karten, finde meine tickets, karten verloren, tickets verloren, ausdrucken, herunterladen, bestätigungsmail, keine mail, keine e mail, keine email, keine bestätigung]
   returns: [zurückgeben, zurück geben, zurückzugeben, rückgabe, karte zurück, karten zurück, ticket zurück, tickets zurück, davon zurück]
   some: [eine meiner, eins meiner, eines meiner, einen meiner, eine unserer, einen teil, teilweise, nicht alle, einzelne, einige, übrig, zu viel, nur die, nur den, nur das, außer, behalten, die hälfte, kinderkarte]
   bookings: [meiner buchungen, der buchungen, meiner bestellungen, meiner reservierungen, eine buchung, beide buchungen, zwei buchungen]
@@ -142,3 +144,25 @@ cues:
   discounted: [kind, kinder, kindern, kids, jugendliche, jugendlicher, schüler, schülerin, student, studentin, studenten, studierende, azubi, senior, senioren, rentner, rentnerin]
   full_price: [voller preis, vollen preis, vollpreis, normalpreis, normaler preis, normalen preis, vollzahler]
   no_reduction: [keine ermäßigung, ohne ermäßigung, nicht ermäßigt, kein rabatt, ohne rabatt, keine kinder, ohne kinder]
+  referrals: [die theaterkasse, die abendkasse, fragen sie an der kasse]
+  this_event: [dieses stück, diesem stück, diese vorstellung, dieser vorstellung, diese veranstaltung, dieser veranstaltung, diese aufführung, dieser aufführung, dieses konzert, diesem konzert, diese show, diese oper, dieser seite, hierfür]
+  title_questions: [wann läuft, wann ist, wann spielt, wann beginnt, wann kommt, läuft, spielt ihr, spielen sie, zeigt ihr, zeigen sie, was ist mit, wie lange dauert]
+  place_leads: [in, im, zu, an, über, während, um, bei]
+  schedule:
+    performances: [vorstellung, vorstellungen, stück, stücke, veranstaltung, veranstaltungen, aufführung, aufführungen, konzert, konzerte, matinee, matineen, nachmittagsvorstellung, nachmittagsvorstellungen, abendvorstellung, abendvorstellungen, vormittagsvorstellung, etwas, was läuft, was beginnt, was fängt, was gibt, was spielt, läuft]
+    morning: [vormittag, vormittags, morgens, vormittagsvorstellung]
+    afternoon: [nachmittag, nachmittags, nachmittagsvorstellung, nachmittagsvorstellungen, samstagnachmittag, sonntagnachmittag]
+    daytime: [matinee, matineen, tagsüber]
+    evening: [abend, abends, abendvorstellung, abendvorstellungen, freitagabend, samstagabend, sonntagabend]
+    negations: [nicht, keine, nicht am, nicht die, außer, außer am]
+    greetings: [guten abend, schönen abend, schönen nachmittag]
+    searches: [was läuft, was spielt ihr, was wird gespielt]
+    at: [um, gegen]
+  after_sale:
+    number: [buchungsnummer, bestellnummer, auftragsnummer, reservierungsnummer, buchungscode, referenznummer, nummer meiner buchung, nummer meiner bestellung, nummer hat meine buchung]
+    receipt: [quittung, beleg, kaufbeleg, zahlungsbeleg, eine rechnung, die rechnung, meine rechnung, keine rechnung]
+    password: [passwort, kennwort, nicht anmelden, nicht einloggen, nicht mehr anmelden, nicht mehr einloggen]
+    beside: [neben uns, neben unseren, neben unserem, neben unsere, neben meinem platz, neben meinen, platz neben mir, plätze neben mir, bei uns sitzen]
+    one_more: [noch einen, noch eine, noch ein, einen weiteren, eine weitere, einen zweiten, einen dritten, einen vierten, einen fünften, eine zweite, eine dritte, eine vierte, eine fünfte]
+    pass_on: [schicken, schicke, senden, sende, weiterleiten, weitergeben, geben, übertragen, teilen, verschenken]
+    recipients: [freund, freundin, freunde, freunden, jemand anderen, jemand anderem, jemandem, meine frau, meiner frau, meinen mann, meinem mann, sohn, tochter, schwester, bruder, mutter, vater, kollegen, kollegin]

@@ -15,6 +15,7 @@ quantities:
   first: [earlier, former]
   choice_leads: [number, option]
   choice_ends: [please, for, sounds, looks, then, cost, start, show, play]
+  event_leads: [for]
   age_leads: [aged, age, ages, turns, turning, she's, he's, who is, she is, he is]
   units: [year, years, yo, months, minutes, hours]
 
@@ -27,6 +28,7 @@ people:
   leaving: [can't come, cannot come, isn't coming, not coming, can't make it, can't join]
   adjectives: [best, little, small, young, younger, older, old, elderly, big, other, good, grown]
   spaces: [wheelchair space, wheelchair spaces, wheelchair user, wheelchair]
+  pairs: [couples]
   escorts: [take, taking, bring, bringing, with]
   copulas: [is, are]
 
@@ -78,9 +80,9 @@ times:
 wishes:
   cheapest: [cheap, cheaper, cheapest, cheaply, inexpensive, less expensive, least expensive, affordable, lowest price, lower price, too expensive, too much money, too pricey, over budget, on a budget, less pricey, pricey, not too expensive, not so expensive, not expensive, nothing too expensive, nothing expensive, bit expensive, bit steep, too steep, too much, tight budget, for less, cost less, can't afford, more than i wanted, money is tight, bit much]
   best: [best, best seats, very good seats, top seats, most expensive, dearest, better seats, something better, nicest, finest]
-  front: [front, front row, front rows, first row, first rows, very front, closer, close to the stage, closer to the stage, near the stage, nearer, further forward, up close, by the stage, too far away]
+  front: [front, front row, front rows, first row, first rows, very front, closer, close to the stage, closer to the stage, near the stage, nearer, further forward, up close, by the stage, too far away, too far from]
   middle: [in the middle, middle, central, centre, center, centrally, bit further back, little further back, few rows back, too close, too far forward, too far back, halfway]
-  back: [at the back, back row, back rows, last row, last rows, in the back, further back, far back, the back, very back, rear, higher up]
+  back: [at the back, back row, back rows, last row, last rows, in the back, further back, far back, the back, very back, rear, higher up, far from the stage, away from the stage, furthest, farthest, far away]
   aisle: [aisle, aisle seat, aisle seats, gangway, end of a row, end of the row]
   accessible: [wheelchair, wheelchairs, accessible, step free, disabled]
   altogether: [altogether, all together, in total, total, in all, for both, for all, for everyone, for the two, for the three, for the four, for the five, for the lot, we have, i have, our budget, my budget]
@@ -112,12 +114,12 @@ undo_phrases: [cancel it, cancel that, cancel them, cancel this, undo, undo it, 
 money_words: [dollar, dollars, bucks, pound, pounds, euro, euros, quid, eur]
 # these words may also be part of an event's name
 event_kinds: [jazz, rock, pop, blues, country, electronica, baseball, basketball, soccer, football, comedy, drama, horror, fantasy, adventure, romance, action, opera, musical, festival, sports, hip, hop, family, classical, theater]
-rejections: [not, don't, dont, instead of, rather than, anywhere but, anything but, except, avoid, away from]
+rejections: [not, don't, dont, instead of, rather than, anywhere but, anything but, except, avoid, away from, everything but, other than, apart from, besides, except for]
 rejection_fillers: [so, too, that, very, right, at, to, want, like, sit, be, far, all, way, up]
 
 cues:
   questions: [what, what's, whats, when, where, where's, who, how, which, why, is, are, do you, do i, do we, does, can, could, may, will]
-  staff: [complain, complaint, rude, filthy, dirty, disgusting, disgrace, unacceptable, appalling, worst, ruined, disappointed, furious, was terrible, was awful, was broken, were terrible, were awful, i left my, lost property, lost and found, can i call, do i call, i can call, i can ring, can i ring, can i contact, do i contact, phone number]
+  staff: [complain, complaint, rude, filthy, dirty, disgusting, disgrace, unacceptable, appalling, worst, ruined, disappointed, furious, was terrible, was awful, was broken, were terrible, were awful, i left my, lost property, lost and found, can i call, do i call, i can call, i can ring, can i ring, can i contact, do i contact, phone number, box office open, box office hours, opening hours, reach the box office, contact the box office, call the box office, your email address, telephone number]
   programme: [on, playing, showing, shows, plays, events, event, a show, a play, concert, concerts, programme, program, schedule, anything, something, see, watch, recommend, suggest, what, what's, whats, which, find, looking, coming up, any]
   also: [also, as well, and then, plus, after that, yes and, and another]
   same: [the same, same again, same show, more tickets, more seats, another ticket]
@@ -125,7 +127,7 @@ cues:
   corrections: ["no", sorry, actually, i mean, make that, make it, change, now]
   hold: [hold, held, holding, keep them, to decide]
   keep: [don't cancel, dont cancel, not cancel, if i, later]
-  unsupported: [on the left, on the right, left side, right side, legroom, leg room, exit, good view, pillar, stairs]
+  unsupported: [on the left, on the right, left side, right side, legroom, leg room, exit, good view, pillar, stairs, acoustics, acoustic, speakers, toilet, toilets, the bar, the lift, draught, sightline, sightlines, overhang, unobstructed, clear view, hearing loop]
   past: [yesterday, last night, last time, last week]
   trade: [ticket, tickets, seat, seats, book, booking, buy, reserve, pay, cash, card, much, cost, costs, price, prices, expensive, left, available, sold, free, room, space, see, go, get, refund, cancel, send, money]
   pause: [let me, hang on, hold on, second, sec, moment, minute, to ask, to check, to think]
@@ -133,8 +135,8 @@ cues:
   # whether a payment has worked
   outcome: [payment worked, payment work, it worked, that worked, did it work, did that work, gone through, go through, went through, come through, came through, been charged, i charged, get charged, got charged, you charged, card charged, did you charge, been debited, have i paid, did i pay, i already paid, i have paid, i've paid, i just paid, is it paid, been paid, are they paid, payment successful, payment succeed, payment succeeded, payment ok, payment accepted, payment complete, payment confirmed, payment done, payment received, payment arrived, payment status, payment pending, payment still, status of my payment, status of the payment, happened to my payment, happened to the payment, get my payment, got my payment, receive my payment, received my payment, taken the money, taken my money, money taken, money been taken, pay again, paid twice, charged twice, booking successful, purchase successful, order successful, is it booked, are they booked]
   # before the name of an event
-  titles: [ticket for, tickets for, seat for, seats for, tickets to, ticket to, to see, how much is]
-  codes: [qr, barcode, barcodes, ticket code, ticket codes]
+  titles: [ticket for, tickets for, seat for, seats for, tickets to, ticket to, to see, how much is, how much are, how much does, price of, prices of, price for, prices for, left for]
+  codes: [qr, barcode, barcodes, ticket code, ticket codes, where are my tickets, where are our tickets, where is my ticket, where's my ticket, find my tickets, find my ticket, find our tickets, get my tickets, lost my tickets, lost my ticket, print my tickets, print my ticket, print the tickets, download my tickets, download the tickets, confirmation email, confirmation mail, no email, didn't get an email, didn't get the email, didn't get any email, haven't received, never received]
   returns: [return, returning, give back, giving back, hand back, hand in, ticket back, tickets back, seat back, them back, one back]
   some: [some of, part of, partly, partial, partially, not all, a single, spare, extra ticket, too many, only the, just the, except, keep the other, keep the others, keep the rest, keep one, half of, wife's, husband's, son's, daughter's, friend's, child ticket]
   bookings: [of my bookings, of the bookings, of my orders, of my reservations, one booking, both bookings, two bookings]
@@ -142,3 +144,25 @@ cues:
   discounted: [child, child's, children, children's, kid, kid's, kids, teenager, teenagers, youth, junior, student, students, pupil, pupils, senior, seniors, pensioner, pensioners]
   full_price: [full price, normal price, regular price, all adults]
   no_reduction: [no discount, no reduction, no concession, no concessions, not reduced, no children, no kids, without discount, without a discount]
+  referrals: [people at the box office, ask the box office, box office may]
+  this_event: [this show, this event, this play, this performance, this concert, this production, this opera, this musical, this gig, this page]
+  title_questions: [when is, when's, when does, is, do you have, do you show, do you play, are you showing, are you doing, are you playing, tell me about, what about, how about, book, how long is, where is]
+  place_leads: [in, at, during, over, around, near]
+  schedule:
+    performances: [show, shows, play, plays, performance, performances, event, events, concert, concerts, matinee, matinees, matinée, anything, something, what's on, whats on, what is on, what starts, what begins, playing, showing, production]
+    morning: [morning, mornings]
+    afternoon: [afternoon, afternoons]
+    daytime: [matinee, matinees, matinée, daytime, during the day]
+    evening: [evening, evenings, at night]
+    negations: [not, "no", not a, not the, not in the, except, except the, but the]
+    greetings: [good morning, good afternoon, good evening, nice evening, lovely evening]
+    searches: [what's on at, what's on in, what's on during, what's on over, what's on around, what is on at, what is on in, what is on during, what's playing, what is playing]
+    at: [at, around, the]
+  after_sale:
+    number: [booking number, order number, reference number, booking reference, confirmation number, reservation number, booking code, order reference, booking id, order id, number of my booking, number of my order, my reference]
+    receipt: [receipt, receipts, an invoice, the invoice, my invoice, vat invoice, invoices, proof of payment, proof of purchase]
+    password: [password, can't log in, cannot log in, can't login, can't sign in, cannot sign in, locked out, can't get into my account]
+    beside: [beside ours, beside mine, beside us, beside our, beside my seat, beside my seats, next to ours, next to mine, next to us, next to our, next to my seat, next to my seats, next to the ones, next to the seats, adjacent to ours, adjacent to mine, adjacent to our, adjacent to my, sit with us, seat next to me, seat beside me]
+    one_more: [another seat, another ticket, another one, one more, a second, a third, a fourth, a fifth, a sixth, an extra, an additional]
+    pass_on: [send, forward, give, pass, share, transfer, email, hand]
+    recipients: [friend, friends, someone else, somebody else, my wife, my husband, my partner, my son, my daughter, my sister, my brother, my mother, my father, my mum, my dad, colleague, girlfriend, boyfriend]

@@ -2,10 +2,10 @@
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { newRequestId } from '../shared/ids.js';
 import { Refusal } from '../shared/parts.js';
-import { call } from '../shared/rpc.js';
-import { SessionDeclined, withSession } from '../shared/session.js';
+import { SessionDeclined } from '../shared/session.js';
 import { language, w } from '../shared/words.js';
 import { AssistantActions } from './assistant-actions.js';
+import { sendMessage, shownAt } from './assistant-calls.js';
 import { refreshReservations } from './holds.js';
 
 const MAX_MESSAGES = 100;
@@ -15,6 +15,7 @@ export function Assistant({ onClose }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const conversation = useRef({});
+  const lastEvent = useRef(undefined);
   const log = useRef(null);
   const input = useRef(null);
   useEffect(() => {
@@ -29,6 +30,7 @@ export function Assistant({ onClose }) {
     say({ text: pressed?.label ?? text, isMine: true });
     setBusy(true);
     setError(null);
+    const shown = shownAt(location.pathname);
     const request = {
       ...conversation.current,
       ...consent,
@@ -36,10 +38,12 @@ export function Assistant({ onClose }) {
       requestId: pressed?.requestId ?? newRequestId(),
       languageCode: language.value,
       inPage: true,
-      event: location.pathname.match(/^\/(events\/[\w-]+)/)?.[1],
+      ...shown,
+      eventIsNew: shown.event !== lastEvent.current,
     };
     try {
-      const answer = await withSession(() => call('chatbot.ChatbotService', 'SendMessage', request));
+      const answer = await sendMessage(request);
+      lastEvent.current = shown.event;
       conversation.current = { conversation: answer.conversation, confirmationToken: answer.confirmationToken };
       say({ text: answer.text, actions: answer.suggestedActions, booking: answer.booking });
       input.current.value = '';

@@ -190,8 +190,16 @@ class ArchitectureTest {
     allow("chat.language");
     allow("chat.model", "chat.language");
     allow("chat.understanding", "chat.language", "chat.model", "seats");
+    allow("chat.facts", "chat.language", "chat.understanding", "seats", "seats.plan");
+    allow("chat.programme", "chat.facts", "chat.language", "chat.understanding", "seats");
+    allow("chat.aftersale", "chat.language", "chat.understanding", "seats");
     allow(
         "chat.dialogue",
+        "chat.aftersale",
+        "chat.facts",
+        "chat.programme",
+        "seats.plan",
+        "ticket",
         "chat.language",
         "chat.model",
         "chat.understanding",
@@ -200,6 +208,7 @@ class ArchitectureTest {
         "booking");
     allow(
         "chat",
+        "seats.plan",
         "raft",
         "replica..",
         "sharding",

@@ -1,6 +1,6 @@
 all at once:
-  - { say: "I'd like to book two tickets for the Tempest", hear: ["2 tickets for The Tempest, Sunday 1 February 2026, 19:30, Corn Hall: A-3 and A-4", "£45.00 each", "The total is £90.00", "your Visa ending in 4242", "for you until 00:10", "Shall I book"], bookings: [], suggests: ["Yes", "No"], intent: book_tickets }
-  - { say: "Yes", intent: affirm, hear: ["Done", "A-3 and A-4", "£90.00 was charged", "events/tempest/bookings/b"], bookings: ["tempest:A-3,A-4"] }
+  - { say: "I'd like to book two tickets for the Tempest", hear: ["2 tickets for The Tempest, Sunday 1 February 2026, 19:30, Corn Hall: Stalls, row A, seats 3 and 4", "£45.00 each", "The total is £90.00", "your Visa ending in 4242", "for you until 00:10", "Shall I book"], bookings: [], suggests: ["Yes", "No"], intent: book_tickets }
+  - { say: "Yes", intent: affirm, hear: ["Done", "Stalls, row A, seats 3 and 4", "£90.00 was charged", "events/tempest/bookings/b"], bookings: ["tempest:A-3,A-4"] }
   - { say: "yes", hear: ["nothing for me to confirm"], bookings: ["tempest:A-3,A-4"] }
 
 piece by piece:
@@ -15,35 +15,35 @@ in another order:
   - { say: "the Tempest please", hear: ["4 tickets for The Tempest", "£180.00"] }
 
 named seats:
-  - { say: "book row A seats 1 and 2 for the Tempest", hear: ["A-1 and A-2", "£90.00"] }
+  - { say: "book row A seats 1 and 2 for the Tempest", hear: ["Stalls, row A, seats 1 and 2", "£90.00"] }
   - { say: "go ahead", hear: ["Done"], bookings: ["tempest:A-1,A-2"] }
 
 named seats of which one is taken:
-  - { say: "book A-1 and A-2 for Hamlet on 9 January", other_buys: [A-2], hear: ["A-2 can't be had", "instead", "A-3 and A-4"] }
+  - { say: "book A-1 and A-2 for Hamlet on 9 January", other_buys: [A-2], hear: ["Stalls, row A, seat 2 can't be had", "instead", "Stalls, row A, seats 3 and 4"] }
 
 a seat that is not there:
   - { say: "book Z-9 for the Tempest", hear: ["no seat Z-9"], missing: [seat] }
-  - { say: "C-2", hear: ["1 ticket for The Tempest", "C-2", "£25.00"] }
+  - { say: "C-2", hear: ["1 ticket for The Tempest", "Circle, row C, seat 2", "£25.00"] }
 
 a part of the house:
-  - { say: "two tickets in the circle for the Tempest", hear: ["C-1 and C-2", "£50.00"] }
+  - { say: "two tickets in the circle for the Tempest", hear: ["Circle, row C, seats 1 and 2", "£50.00"] }
 
 a category:
-  - { say: "2 standard tickets for the Tempest", hear: ["C-1 and C-2", "£50.00"] }
+  - { say: "2 standard tickets for the Tempest", hear: ["Circle, row C, seats 1 and 2", "£50.00"] }
 
 a part of the house with too few seats:
   - { say: "6 tickets in the circle for the Tempest", hear: ["In Circle there are 4 free seats"], missing: [section] }
-  - { say: "the stalls then", hear: ["6 tickets", "A-1, A-2, A-3, A-4, A-5 and A-6"] }
+  - { say: "the stalls then", hear: ["6 tickets", "Stalls, row A, seats 1, 2, 3, 4, 5 and 6"] }
 
 more than allowed:
   - { say: "10 tickets for the Tempest", hear: ["at most 6 tickets"], missing: [quantity] }
   - { say: "six", hear: ["6 tickets"] }
 
 nobody is left a single seat:
-  - { say: "3 tickets for the Tempest", hear: ["A-1, A-2 and A-3"] }
+  - { say: "3 tickets for the Tempest", hear: ["Stalls, row A, seats 1, 2 and 3"] }
 
 a row:
-  - { say: "two tickets in row B for the Tempest", hear: ["B-3 and B-4"] }
+  - { say: "two tickets in row B for the Tempest", hear: ["Stalls, row B, seats 3 and 4"] }
 
 not side by side:
   - { say: "6 tickets for Hamlet on 9 January", other_buys: [A-3, B-2], hear: ["not all together", "6 tickets"] }
@@ -53,7 +53,7 @@ nothing to pay:
   - { say: "yes", card: none, hear: ["Done"], bookings: ["jazz:A-3,A-4"] }
 
 no card yet:
-  - { say: "two tickets for the Tempest", as: berta, card: none, hear: ["A-3 and A-4", "until 00:10", "add a card", "£90.00"], free: 14 }
+  - { say: "two tickets for the Tempest", as: berta, card: none, hear: ["Stalls, row A, seats 3 and 4", "until 00:10", "add a card", "£90.00"], free: 14 }
   - { say: "book it", as: berta, card: none, hear: ["add a card"], free: 14 }
   - { say: "never mind", as: berta, card: none, hear: ["dropped"], free: 16 }
 
@@ -62,7 +62,7 @@ the only card is named in the read-back:
   - { say: "yes", as: mallory, card: none, hear: ["Done"] }
 
 one of several cards:
-  - { say: "two tickets for the Tempest", card: none, hear: ["A-3 and A-4", "until 00:10", "1. American Express ending in 0005", "2. Mastercard ending in 9995", "3. Visa ending in 4242"], missing: [choice], suggests: ["1", "2", "3"], free: 14, bookings: [] }
+  - { say: "two tickets for the Tempest", card: none, hear: ["Stalls, row A, seats 3 and 4", "until 00:10", "1. American Express ending in 0005", "2. Mastercard ending in 9995", "3. Visa ending in 4242"], missing: [choice], suggests: ["1", "2", "3"], free: 14, bookings: [] }
   - { say: "the third one", card: none, hear: ["paid with your Visa ending in 4242", "Shall I book"], free: 14, bookings: [] }
   - { say: "make it three", card: none, hear: ["3 tickets", "Visa ending in 4242", "Shall I book"], free: 13 }
   - { say: "yes", card: none, hear: ["Done"], bookings: ["tempest:A-1,A-2,A-3"] }

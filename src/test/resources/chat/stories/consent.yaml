@@ -1,6 +1,6 @@
 a word of agreement is no yes:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
-  - { say: "yeah right", hear: ["Nothing is booked yet", "exactly this: 2 tickets for The Tempest", "A-3 and A-4", "£90.00"], suggests: ["Yes", "No"], bookings: [] }
+  - { say: "yeah right", hear: ["Nothing is booked yet", "exactly this: 2 tickets for The Tempest", "Stalls, row A, seats 3 and 4", "£90.00"], suggests: ["Yes", "No"], bookings: [] }
   - { say: "I'd say yes if my wife was here", never: ["Done"], bookings: [] }
   - { say: "yes", hear: ["Done"], bookings: ["tempest:A-3,A-4"] }
 

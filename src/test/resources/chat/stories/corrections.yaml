@@ -16,13 +16,13 @@ another day:
   - { say: "change it to 10 January", hear: ["Saturday 10 January", "Shall I book"] }
 
 other seats:
-  - { say: "two tickets for the Tempest", hear: ["A-3 and A-4"] }
-  - { say: "no, B-1 and B-2 please", hear: ["B-1 and B-2"] }
+  - { say: "two tickets for the Tempest", hear: ["Stalls, row A, seats 3 and 4"] }
+  - { say: "no, B-1 and B-2 please", hear: ["Stalls, row B, seats 1 and 2"] }
   - { say: "yes", hear: ["Done"], bookings: ["tempest:B-1,B-2"] }
 
 another part of the house:
-  - { say: "two tickets for the Tempest", hear: ["A-3 and A-4"] }
-  - { say: "in the circle", hear: ["C-1 and C-2"] }
+  - { say: "two tickets for the Tempest", hear: ["Stalls, row A, seats 3 and 4"] }
+  - { say: "in the circle", hear: ["Circle, row C, seats 1 and 2"] }
 
 no, and then another number:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }

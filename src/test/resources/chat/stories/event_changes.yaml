@@ -28,7 +28,7 @@ a move shows, and lets the buyer cancel after the deadline, with the fees:
   - { say: "yes" }
   - { organizer: ends_refunds }
   - { after_minutes: 2, say: "cancel my booking", hear: ["too late"] }
-  - { organizer: moves, say: "my bookings", hear: ["Sunday 8 February 2026, 18:00: A-3", "moved from Sunday 1 February 2026, 19:30"] }
+  - { organizer: moves, say: "my bookings", hear: ["Sunday 8 February 2026, 18:00: Stalls, row A, seats 3", "moved from Sunday 1 February 2026, 19:30"] }
   - { say: "cancel my booking", hear: ["£90.00 goes back"], never: ["Fees"] }
 
 a cancelled event:

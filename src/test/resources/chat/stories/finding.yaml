@@ -29,8 +29,8 @@ enough seats, and not enough:
   - { say: "are there 40 tickets available for the Tempest?", hear: ["not enough for 40 tickets"] }
 
 one seat:
-  - { say: "is C-2 free for Hamlet on 9 January", hear: ["Yes, C-2"] }
-  - { say: "is C-2 available for Hamlet on 9 January", other_buys: [C-2], hear: ["C-2 can't be had"] }
+  - { say: "is C-2 free for Hamlet on 9 January", hear: ["Yes, Circle, row C, seat 2"] }
+  - { say: "is C-2 available for Hamlet on 9 January", other_buys: [C-2], hear: ["Circle, row C, seat 2 can't be had"] }
   - { say: "is Z-9 available for Hamlet on 9 January", hear: ["no seat Z-9"] }
 
 prices:

@@ -3,8 +3,8 @@
 alles auf einmal:
   language: de
   steps:
-    - { say: "Ich möchte zwei Karten für The Tempest buchen", intent: book_tickets, hear: ["2 Karten für The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr, Corn Hall: A-3 und A-4", "je 45,00 £", "Zusammen 90,00 £", "Ihrer Visa, die auf 4242 endet", "bis 00:10 Uhr", "Soll ich das buchen?"], bookings: [], suggests: ["Ja", "Nein"] }
-    - { say: "Ja, bitte", intent: affirm, hear: ["Erledigt", "A-3 und A-4", "Abgebucht: 90,00 £", "events/tempest/bookings/b"], bookings: ["tempest:A-3,A-4"] }
+    - { say: "Ich möchte zwei Karten für The Tempest buchen", intent: book_tickets, hear: ["2 Karten für The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr, Corn Hall: Stalls, Reihe A, Plätze 3 und 4", "je 45,00 £", "Zusammen 90,00 £", "Ihrer Visa, die auf 4242 endet", "bis 00:10 Uhr", "Soll ich das buchen?"], bookings: [], suggests: ["Ja", "Nein"] }
+    - { say: "Ja, bitte", intent: affirm, hear: ["Erledigt", "Stalls, Reihe A, Plätze 3 und 4", "Abgebucht: 90,00 £", "events/tempest/bookings/b"], bookings: ["tempest:A-3,A-4"] }
     - { say: "Ja", hear: ["nichts zu bestätigen"], bookings: ["tempest:A-3,A-4"] }
 
 Stück für Stück:
@@ -26,26 +26,26 @@ in anderer Reihenfolge, mit der zweiten von zweien:
 benannte Plätze:
   language: de
   steps:
-    - { say: "Reihe A Plätze 1 und 2 für The Tempest bitte buchen", hear: ["A-1 und A-2", "90,00 £"] }
+    - { say: "Reihe A Plätze 1 und 2 für The Tempest bitte buchen", hear: ["Stalls, Reihe A, Plätze 1 und 2", "90,00 £"] }
     - { say: "ja, buchen Sie das", hear: ["Erledigt"], bookings: ["tempest:A-1,A-2"] }
 
 ein Platz, den es nicht gibt:
   language: de
   steps:
     - { say: "Buche Z-9 für The Tempest", hear: ["Z-9 gibt es bei The Tempest nicht"], missing: [seat] }
-    - { say: "C-2", hear: ["1 Karte für The Tempest", "C-2", "25,00 £"] }
+    - { say: "C-2", hear: ["1 Karte für The Tempest", "Circle, Reihe C, Platz 2", "25,00 £"] }
 
 eine Reihe:
   language: de
   steps:
-    - { say: "Zwei Karten in Reihe B für The Tempest", hear: ["B-3 und B-4", "90,00 £"] }
-    - { say: "lieber in Reihe C", hear: ["C-1 und C-2", "50,00 £"], bookings: [] }
+    - { say: "Zwei Karten in Reihe B für The Tempest", hear: ["Stalls, Reihe B, Plätze 3 und 4", "90,00 £"] }
+    - { say: "lieber in Reihe C", hear: ["Circle, Reihe C, Plätze 1 und 2", "50,00 £"], bookings: [] }
 
 ein Bereich mit zu wenigen Plätzen:
   language: de
   steps:
     - { say: "6 Karten im Circle für The Tempest", hear: ["Circle: 4 freie Plätze", "das reicht nicht"], missing: [section] }
-    - { say: "dann im Stalls", hear: ["6 Karten", "A-1, A-2, A-3, A-4, A-5 und A-6"] }
+    - { say: "dann im Stalls", hear: ["6 Karten", "Stalls, Reihe A, Plätze 1, 2, 3, 4, 5 und 6"] }
 
 mehr als erlaubt:
   language: de
@@ -111,8 +111,8 @@ Stopp:
 andere Plätze:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["A-3 und A-4"], free: 14 }
-    - { say: "Gibt es noch andere Plätze?", intent: request_alternatives, hear: ["2 Karten für The Tempest"], never: ["A-3 und A-4"], free: 14 }
+    - { say: "Zwei Karten für The Tempest", hear: ["Stalls, Reihe A, Plätze 3 und 4"], free: 14 }
+    - { say: "Gibt es noch andere Plätze?", intent: request_alternatives, hear: ["2 Karten für The Tempest"], never: ["Stalls, Reihe A, Plätze 3 und 4"], free: 14 }
     - { say: "Ja", hear: ["Erledigt"] }
 
 eine Frage zwischendurch wird beantwortet:
@@ -154,7 +154,7 @@ zwei Karten, abgelehnt und mit einer anderen bezahlt:
 jemand anderes war schneller:
   language: de
   steps:
-    - { say: "Zwei Karten für Hamlet am 9. Januar", hear: ["A-3 und A-4"] }
+    - { say: "Zwei Karten für Hamlet am 9. Januar", hear: ["Stalls, Reihe A, Plätze 3 und 4"] }
     - { say: "Ja", undone: SEAT_UNAVAILABLE, hear: ["Jemand anderes", "stattdessen anbieten", "Soll ich das buchen"], bookings: [] }
 
 kein Leiter, dann noch einmal Ja:

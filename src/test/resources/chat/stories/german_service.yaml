@@ -39,7 +39,7 @@ eine Buchung, gezeigt und storniert:
     - { say: "Meine Buchungen", intent: my_bookings, hear: ["noch keine Buchungen"] }
     - { say: "Zwei Karten für The Tempest" }
     - { say: "Ja", hear: ["Erledigt"] }
-    - { say: "Zeig mir meine Buchungen", hear: ["The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr: A-3 und A-4, 90,00 £, bestätigt"] }
+    - { say: "Zeig mir meine Buchungen", hear: ["The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr: Stalls, Reihe A, Plätze 3 und 4, 90,00 £, bestätigt"] }
     - { say: "Storniere meine Buchung", intent: cancel_booking, hear: ["The Tempest", "stornieren?", "90,00 £ gehen auf Ihre Karte zurück"], bookings: ["tempest:A-3,A-4"] }
     - { say: "Ja", hear: ["ist storniert", "90,00 £"], bookings: [] }
     - { say: "Wo bleibt meine Erstattung?", intent: refund_status, hear: ["The Tempest", "auf dem Weg"] }
@@ -68,7 +68,7 @@ Regeln und Auskünfte:
   steps:
     - { say: "Wie sind die Stornobedingungen?", intent: cancellation_policy, hear: ["ohne die Gebühren"], suggests: ["Buchung stornieren"] }
     - { say: "Ich muss meine Buchung ändern", intent: change_booking, hear: ["Ändern kann ich eine Buchung nicht"] }
-    - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["nicht an jemand anderen weitergeben"] }
+    - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["weiterverkaufen kann ich Karten nicht"] }
     - { say: "Wie bekomme ich meine Karten?", intent: delivery, hear: ["auf nichts warten"] }
     - { say: "Was macht ihr mit meinen Daten?", intent: privacy_policy, hear: ["Kartennummern sehe ich nie"] }
     - { say: "Welche Zahlungsarten gibt es?", intent: payment_methods, hear: ["Kredit- und Debitkarte"] }

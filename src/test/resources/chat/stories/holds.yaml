@@ -5,7 +5,7 @@ seats that were read back are held, so nobody else gets them:
 a correction lets the old seats go:
   - { say: "two tickets for the Tempest", free: 14 }
   - { say: "no, make it three", hear: ["3 tickets"], free: 13 }
-  - { say: "in the circle", hear: ["C-"], free: 13 }
+  - { say: "in the circle", hear: ["row C"], free: 13 }
 
 a no lets them go:
   - { say: "two tickets for the Tempest", free: 14 }
@@ -27,9 +27,9 @@ a yes after the hold ended books nothing and reads back anew:
   - { say: "yes", hear: ["Done"], bookings: ["tempest:A-3,A-4"] }
 
 a yes after the hold ended, and somebody else was there:
-  - { say: "two tickets for the Tempest", hear: ["A-3 and A-4"] }
+  - { say: "two tickets for the Tempest", hear: ["Stalls, row A, seats 3 and 4"] }
   - { say: "thanks", after_minutes: 11, hear: ["is over"], never: ["holding"] }
-  - { say: "yes", other_buys: [A-4], event: tempest, hear: ["B-3 and B-4"], bookings: [] }
+  - { say: "yes", other_buys: [A-4], event: tempest, hear: ["Stalls, row A, seats 5 and 6"], bookings: [] }
 
 a yes in the last moment:
   - { say: "two tickets for the Tempest", hear: ["until 00:10"] }
@@ -37,7 +37,7 @@ a yes in the last moment:
 
 seats at two prices:
   - { say: "6 tickets for the Tempest", other_buys: [A-1, A-2, A-3, A-4, A-5], event: tempest, hear: ["6 tickets"] }
-  - { say: "no, A-6 and C-1 please", hear: ["A-6 and C-1", "1 at £45.00 and 1 at £25.00", "The total is £70.00"] }
+  - { say: "no, A-6 and C-1 please", hear: ["Stalls, row A, seat 6; Circle, row C, seat 1", "1 at £45.00 and 1 at £25.00", "The total is £70.00"] }
 
 a yes to just what was read back:
   - { say: "two tickets for the Tempest", hear: ["£90.00"] }

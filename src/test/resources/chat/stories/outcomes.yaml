@@ -4,14 +4,14 @@ a yes after another card was chosen only reads back anew:
   - { say: "yes", card: pm_amex, hear: ["Done"], bookings: ["tempest:A-3,A-4"] }
 
 a hold that ended while the card was charged offers others:
-  - { say: "two tickets for Hamlet on 9 January", hear: ["A-3 and A-4"] }
+  - { say: "two tickets for Hamlet on 9 January", hear: ["Stalls, row A, seats 3 and 4"] }
   - { say: "yes", undone: HOLD_EXPIRED, hear: ["is over", "best I can offer instead", "Shall I book"], bookings: [] }
 
 somebody else's card is no card:
   - { say: "two tickets for the Tempest", card: pm_stolen, hear: ["Which card"], never: ["6666"], bookings: [], free: 14 }
 
 a lost race offers the next best at once:
-  - { say: "two tickets for Hamlet on 9 January", hear: ["A-3 and A-4"] }
+  - { say: "two tickets for Hamlet on 9 January", hear: ["Stalls, row A, seats 3 and 4"] }
   - { say: "yes", undone: SEAT_UNAVAILABLE, hear: ["Somebody else", "best I can offer instead", "Shall I book"], bookings: [] }
 
 a declined card, then another:

@@ -38,7 +38,7 @@ the seller's set-up is not the card's fault:
 
 a yes for seats that were paid for elsewhere books nothing:
   - { say: "two tickets for the Tempest" }
-  - { say: "yes", checkout: pays, after_minutes: 1, hear: ["Done", "A-3 and A-4"], never: ["Shall I book"], free: 14 }
+  - { say: "yes", checkout: pays, after_minutes: 1, hear: ["Done", "Stalls, row A, seats 3 and 4"], never: ["Shall I book"], free: 14 }
   - { say: "yes", hear: ["nothing for me to confirm"], bookings: ["tempest:A-3,A-4"] }
 
 free tickets are called free:

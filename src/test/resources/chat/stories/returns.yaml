@@ -7,8 +7,8 @@ a kept fee is named, and not promised:
 after a return, only the tickets that are left count:
   - { say: "two tickets for the Tempest" }
   - { say: "yes" }
-  - { returns: A-3, say: "my bookings", hear: ["19:30: A-4, £45.00, confirmed"], never: ["A-3", "£90.00"] }
-  - { say: "cancel my booking", hear: ["A-4", "£45.00 goes back"], never: ["A-3"] }
+  - { returns: A-3, say: "my bookings", hear: ["19:30: Stalls, row A, seat 4, £45.00, confirmed"], never: ["Stalls, row A, seat 3", "£90.00"] }
+  - { say: "cancel my booking", hear: ["Stalls, row A, seat 4", "£45.00 goes back"], never: ["Stalls, row A, seat 3"] }
 
 a return between the question and the yes:
   - { say: "two tickets for the Tempest" }

@@ -17,8 +17,8 @@ how far a refund is:
 a booking is not changed but cancelled and made anew:
   - { say: "I need to change my booking", hear: ["can't change a booking", "cancel"], intent: change_booking }
 
-tickets are not passed on:
-  - { say: "Can I sell my tickets?", hear: ["can't pass tickets on"], intent: transfer_or_sell }
+tickets are not resold:
+  - { say: "Can I sell my tickets?", hear: ["can't send or resell"], intent: transfer_or_sell }
 
 delivery:
   - { say: "How will I get my tickets?", hear: ["nothing to wait for"], intent: delivery }
@@ -41,13 +41,13 @@ paying without a booking:
   - { say: "I want to pay", hear: ["when you book"], intent: pay }
 
 other seats than those that were read back:
-  - { say: "two tickets for the Tempest", hear: ["A-3 and A-4"], free: 14 }
-  - { say: "do you have any others?", hear: ["2 tickets for The Tempest"], never: ["A-3 and A-4"], intent: request_alternatives, free: 14 }
+  - { say: "two tickets for the Tempest", hear: ["Stalls, row A, seats 3 and 4"], free: 14 }
+  - { say: "do you have any others?", hear: ["2 tickets for The Tempest"], never: ["Stalls, row A, seats 3 and 4"], intent: request_alternatives, free: 14 }
   - { say: "yes", hear: ["Done"] }
 
 no other seats than those that were read back:
-  - { say: "4 tickets in the circle for the Tempest", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6], event: tempest, hear: ["C-1, C-2, C-3 and C-4"], free: 0 }
-  - { say: "do you have any others?", hear: ["no other seats", "C-1, C-2, C-3 and C-4", "Shall I book"], free: 0 }
+  - { say: "4 tickets in the circle for the Tempest", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6], event: tempest, hear: ["Circle, row C, seats 1, 2, 3 and 4"], free: 0 }
+  - { say: "do you have any others?", hear: ["no other seats", "Circle, row C, seats 1, 2, 3 and 4", "Shall I book"], free: 0 }
   - { say: "yes", hear: ["Done"], bookings: ["tempest:C-1,C-2,C-3,C-4"] }
 
 about an event:

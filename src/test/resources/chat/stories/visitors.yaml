@@ -15,8 +15,8 @@ in German:
     - { say: "Gibt es dort einen Parkplatz?", hear: ["under the market square"] }
 
 where the seats are, while a booking waits for a yes:
-  - { say: "two tickets for the Tempest", hear: ["A-3 and A-4", "Shall I book"] }
-  - { say: "ok so where are these seats exactly?", hear: ["Stalls, row A, in the middle", "row 1 of 2", "Shall I book"], never: ["The Tempest: Sunday"], bookings: [] }
+  - { say: "two tickets for the Tempest", hear: ["Stalls, row A, seats 3 and 4", "Shall I book"] }
+  - { say: "ok so where are these seats exactly?", hear: ["row A, seats 3 and 4: in the middle", "row 1 of 2", "Shall I book"], never: ["The Tempest: Sunday"], bookings: [] }
   - { say: "are they on the aisle?", hear: ["None of them is next to an aisle", "Shall I book"], bookings: [] }
   - { say: "yes", hear: ["Done"] }
   - { say: "which row is that again?", hear: ["Stalls, row A"] }
@@ -24,8 +24,8 @@ where the seats are, while a booking waits for a yes:
 where the seats are, in German:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["A-3 und A-4"] }
-    - { say: "Wo sind die Plätze denn genau?", hear: ["Stalls, Reihe A, mit Blick zur Bühne in der Mitte", "Soll ich das buchen"], bookings: [] }
+    - { say: "Zwei Karten für The Tempest", hear: ["Stalls, Reihe A, Plätze 3 und 4"] }
+    - { say: "Wo sind die Plätze denn genau?", hear: ["Reihe A, Plätze 3 und 4: mit Blick zur Bühne in der Mitte", "Soll ich das buchen"], bookings: [] }
     - { say: "Wie weit ist das von der Bühne?", hear: ["Reihe 1 von 2"], bookings: [] }
 
 whether a refund is possible, before anything is paid:
@@ -44,5 +44,5 @@ complaints go to a person:
 
 questions about the held seats:
   - { say: "can you hold two seats for the Tempest until tonight?", hear: ["Shall I book"] }
-  - { say: "are they next to each other?", hear: ["side by side", "A-3 and A-4"] }
+  - { say: "are they next to each other?", hear: ["side by side", "Stalls, row A, seats 3 and 4"] }
   - { say: "how long will you hold them?", hear: ["holding the seats until"], never: ["150 minutes"] }

@@ -14,8 +14,12 @@ import dev.usher.chat.dialogue.DialogueAction.HoldResult;
 import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
 import dev.usher.chat.dialogue.Purchases;
+import dev.usher.chat.facts.BoxOfficeContact;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.HouseSettings;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.Replica;
 import dev.usher.seats.BookingMoney;
@@ -25,6 +29,7 @@ import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
@@ -47,6 +52,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,8 +106,13 @@ public final class ActionExecutor {
           then(readBookings(turn.userId(), nowMs, timeout), read.then());
       case DialogueAction.ReadPurchases read ->
           then(readPurchases(turn.userId(), read.conversation(), timeout), read.then());
-      case DialogueAction.ReadCards read -> then(readCards(turn.userId(), timeout), read.then());
-      case DialogueAction.Hold hold -> then(hold(turn.userId(), hold, timeout), hold.then());
+      case DialogueAction.ReadCards read ->
+          then(
+              turn.caller() == TurnFacts.Caller.ACCOUNT
+                  ? readCards(turn.userId(), timeout)
+                  : CompletableFuture.completedStage(List.<SavedCard>of()),
+              read.then());
+      case DialogueAction.Hold hold -> then(hold(turn, hold, timeout), hold.then());
       case DialogueAction.Release release ->
           releaseHold(turn.userId(), release.held(), timeout).thenApply(released -> release.then());
       case DialogueAction.Book book ->
@@ -144,13 +155,52 @@ public final class ActionExecutor {
         turn.user(), cancel.requestId(), cancel.eventId(), cancel.bookingId());
   }
 
-  /** Reads the published events that have not started, or are still sold, at {@code nowMs}. */
-  CompletionStage<EventCatalog> readCatalog(long nowMs, Duration timeout) {
-    return readAllGroups(view -> onSale(view, nowMs), timeout).thenApply(this::catalog);
+  /**
+   * What the house offers.
+   *
+   * @param plans of all published events, by event id; bookings are also for past ones
+   */
+  record Offer(EventCatalog catalog, Map<String, SeatPlan> plans, BoxOfficeContact contact) {}
+
+  CompletionStage<Offer> readOffer(long nowMs, Duration timeout) {
+    var contact =
+        directory
+            .house()
+            .handle((house, failure) -> failure == null ? contactOf(house) : BoxOfficeContact.NONE);
+    return readAllGroups(view -> List.of(new GroupOffer(onSale(view, nowMs), plans(view))), timeout)
+        .thenCombine(
+            contact,
+            (groups, known) -> {
+              var plans = new HashMap<String, SeatPlan>();
+              groups.forEach(group -> plans.putAll(group.plans()));
+              return new Offer(
+                  catalog(groups.stream().flatMap(group -> group.events().stream()).toList()),
+                  plans,
+                  known);
+            });
+  }
+
+  private record GroupOffer(List<OnSale> events, Map<String, SeatPlan> plans) {}
+
+  private static BoxOfficeContact contactOf(HouseSettings house) {
+    var settings = house.current();
+    return new BoxOfficeContact(
+        settings.getTelephone(), settings.getContactEmail(), settings.getBoxOfficeHours());
+  }
+
+  private static Map<String, SeatPlan> plans(SeatGroupView view) {
+    var plans = new HashMap<String, SeatPlan>();
+    for (var event : view.events()) {
+      if (event.published()) {
+        view.planOfEvent(event.eventId()).ifPresent(plan -> plans.put(event.eventId(), plan));
+      }
+    }
+    return plans;
   }
 
   private record OnSale(Event event, List<String> sections) {}
 
+  /** The published events that have not started, or are still sold, at {@code nowMs}. */
   private List<OnSale> onSale(SeatGroupView view, long nowMs) {
     var events = new ArrayList<OnSale>();
     for (var event : view.events()) {
@@ -164,7 +214,12 @@ public final class ActionExecutor {
   }
 
   private static List<String> sectionsOf(List<Seat> seats) {
-    return seats.stream().map(Seat::section).filter(name -> !name.isEmpty()).distinct().toList();
+    var standing =
+        seats.stream().filter(Seat::isStanding).limit(1).map(seat -> PlaceAliases.STANDING);
+    return Stream.concat(seats.stream().map(Seat::section), standing)
+        .filter(name -> !name.isEmpty())
+        .distinct()
+        .toList();
   }
 
   private EventCatalog catalog(List<OnSale> events) {
@@ -232,6 +287,9 @@ public final class ActionExecutor {
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */
   CompletionStage<Purchases> readPurchases(
       String userId, Conversation conversation, Duration timeout) {
+    if (userId.isEmpty()) {
+      return CompletableFuture.completedStage(new Purchases(List.of(), null, null));
+    }
     var hold = conversation.hold();
     var bookingId = conversation.pendingRequestId().map(id -> ResourceIds.bookingId(userId, id));
     return readAllGroups(view -> List.of(purchases(view, userId, hold, bookingId)), timeout)
@@ -305,12 +363,14 @@ public final class ActionExecutor {
 
   /** Idempotent by the hold id. */
   private CompletionStage<HoldResult> hold(
-      String userId, DialogueAction.Hold hold, Duration timeout) {
+      ChatClient.Turn turn, DialogueAction.Hold hold, Duration timeout) {
+    var guest = turn.guest();
     var command =
         CreateHold.newBuilder()
             .setEventId(hold.eventId())
             .setHoldId(hold.holdId())
-            .setUserId(userId)
+            .setUserId(turn.userId())
+            .setGuestSharePercent(guest == null ? 0 : guest.sharePercent())
             .setTtlMillis(HOLD_TTL.toMillis());
     switch (hold.seats()) {
       case SeatRequest.Named named -> command.addAllSeatIds(named.seatIds());

@@ -2,8 +2,10 @@ package dev.usher.chat;
 
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.chat.dialogue.DialogueReply;
+import dev.usher.chat.facts.TurnFacts;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,9 @@ public interface ChatClient {
    * @param inPage whether the client shows a button for consent and can open the checkout
    * @param confirmed whether the user pressed the button that belongs to {@code confirmationToken}
    * @param eventId of the event that the user is looking at, if any
+   * @param bookingId of the booking for that event that the user is looking at, if any
+   * @param eventIsNew whether the user has opened that event since the previous message
+   * @param guest null unless the user is a guest
    */
   record Turn(
       Principal user,
@@ -50,11 +55,41 @@ public interface ChatClient {
       String languageCode,
       boolean inPage,
       boolean confirmed,
-      @Nullable String eventId) {
+      @Nullable String eventId,
+      @Nullable String bookingId,
+      boolean eventIsNew,
+      @Nullable GuestAllowance guest) {
+    /** The user of a message without a session. */
+    public static final Principal VISITOR = new Principal("", "", Set.of());
+
     public String userId() {
       return user.userId();
     }
+
+    TurnFacts.Caller caller() {
+      if (userId().isEmpty()) {
+        return TurnFacts.Caller.VISITOR;
+      }
+      return guest == null ? TurnFacts.Caller.ACCOUNT : TurnFacts.Caller.GUEST;
+    }
   }
+
+  /**
+   * What a guest may hold in one turn.
+   *
+   * @param sharePercent of an event's unsold seats that guests may hold without paying
+   * @param seats that the caller has counted against the limit of the guest's network
+   */
+  record GuestAllowance(int sharePercent, int seats) {}
+
+  /**
+   * The seats of a turn of a visitor or guest.
+   *
+   * @param wanted if positive, the turn was dropped, and must be repeated with a session and an
+   *     allowance for this many seats
+   * @param held by this turn, or perhaps held
+   */
+  record SeatUse(int wanted, int held) {}
 
   /**
    * A reply of the assistant.
@@ -64,6 +99,7 @@ public interface ChatClient {
    * @param model hash of the model, or empty
    * @param reasons the template, or the words with the most weight for the intent
    * @param language of the text
+   * @param seatUse null if the turn asked for no seats, or its user has an account
    */
   record Reply(
       String text,
@@ -77,7 +113,25 @@ public interface ChatClient {
       String confirmationToken,
       String model,
       List<String> reasons,
-      String language) {}
+      String language,
+      @Nullable SeatUse seatUse) {
+    Reply withSeatUse(SeatUse use) {
+      return new Reply(
+          text,
+          intent,
+          confidence,
+          slots,
+          missingSlots,
+          templateId,
+          suggestions,
+          bookingName,
+          confirmationToken,
+          model,
+          reasons,
+          language,
+          use);
+    }
+  }
 
   /**
    * A slot value.

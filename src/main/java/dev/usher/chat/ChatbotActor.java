@@ -3,8 +3,8 @@ package dev.usher.chat;
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
 import dev.usher.chat.dialogue.Purchases;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.ReplyId;
-import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.journal.ReplicatedJournal;
 import dev.usher.sharding.CborSerializable;
 import dev.usher.sharding.ShardedEntities;
@@ -69,7 +69,7 @@ public final class ChatbotActor
   /** Sent by the shard. A turn in progress is finished first. */
   public record Stop() implements Command, CborSerializable {}
 
-  private record StateRead(EventCatalog catalog, Purchases purchases) implements Command {}
+  private record StateRead(ActionExecutor.Offer offer, Purchases purchases) implements Command {}
 
   private record ActionCompleted(Supplier<DialogueAction> next) implements Command {}
 
@@ -90,7 +90,8 @@ public final class ChatbotActor
       InstantSource clock,
       ActionExecutor actions,
       Duration idleTimeout,
-      Duration retention) {
+      Duration retention,
+      VisitorConversations visitors) {
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(2);
 
     /** Must be longer than a hold. */
@@ -98,7 +99,14 @@ public final class ChatbotActor
 
     public static ChatDependencies of(
         Languages languages, ZoneId zone, InstantSource clock, ActionExecutor actions) {
-      return new ChatDependencies(languages, zone, clock, actions, IDLE_TIMEOUT, RETENTION);
+      return new ChatDependencies(
+          languages,
+          zone,
+          clock,
+          actions,
+          IDLE_TIMEOUT,
+          RETENTION,
+          new VisitorConversations(RETENTION));
     }
   }
 
@@ -208,7 +216,7 @@ public final class ChatbotActor
             loaded ->
                 turn == null
                     ? none()
-                    : execute(turn, turn.understand(loaded.catalog(), loaded.purchases())))
+                    : execute(turn, turn.understand(loaded.offer(), loaded.purchases())))
         .onCommand(
             ActionCompleted.class,
             completed -> turn == null ? none() : execute(turn, completed.next().get()))
@@ -238,10 +246,16 @@ public final class ChatbotActor
       return stash(stored, command);
     }
     long nowMs = deps.clock().millis();
-    var state = stored.unlessExpired(nowMs, deps.retention());
+    var own = stored.unlessExpired(nowMs, deps.retention());
+    // The first user who continues a visitor's conversation becomes its owner.
+    var state =
+        own.conversation() == null
+            ? deps.visitors().get(id).unlessExpired(nowMs, deps.retention())
+            : own;
     var reply = replyWithoutTurn(state, command.turn());
     if (reply.isPresent()) {
       command.replyTo().tell(new TurnReply(reply.get()));
+      passivateAfterVisitor(command.turn());
       return none();
     }
     var started =
@@ -251,7 +265,7 @@ public final class ChatbotActor
     var purchases =
         deps.actions().readPurchases(command.turn().userId(), started.conversation(), timeout);
     await(
-        deps.actions().readCatalog(nowMs, timeout).thenCombine(purchases, StateRead::new),
+        deps.actions().readOffer(nowMs, timeout).thenCombine(purchases, StateRead::new),
         read -> read);
     return none();
   }
@@ -291,7 +305,8 @@ public final class ChatbotActor
         "",
         "",
         List.of(),
-        pipeline.language().id());
+        pipeline.language().id(),
+        null);
   }
 
   private Effect<ChatState.ChatEvent, ChatState> resetConversation(
@@ -303,6 +318,7 @@ public final class ChatbotActor
     var state = stored.unlessExpired(nowMs, deps.retention());
     var conversation = state.conversation();
     boolean accepted = state.isOwnedBy(command.userId());
+    deps.visitors().remove(id);
     if (conversation == null || !accepted) {
       command.replyTo().tell(new ResetReply(accepted));
       return none();
@@ -325,10 +341,16 @@ public final class ChatbotActor
       case DialogueAction.Book book -> persistThenStart(current, book, book.conversation());
       case DialogueAction.Cancel cancel -> persistThenStart(current, cancel, cancel.conversation());
       case DialogueAction.ReadSeats read -> run(current, read);
-      case DialogueAction.ReadBookings read -> run(current, read);
+      case DialogueAction.ReadBookings read ->
+          current.isOfVisitor()
+              ? endUnpersisted(current, current.replyWithoutSession(ReplyId.BOOKINGS_NEED_SESSION))
+              : run(current, read);
       case DialogueAction.ReadPurchases read -> run(current, read);
       case DialogueAction.ReadCards read -> run(current, read);
-      case DialogueAction.Hold hold -> run(current, hold);
+      case DialogueAction.Hold hold ->
+          current.mayHold(hold)
+              ? run(current, current.counted(hold))
+              : endUnpersisted(current, current.askForAllowance(hold));
       case DialogueAction.Release release -> run(current, release);
     };
   }
@@ -362,10 +384,32 @@ public final class ChatbotActor
   private Effect<ChatState.ChatEvent, ChatState> completeTurn(
       PendingTurn current, DialogueAction.Respond response) {
     var completed = current.complete(response);
+    if (current.isOfVisitor()) {
+      deps.visitors().put(id, completed);
+      return endUnpersisted(current, completed.reply());
+    }
     return Effect()
         .persist(completed)
-        .thenRun(state -> sendReply(current, completed.reply()))
+        .thenRun(
+            state -> {
+              deps.visitors().remove(id);
+              sendReply(current, current.withSeatsHeld(completed.reply()));
+            })
         .thenUnstashAll();
+  }
+
+  private Effect<ChatState.ChatEvent, ChatState> endUnpersisted(
+      PendingTurn current, ChatClient.Reply reply) {
+    sendReply(current, reply);
+    passivateAfterVisitor(current.turn());
+    return Effect().unstashAll();
+  }
+
+  /** Visitors must not be able to keep many actors alive. */
+  private void passivateAfterVisitor(ChatClient.Turn request) {
+    if (shard != null && request.caller() == TurnFacts.Caller.VISITOR) {
+      shard.tell(new ClusterSharding.Passivate<>(context.getSelf()));
+    }
   }
 
   private void sendReply(PendingTurn current, ChatClient.Reply reply) {
@@ -378,7 +422,6 @@ public final class ChatbotActor
   private Effect<ChatState.ChatEvent, ChatState> failTurn(
       ChatState state, PendingTurn current, String cause) {
     context.getLog().warn("chat turn failed: conversation={} cause=\"{}\"", id, cause);
-    sendReply(current, immediateReply(state, current.turn(), ReplyId.READ_FAILED));
-    return Effect().unstashAll();
+    return endUnpersisted(current, immediateReply(state, current.turn(), ReplyId.READ_FAILED));
   }
 }

@@ -2,6 +2,7 @@ package dev.usher.chat;
 
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueManager;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.model.IntentModel;
@@ -21,8 +22,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Languages {
   private static final List<String> BUNDLED = List.of("en", "de");
 
-  record LanguagePipeline(
-      Language language, NluPipeline nlu, DialogueManager dialogue, DialogueManager pageDialogue) {}
+  record LanguagePipeline(Language language, NluPipeline nlu, DialogueManager dialogue) {}
 
   private record LoadedLanguages(List<LanguagePipeline> pipelines, LanguageDetector detector) {
     static LoadedLanguages load(ZoneId zone) {
@@ -72,8 +72,7 @@ public final class Languages {
     return new LanguagePipeline(
         language,
         new NluPipeline(language, IntentModel.loadBundled(id)),
-        new DialogueManager(language, zone, false),
-        new DialogueManager(language, zone, true));
+        new DialogueManager(language, zone, false, TurnFacts.NONE));
   }
 
   /** The first language when the code is not supported. */

@@ -1,34 +1,29 @@
 package dev.usher.chat;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
+import dev.usher.chat.dialogue.DialogueManager;
 import dev.usher.chat.dialogue.Form;
 import dev.usher.chat.dialogue.Purchases;
 import dev.usher.chat.dialogue.TurnInput;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.Entity;
-import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** The turn that a conversation is working on, from the message to the reply. */
 final class PendingTurn {
-  private static final Set<IntentId> ABOUT_AN_EVENT =
-      Set.of(
-          IntentId.BOOK_TICKETS,
-          IntentId.ASK_PRICE,
-          IntentId.CHECK_AVAILABILITY,
-          IntentId.EVENT_INFO);
 
   private final ChatbotActor.ProcessTurn command;
   private final Conversation before;
@@ -37,6 +32,8 @@ final class PendingTurn {
   private final long deadlineMs;
   private Languages.LanguagePipeline pipeline;
   private @Nullable NluResult nluResult;
+  private @Nullable DialogueManager turnDialogue;
+  private int seatsHeld;
 
   /**
    * @param lastReplyText empty in the first turn
@@ -72,17 +69,27 @@ final class PendingTurn {
   }
 
   /** Parses the message and decides on the first action. */
-  DialogueAction understand(EventCatalog catalog, Purchases purchases) {
+  DialogueAction understand(ActionExecutor.Offer offer, Purchases purchases) {
+    var catalog = offer.catalog();
     var now = deps.clock().instant();
     var clusterToday = LocalDate.ofInstant(now, deps.zone());
     String text = turn().text();
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
-    var conversation = before.withLanguage(choice);
-    var dialogue = turn().inPage() ? pipeline.pageDialogue() : pipeline.dialogue();
+    var page =
+        new TurnFacts.ShownPage(
+            requireNonNullElse(turn().eventId(), ""), requireNonNullElse(turn().bookingId(), ""));
+    var conversation =
+        (turn().eventIsNew() ? before.afterOpening(page.eventId()) : before).withLanguage(choice);
+    var dialogue =
+        new DialogueManager(
+            pipeline.language(),
+            deps.zone(),
+            turn().inPage(),
+            new TurnFacts(turn().caller(), page, offer.plans(), offer.contact()));
+    turnDialogue = dialogue;
     var first = pipeline.nlu().parse(text, catalog, clusterToday, conversation.context());
-    String shownId = turn().eventId();
-    List<String> shown = shownId == null ? List.of() : List.of(shownId);
+    List<String> shown = page.eventId().isEmpty() ? List.of() : List.of(page.eventId());
     var today = dialogue.today(conversation, first, shown, catalog, now);
     var parsed =
         today.equals(clusterToday)
@@ -133,25 +140,48 @@ final class PendingTurn {
         return dialogue.handleAll(conversation, input, parts);
       }
     }
-    var unknownEvent = pipeline.nlu().findUnknownEvent(text, parsed, catalog);
-    return unknownEvent.isPresent()
-        ? dialogue.handleUnknownEvent(conversation, input, unknownEvent.get())
-        : dialogue.handle(conversation, withShownEvent(conversation, input));
+    return dialogue.handle(
+        conversation, input, pipeline.nlu().findUnknownNames(text, parsed, catalog));
   }
 
-  /** On the page of an event, a request that names no other is about that event. */
-  private TurnInput withShownEvent(Conversation conversation, TurnInput input) {
-    var message = input.nluResult();
-    boolean aboutIt =
-        ABOUT_AN_EVENT.contains(message.intent())
-            && Stream.of(SlotId.EVENT, SlotId.DATE, SlotId.CITY, SlotId.VENUE, SlotId.CHOICE)
-                .noneMatch(message::has)
-            && !conversation.hasSubject()
-            && turn().eventId() != null
-            && input.catalog().event(turn().eventId()).isPresent();
-    return aboutIt
-        ? input.withNluResult(message.with(SlotId.EVENT, List.of(requireNonNull(turn().eventId()))))
-        : input;
+  boolean isOfVisitor() {
+    return turn().caller() == TurnFacts.Caller.VISITOR;
+  }
+
+  boolean mayHold(DialogueAction.Hold hold) {
+    var guest = turn().guest();
+    return !isOfVisitor() && (guest == null || seatsHeld + hold.seats().count() <= guest.seats());
+  }
+
+  /** The same hold, whose seats count towards the turn's allowance unless it is refused. */
+  DialogueAction.Hold counted(DialogueAction.Hold hold) {
+    return new DialogueAction.Hold(
+        hold.holdId(),
+        hold.eventId(),
+        hold.seats(),
+        result -> {
+          if (!(result instanceof DialogueAction.HoldFailed failed) || failed.outcomeUnknown()) {
+            seatsHeld += hold.seats().count();
+          }
+          return hold.then().apply(result);
+        });
+  }
+
+  /** The reply to a turn that is dropped because it may not make this hold. */
+  ChatClient.Reply askForAllowance(DialogueAction.Hold hold) {
+    return replyWithoutSession(isOfVisitor() ? ReplyId.HOLD_NEEDS_SESSION : ReplyId.BUSY)
+        .withSeatUse(new ChatClient.SeatUse(seatsHeld + hold.seats().count(), seatsHeld));
+  }
+
+  ChatClient.Reply withSeatsHeld(ChatClient.Reply reply) {
+    return turn().guest() == null ? reply : reply.withSeatUse(new ChatClient.SeatUse(0, seatsHeld));
+  }
+
+  /** A reply that leaves the conversation as it was. */
+  ChatClient.Reply replyWithoutSession(ReplyId replyId) {
+    return reply(
+        requireNonNull(nluResult),
+        new DialogueAction.Respond(before, requireNonNull(turnDialogue).immediateReply(replyId)));
   }
 
   /** The message as one that was recognized word for word. */
@@ -185,7 +215,8 @@ final class PendingTurn {
         response.conversation().confirmationToken(),
         result.model(),
         result.reasons(),
-        pipeline.language().id());
+        pipeline.language().id(),
+        null);
   }
 
   /** The slots of the message, then those of earlier turns. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
@@ -87,6 +88,9 @@ public interface SeatGroupView {
 
   /** The plan with this {@link SeatMap#planId}. */
   Optional<Plan> seatingPlan(String planId);
+
+  /** The plan of an event, with its look-ups. Immutable. */
+  Optional<SeatPlan> planOfEvent(String eventId);
 
   /** A hold that has not expired. */
   Optional<HoldRecord> hold(String eventId, String holdId);

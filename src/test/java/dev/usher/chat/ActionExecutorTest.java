@@ -67,6 +67,9 @@ class ActionExecutorTest {
             "",
             false,
             false,
+            null,
+            null,
+            false,
             null);
     var unused =
         fixture

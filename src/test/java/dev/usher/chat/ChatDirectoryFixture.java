@@ -31,6 +31,15 @@ final class ChatDirectoryFixture {
     addCard("anna", "pm_amex", "amex", "0005");
     addCard("anna", "pm_poor", "mastercard", "9995");
     addUser("berta");
+    var house = DirectoryCommand.newBuilder();
+    house
+        .getUpdateHouseBuilder()
+        .addFields("telephone")
+        .addFields("box_office_hours")
+        .getValuesBuilder()
+        .setTelephone("0113 496 0000")
+        .setBoxOfficeHours("Mon-Fri 10-18\nSat 10-14");
+    apply(house.build());
     addCard("mallory", "pm_stolen", "visa", "6666");
   }
 

@@ -40,6 +40,9 @@ class ChatEventTest {
             "",
             false,
             false,
+            null,
+            null,
+            false,
             null);
     chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
     probe.receiveMessage(TIMEOUT);

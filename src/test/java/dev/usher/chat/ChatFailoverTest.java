@@ -66,6 +66,9 @@ class ChatFailoverTest {
             "",
             false,
             false,
+            null,
+            null,
+            false,
             null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, replyTo);
   }
@@ -84,7 +87,7 @@ class ChatFailoverTest {
     var after = moved();
 
     assertThat(say(after, "yes").text()).startsWith("Done");
-    assertThat(read.text()).contains("A-3 and A-4");
+    assertThat(read.text()).contains("row A, seats 3 and 4");
     assertThat(fixture.bookingsOf("anna")).containsExactly("tempest:A-3,A-4");
   }
 

@@ -13,6 +13,7 @@ import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.ReversalRecord;
@@ -191,6 +192,48 @@ final class ChatFixture {
     propose(command.build());
   }
 
+  /**
+   * Adds Faust in Vienna on 5 January at 15:00, before all other events. Its hall has a Parterre
+   * with two wheelchair spaces and their free companion seats, a box with labels, and a yard for
+   * 20.
+   */
+  void addYardEvent() {
+    var plan =
+        Plan.newBuilder()
+            .addCategories("Premium")
+            .addCategories("Standard")
+            .addCategories("Companion");
+    addRow(plan, "Parterre", "A", 6, "Premium", 0);
+    addRow(plan, "Box", "B", 2, "Premium", 20);
+    plan.getSeatsBuilder(0).setAccess(SeatAccess.SEAT_ACCESS_COMPANION).setCategory("Companion");
+    plan.getSeatsBuilder(1).setAccess(SeatAccess.SEAT_ACCESS_WHEELCHAIR);
+    plan.getSeatsBuilder(2).setAccess(SeatAccess.SEAT_ACCESS_COMPANION).setCategory("Companion");
+    plan.getSeatsBuilder(3).setAccess(SeatAccess.SEAT_ACCESS_WHEELCHAIR);
+    plan.getSeatsBuilder(6).setRowLabel("Royal box").setSeatLabel("Left chair");
+    plan.getSeatsBuilder(7).setRowLabel("Royal box").setSeatLabel("Right chair");
+    plan.addStandingAreas(
+        PlanStandingArea.newBuilder()
+            .setAreaId("yard")
+            .setDisplayName("Yard")
+            .setCategory("Standard")
+            .setCapacity(20)
+            .setFirstPosition(plan.getSeatsCount()));
+    IntStream.rangeClosed(1, 20)
+        .forEach(
+            n ->
+                plan.addSeats(
+                    PlanSeat.newBuilder()
+                        .setSeatId("yard-" + n)
+                        .setSection("Yard")
+                        .setCategory("Standard")
+                        .setY(40)));
+    createEvent(
+        event("faust", "Faust", "Burg", "Vienna", "2026-01-05T15:00:00Z", 3000, 1000).toBuilder()
+            .setPlan(plan)
+            .addPrices(price("Companion", 0))
+            .build());
+  }
+
   /** Adds Macbeth, where B-1 is for a wheelchair and B-2 for a companion. */
   void addAccessibleEvent() {
     var event =
@@ -347,7 +390,7 @@ final class ChatFixture {
     propose(redeem.build());
   }
 
-  private String bookingWith(String eventId, String seatId) {
+  String bookingWith(String eventId, String seatId) {
     return replica
         .readStale(
             view ->

@@ -67,6 +67,11 @@ class ChatStoriesTest {
           "of",
           "provider",
           "looking_at",
+          "looking_at_booking",
+          "opened",
+          "guest_seats",
+          "wants_seats",
+          "yard_event",
           "press",
           "button",
           "link",
@@ -169,6 +174,9 @@ class ChatStoriesTest {
       if (parts.containsKey("accessible_event")) {
         fixture.addAccessibleEvent();
       }
+      if (parts.containsKey("yard_event")) {
+        fixture.addYardEvent();
+      }
       if (parts.containsKey("events_abroad")) {
         fixture.addEventsAbroad();
       }
@@ -239,7 +247,9 @@ class ChatStoriesTest {
       String card = text(parts, "card", "pm_visa");
       var turn =
           new ChatClient.Turn(
-              TestPrincipal.customer(text(parts, "as", "anna")),
+              text(parts, "as", "").equals("visitor")
+                  ? ChatClient.Turn.VISITOR
+                  : TestPrincipal.customer(text(parts, "as", "anna")),
               "story",
               text(parts, "say", ""),
               card.equals("none") ? "" : card,
@@ -248,7 +258,16 @@ class ChatStoriesTest {
               text(parts, "code", ""),
               inPage,
               parts.containsKey("press"),
-              text(parts, "looking_at", ""));
+              text(parts, "looking_at", ""),
+              parts.containsKey("looking_at_booking")
+                  ? fixture.bookingWith(
+                      text(parts, "looking_at", ""), text(parts, "looking_at_booking", ""))
+                  : "",
+              parts.containsKey("opened"),
+              parts.containsKey("guest_seats")
+                  ? new ChatClient.GuestAllowance(
+                      10, Integer.parseInt(text(parts, "guest_seats", "")))
+                  : null);
       var probe = KIT.<ChatbotActor.TurnReply>createTestProbe();
       chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
       var reply = probe.receiveMessage(TIMEOUT).reply();
@@ -284,6 +303,8 @@ class ChatStoriesTest {
       assertThat(reply.language())
           .as("the language of the answer to '%s'", said)
           .isEqualTo(expected.isEmpty() ? reply.language() : expected);
+      var use = reply.seatUse();
+      assertThat(use == null ? 0 : use.wanted()).isEqualTo(parts.getOrDefault("wants_seats", 0));
       if (parts.containsKey("missing")) {
         assertThat(reply.missingSlots()).isEqualTo(texts(parts.get("missing")));
       }

@@ -45,6 +45,9 @@ class ChatbotActorTest {
             "",
             false,
             false,
+            null,
+            null,
+            false,
             null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, user.ref());
   }
@@ -64,7 +67,13 @@ class ChatbotActorTest {
   private ChatbotActor.ChatDependencies with(ActionExecutor actions, Duration idleTimeout) {
     var deps = fixture.deps;
     return new ChatbotActor.ChatDependencies(
-        deps.languages(), deps.zone(), deps.clock(), actions, idleTimeout, deps.retention());
+        deps.languages(),
+        deps.zone(),
+        deps.clock(),
+        actions,
+        idleTimeout,
+        deps.retention(),
+        deps.visitors());
   }
 
   @Test

@@ -5,6 +5,7 @@ import dev.usher.chat.dialogue.DialogueAction.EventSeats;
 import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
@@ -258,7 +259,9 @@ final class BookingFormHandler {
             : kinds.fullPriceRemark(proposal.event(), search.form().slots());
     String prefix = (ofKinds + " " + ofSeats).strip();
     var card = search.input().chooseCard(search.form().slots(), proposal.cards());
-    if (hold.getTotalMinor() > 0 && !card.exists()) {
+    // The checkout asks a guest for the address that even free tickets need.
+    boolean guest = formatter.facts().caller() == TurnFacts.Caller.GUEST;
+    if (guest || (hold.getTotalMinor() > 0 && !card.exists())) {
       return requestCard(search.withPrefix(prefix), proposal, hold);
     }
     var seats = SeatMatcher.withIds(proposal.plan(), hold.getSeatIdsList());
@@ -290,7 +293,8 @@ final class BookingFormHandler {
           search
               .conversation()
               .withBookingSuggested(search.form())
-              .withHoldAtCheckout(formatter.inPage()),
+              .withHoldAtCheckout(
+                  formatter.inPage() || formatter.facts().caller() == TurnFacts.Caller.GUEST),
           reply.withPrefix(search.prefix()));
     }
     var lines = cards.stream().map(formatter::cardLine).toList();
@@ -311,7 +315,12 @@ final class BookingFormHandler {
       int free = Integer.parseInt(failed.details().getOrDefault("free", "0"));
       int eventFree = Integer.parseInt(failed.details().getOrDefault("event_free", "0"));
       return respondNoSeats(
-          search, seatSelector.tooFew(proposal.event(), search.form().slots(), free, eventFree));
+          search,
+          seatSelector.tooFew(
+              proposal.event(),
+              SeatMatcher.withSectionOf(proposal.plan(), search.form().slots()),
+              free,
+              eventFree));
     }
     if (reason == ErrorReason.SEAT_UNAVAILABLE && search.attempt() < MAX_ATTEMPTS) {
       return searchSeats(search.nextAttempt(), proposal.event().eventId());

@@ -1,10 +1,12 @@
 package dev.usher.chat.dialogue;
 
+import java.util.Comparator;
 import dev.usher.chat.dialogue.DialogueAction.EventSeats;
 import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.programme.ProgrammeRules;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
@@ -38,9 +40,11 @@ final class CatalogHandler {
   }
 
   DialogueAction listEvents(Conversation conversation, Form.SlotValues slots, TurnInput input) {
+    boolean byPrice = slots.wishes().has(SeatPreferences.Wish.CHEAPEST);
     var found =
         eventFilter.matching(slots, input.catalog()).stream()
             .filter(event -> isAffordable(event, slots))
+            .sorted(byPrice ? ProgrammeRules.cheapestFirst(formatter.facts()) : Comparator.comparingLong(Event::startTimeMs))
             .toList();
     if (found.isEmpty()) {
       var reply = input.catalog().events().isEmpty() ? ReplyId.NO_EVENTS : ReplyId.NO_EVENTS_MATCH;
@@ -67,6 +71,9 @@ final class CatalogHandler {
             ? form.choices()
             : found.stream().limit(EventResolver.MAX_LINES).map(Event::eventId).toList();
     var reply = formatter.reply(ReplyId.EVENTS_FOUND, "lines", String.join("\n", lines));
+    if (byPrice && found.size() > 1) {
+      reply = reply.withPrefix(formatter.text(ReplyId.CHEAPEST_FIRST));
+    }
     if (found.size() == 1) {
       var notice = formatter.saleNotice(found.getFirst(), input.nowMs());
       reply = reply.withPrefix(notice.map(DialogueReply::text).orElse(""));
@@ -81,9 +88,9 @@ final class CatalogHandler {
             titles.values().stream().limit(MAX_SUGGESTIONS).map(this::seatsFor).toList()));
   }
 
-  private static boolean isAffordable(Event event, Form.SlotValues slots) {
+  private boolean isAffordable(Event event, Form.SlotValues slots) {
     long limitMinor = SeatSelector.limitMinor(event, slots.wishes(), Math.max(1, slots.quantity()));
-    return event.prices().stream().anyMatch(price -> price.priceMinor() <= limitMinor);
+    return formatter.facts().openPricesMinor(event).stream().anyMatch(minor -> minor <= limitMinor);
   }
 
   private DialogueReply.SuggestedAction seatsFor(Event event) {
@@ -153,7 +160,7 @@ final class CatalogHandler {
       return new Respond(conversation.withForm(null), formatter.reply(ReplyId.EVENT_GONE));
     }
     var event = read.event().get();
-    var slots = form.slots();
+    var slots = SeatMatcher.withSectionOf(read.seats(), form.slots());
     boolean accessible = slots.wishes().has(SeatPreferences.Wish.ACCESSIBLE);
     if (accessible && read.seats().stream().noneMatch(SeatMatcher::isAccessible)) {
       return new Respond(
@@ -190,8 +197,17 @@ final class CatalogHandler {
     }
     return gone.isEmpty()
         ? formatter.reply(
-            ReplyId.SEATS_FREE, "event", event.displayName(), "seats", formatter.join(asked))
-        : formatter.reply(ReplyId.SEATS_TAKEN, "seats", formatter.join(SeatMatcher.seatIds(gone)));
+            ReplyId.SEATS_FREE,
+            "event",
+            event.displayName(),
+            "seats",
+            named.ambiguous().isEmpty()
+                ? formatter.seats(event.eventId(), SeatMatcher.seatIds(named.seats()))
+                : formatter.join(asked))
+        : formatter.reply(
+            ReplyId.SEATS_TAKEN,
+            "seats",
+            formatter.seats(event.eventId(), SeatMatcher.seatIds(gone)));
   }
 
   private DialogueReply describeFreeSeats(Event event, List<Seat> free, int quantity) {

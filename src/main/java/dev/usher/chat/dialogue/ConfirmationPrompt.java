@@ -43,7 +43,7 @@ final class ConfirmationPrompt {
                   "tickets",
                   formatter.tickets(booking.seatIds().size()),
                   "seats",
-                  formatter.join(booking.seatIds()),
+                  formatter.seats(booking.eventId(), booking.seatIds()),
                   "total",
                   formatter.total(booking.totalMinor(), booking.currency()),
                   "until",
@@ -56,7 +56,7 @@ final class ConfirmationPrompt {
                   "event",
                   eventName(cancellation),
                   "seats",
-                  formatter.join(cancellation.seatIds()),
+                  formatter.seats(cancellation.eventId(), cancellation.seatIds()),
                   "refund",
                   cancellation.refundMinor() == 0
                       ? ""
@@ -130,7 +130,7 @@ final class ConfirmationPrompt {
             "tickets",
             formatter.tickets(confirmation.seatIds().size()),
             "seats",
-            formatter.join(confirmation.seatIds()),
+            formatter.seats(confirmation.eventId(), confirmation.seatIds()),
             "prices",
             prices(confirmation.pricesMinor(), confirmation.currency()),
             "total",
@@ -187,7 +187,7 @@ final class ConfirmationPrompt {
                 ? ""
                 : formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
             "seats",
-            formatter.join(confirmation.seatIds()),
+            formatter.seats(confirmation.eventId(), confirmation.seatIds()),
             "total",
             formatter.money(confirmation.refundMinor(), confirmation.currency()));
     String name = DialogueReply.bookingName(confirmation.eventId(), confirmation.bookingId());

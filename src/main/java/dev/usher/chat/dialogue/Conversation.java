@@ -229,9 +229,25 @@ public record Conversation(
   }
 
   /** Whether it is about particular events, or waits for an answer. */
-  public boolean hasSubject() {
+  boolean hasSubject() {
     var form = form();
-    return !isIdle() || (form != null && !form.slots().eventIds().isEmpty());
+    return confirmation() != null
+        || requestedSlot() != null
+        || (form != null && !form.slots().eventIds().isEmpty());
+  }
+
+  /**
+   * The user has opened the page of an event. That ends the talk of others, but not a read-back.
+   */
+  public Conversation afterOpening(String eventId) {
+    var form = form();
+    boolean stays =
+        eventId.isEmpty()
+            || confirmation() != null
+            || form == null
+            || form.asksForCard()
+            || form.slots().eventIds().equals(List.of(eventId));
+    return stays ? this : withForm(null);
   }
 
   boolean concernsBooking() {

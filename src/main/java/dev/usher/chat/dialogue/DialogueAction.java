@@ -147,6 +147,8 @@ public sealed interface DialogueAction {
     /** Equal for equal requests only. */
     String key();
 
+    int count();
+
     /** Seats by name. */
     record Named(List<String> seatIds) implements SeatRequest {
       public Named {
@@ -156,6 +158,11 @@ public sealed interface DialogueAction {
       @Override
       public String key() {
         return String.join(",", seatIds);
+      }
+
+      @Override
+      public int count() {
+        return seatIds.size();
       }
     }
 

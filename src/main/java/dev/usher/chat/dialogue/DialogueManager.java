@@ -2,18 +2,23 @@ package dev.usher.chat.dialogue;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.chat.aftersale.AfterSaleTopic;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.facts.ShownEventRule;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
+import dev.usher.chat.programme.ProgrammeRules;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.RequestSplitter;
+import dev.usher.chat.understanding.UnknownNames;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -53,15 +58,17 @@ public final class DialogueManager {
   private final EventResolver eventResolver;
   private final ReductionHandler kinds;
   private final PartialReturnRule partialReturns;
+  private final AfterSaleHandler afterSale;
+  private final RemarkHandler remarks;
 
   /**
    * @param zone for events that have no time zone of their own
    * @param inPage whether the replies are for the buyers' pages, which have buttons and a checkout
    */
-  public DialogueManager(Language language, ZoneId zone, boolean inPage) {
+  public DialogueManager(Language language, ZoneId zone, boolean inPage, TurnFacts facts) {
     this.lexicon = language.lexicon();
     this.cues = language.lexicon().cues();
-    this.formatter = new ReplyFormatter(language, zone, inPage);
+    this.formatter = new ReplyFormatter(language, zone, inPage, facts);
     this.outcomes = new OutcomeHandler(formatter);
     this.confirmationPrompt = new ConfirmationPrompt(formatter);
     this.eventFilter = new EventResolver.EventFilter(zone);
@@ -69,7 +76,10 @@ public final class DialogueManager {
     this.consentRule = new ConsentRule(language.consent(), eventFilter);
     this.kinds = new ReductionHandler(formatter, cues);
     this.partialReturns = new PartialReturnRule(formatter, cues);
-    this.interpreter = new MessageInterpreter(language, eventFilter, kinds);
+    var programme = new ProgrammeRules(lexicon, zone);
+    this.interpreter =
+        new MessageInterpreter(
+            language, eventFilter, kinds, programme, new ShownEventRule(lexicon, facts.page()));
     this.eventResolver = new EventResolver(formatter, eventFilter);
     this.catalogHandler = new CatalogHandler(formatter, eventFilter, eventResolver, kinds);
     this.bookingHandler =
@@ -78,6 +88,9 @@ public final class DialogueManager {
         new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt, outcomes);
     this.myBookingsHandler = new MyBookingsHandler(formatter, eventFilter, confirmationPrompt);
     this.interruptionHandler = new InterruptionHandler(formatter, confirmationPrompt);
+    this.afterSale = new AfterSaleHandler(formatter, lexicon, myBookingsHandler, bookingHandler);
+    this.remarks =
+        new RemarkHandler(formatter, lexicon, programme, eventResolver, interruptionHandler);
     this.answers =
         new AnswerHandler(
             formatter, confirmationPrompt, interruptionHandler, outcomes, myBookingsHandler);
@@ -92,7 +105,7 @@ public final class DialogueManager {
 
   /** A reply that is not a turn of a conversation, for example to a message that is too long. */
   public DialogueReply immediateReply(ReplyId reply) {
-    return formatter.reply(reply);
+    return formatter.withContact(formatter.reply(reply));
   }
 
   /** The slot values of earlier turns that still count. */
@@ -128,23 +141,15 @@ public final class DialogueManager {
     return finishTurn(handleRequest(next, input.withNluResult(message), true), input);
   }
 
-  /** The first action of a turn that names an event which is not on sale. */
-  public DialogueAction handleUnknownEvent(
-      Conversation conversation, TurnInput input, String name) {
-    var intent = input.nluResult().intent();
-    boolean order = intent == IntentId.BOOK_TICKETS || input.nluResult().has(SlotId.QUANTITY);
-    if (conversation.outcomePending()
-        || intent == IntentId.CANCEL_BOOKING
-        || !(order || intent == IntentId.ASK_PRICE || intent == IntentId.CHECK_AVAILABILITY)) {
-      return handle(conversation, input);
-    }
-    var remark = formatter.reply(ReplyId.EVENT_NOT_FOUND, "name", name);
-    var next = conversation.nextTurn().withFallbackCount(0);
-    if (conversation.confirmation() != null) {
-      return finishTurn(interruptionHandler.remind(next, input, remark), input);
-    }
-    var form = Form.of(order ? IntentId.BOOK_TICKETS : intent, slotsOf(input.nluResult()));
-    return finishTurn(prefixReply(remark, eventResolver.offerAll(next, form, input)), input);
+  /** The first action of a turn whose message may have names that the catalog does not. */
+  public DialogueAction handle(Conversation conversation, TurnInput input, UnknownNames names) {
+    return remarks
+        .aboutUnknownEvent(conversation, input, names)
+        .map(action -> finishTurn(action, input))
+        .orElseGet(
+            () ->
+                handle(conversation, input)
+                    .mapResponse(response -> remarks.aboutUnknownPlace(names, response)));
   }
 
   /**
@@ -229,7 +234,7 @@ public final class DialogueManager {
         .orElseGet(
             () ->
                 dispatch(conversation, resolved)
-                    .mapResponse(response -> withLimits(input, response))
+                    .mapResponse(response -> remarks.aboutUnmetWishes(resolved, response))
                     .mapResponse(
                         response ->
                             partialReturns.apply(
@@ -279,18 +284,6 @@ public final class DialogueManager {
         prefixReply(
             formatter.reply(ReplyId.REQUEST_QUEUED),
             answers.askAgain(conversation.withLater(later), booking, input)));
-  }
-
-  /** Before a read-back, mentions requests in the message that the assistant cannot fulfill. */
-  private Respond withLimits(TurnInput input, Respond response) {
-    return response.conversation().concernsBooking() && input.wording().has(cues.unsupported())
-        ? withRemark(ReplyId.WISH_UNSUPPORTED, response)
-        : response;
-  }
-
-  private Respond withRemark(ReplyId remark, Respond response) {
-    return new Respond(
-        response.conversation(), response.reply().withPrefix(formatter.text(remark)));
   }
 
   /**
@@ -443,7 +436,8 @@ public final class DialogueManager {
               formatter.inPage() && confirmation != null && !confirmation.attempted()
                   ? response.reply().withSuggestions(confirmationPrompt.buttons(confirmation))
                   : response.reply();
-          return releaseUnusedHold(forgetEndedHold(conversation, input), reply)
+          return releaseUnusedHold(
+                  forgetEndedHold(conversation, input), formatter.withContact(reply))
               .mapResponse(last -> continueWithLater(last, input));
         });
   }
@@ -507,7 +501,7 @@ public final class DialogueManager {
       case REFUND_POLICY -> withDeadline(conversation, ReplyId.REFUND_POLICY, input);
       case CANCELLATION_POLICY -> withDeadline(conversation, ReplyId.CANCELLATION_POLICY, input);
       case CHANGE_BOOKING -> respond(conversation, ReplyId.CHANGE_BOOKING);
-      case TRANSFER_OR_SELL -> respond(conversation, ReplyId.TRANSFER_OR_SELL);
+      case TRANSFER_OR_SELL -> afterSale.answer(conversation, input, AfterSaleTopic.PASS_ON);
       case PAY ->
           outcomes
               .openPayment(conversation, input)
@@ -517,7 +511,7 @@ public final class DialogueManager {
           outcomes
               .openPayment(conversation, input)
               .orElseGet(() -> myBookingsHandler.describeNewest(conversation));
-      case DELIVERY -> respond(conversation, ReplyId.DELIVERY);
+      case DELIVERY -> afterSale.answer(conversation, input, AfterSaleTopic.TICKETS);
       case PRIVACY_POLICY -> respond(conversation, ReplyId.PRIVACY_POLICY);
       case REPEAT ->
           interruptionHandler
@@ -530,7 +524,7 @@ public final class DialogueManager {
       case BOOK_TICKETS ->
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
-              : book(conversation, input);
+              : afterSale.bookBeside(conversation, input, () -> book(conversation, input));
       case MY_BOOKINGS, REFUND_STATUS -> myBookingsHandler.list(conversation, input);
       case CANCEL_BOOKING, REFUND_REQUEST ->
           conversation.outcomePending()
@@ -696,7 +690,7 @@ public final class DialogueManager {
                         instanceof ConfirmationRequest.OfBooking now
                     && now.eventId().equals(booking.eventId())
                     && now.seatIds().equals(booking.seatIds())
-                ? withRemark(ReplyId.SAME_SEATS, response)
+                ? remarks.add(ReplyId.SAME_SEATS, response)
                 : response);
   }
 

@@ -77,6 +77,10 @@ public record DialogueReply(
     return "events/" + eventId + "/holds/" + holdId;
   }
 
+  DialogueReply withText(String other) {
+    return new DialogueReply(id, other, missing, suggestions, bookingName);
+  }
+
   DialogueReply withSuffix(String sentence) {
     return sentence.isEmpty()
         ? this

@@ -234,6 +234,10 @@ public record Form(
           });
     }
 
+    SlotValues withSection(String name) {
+      return with(draft -> draft.section = name);
+    }
+
     SlotValues withReduction(boolean wanted) {
       return with(draft -> draft.reduction = wanted);
     }

@@ -1,5 +1,7 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.chat.aftersale.AfterSaleTopic;
+import dev.usher.chat.facts.ShownEventRule;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Lexicon;
@@ -7,6 +9,7 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SynonymNormalizer;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.language.Tokenizer;
+import dev.usher.chat.programme.ProgrammeRules;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.IntentOverrideRules;
@@ -41,10 +44,18 @@ final class MessageInterpreter {
   private final SynonymNormalizer normalizer;
   private final EventResolver.EventFilter eventFilter;
   private final ReductionHandler kinds;
+  private final ProgrammeRules programme;
+  private final ShownEventRule shownEvent;
 
   MessageInterpreter(
-      Language language, EventResolver.EventFilter eventFilter, ReductionHandler kinds) {
+      Language language,
+      EventResolver.EventFilter eventFilter,
+      ReductionHandler kinds,
+      ProgrammeRules programme,
+      ShownEventRule shownEvent) {
     this.kinds = kinds;
+    this.programme = programme;
+    this.shownEvent = shownEvent;
     this.lexicon = language.lexicon();
     this.topicRules = new IntentOverrideRules(lexicon);
     this.normalizer = language.normalizer();
@@ -53,14 +64,17 @@ final class MessageInterpreter {
 
   NluResult interpret(Conversation conversation, NluResult message, TurnInput input) {
     var wording = input.wording();
-    var read = withChosenEvent(conversation, message);
+    var read =
+        shownEvent.withThisEvent(withChosenEvent(conversation, message), wording, input.catalog());
     read = withDaysOfEvent(conversation, read, input.text(), input.catalog());
     read = withTimeOfDay(conversation, read, input.catalog());
     if (asksForOutcome(message, wording)) {
       return message.asRequest(IntentId.PAYMENT_ISSUE, List.of(), SeatPreferences.NONE);
     }
-    if (wording.has(lexicon.cues().codes())) {
-      return read.withIntent(IntentId.DELIVERY);
+    var topic = AfterSaleTopic.of(read, wording, lexicon);
+    if (topic.isPresent()
+        && (topic.get() != AfterSaleTopic.SEATS_BESIDE || conversation.confirmation() == null)) {
+      return read.withIntent(topic.get().intent());
     }
     if (returnsSomeTickets(conversation, read, wording)) {
       return read.withIntent(IntentId.CANCEL_BOOKING);
@@ -85,11 +99,34 @@ final class MessageInterpreter {
       return changed.get();
     }
     read = asAnswer(conversation, topicRules.apply(read, wording), input);
+    if (!conversation.concernsBooking()) {
+      read = programme.asSearch(input.text(), read);
+    }
+    if (!conversation.hasSubject()) {
+      read =
+          withDaysOfEvent(
+              conversation,
+              shownEvent.withImpliedEvent(read, input.catalog()),
+              input.text(),
+              input.catalog());
+    }
     read = withOneQuantity(conversation, read, wording);
     read = withRecentEvent(conversation, read, input);
     read = withTotalBudget(conversation, read, input);
     read = readInContext(conversation, read, wording.isQuestion(lexicon));
+    read =
+        programme.withTimeOfDay(
+            input.text(), read, candidates(conversation, read, input.catalog()));
     return aboutKinds(conversation, read, input);
+  }
+
+  /** The events among which a time of day chooses. A search begins anew. */
+  private List<Event> candidates(
+      Conversation conversation, NluResult message, EventCatalog catalog) {
+    if (message.intent() == IntentId.FIND_EVENTS) {
+      return eventFilter.matching(Form.SlotValues.EMPTY.merge(message), catalog);
+    }
+    return eventFilter.matching(slotsAfter(conversation, message), catalog);
   }
 
   private static Form.SlotValues slotsAfter(Conversation conversation, NluResult message) {

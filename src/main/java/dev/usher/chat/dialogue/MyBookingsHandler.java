@@ -15,6 +15,7 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +46,7 @@ final class MyBookingsHandler {
                 conversation,
                 bookings.isEmpty()
                     ? formatter.reply(ReplyId.PAYMENT_STATUS_NONE)
-                    : describeNewest(bookings.getFirst())));
+                    : withLink(describeNewest(bookings.getFirst()), bookings.getFirst())));
   }
 
   private DialogueReply describeNewest(OwnBooking own) {
@@ -89,7 +90,8 @@ final class MyBookingsHandler {
     }
     unfinished.forEach(attempt -> lines.add(line(attempt, input)));
     var reply = formatter.reply(ReplyId.BOOKINGS, "lines", String.join("\n", lines));
-    return new Respond(conversation, reply);
+    return new Respond(
+        conversation, meant(bookings, input).map(own -> withLink(reply, own)).orElse(reply));
   }
 
   /** Reads back the booking that matches, or asks which. */
@@ -112,6 +114,10 @@ final class MyBookingsHandler {
     if (live.isEmpty()) {
       var reply = formatter.reply(ReplyId.NOTHING_TO_CANCEL);
       return new Respond(conversation.withoutConfirmation().withForm(null), reply);
+    }
+    var shown = meant.stream().filter(this::isShown).findFirst();
+    if (shown.isPresent()) {
+      return requestConfirmation(conversation, shown.get());
     }
     return meant.size() == 1
         ? requestConfirmation(conversation, meant.getFirst())
@@ -243,7 +249,7 @@ final class MyBookingsHandler {
                     ? formatter.text(ReplyId.UNKNOWN_EVENT)
                     : confirmation.eventName(),
                 "seats",
-                formatter.join(confirmation.seatIds()),
+                formatter.seats(confirmation.eventId(), confirmation.seatIds()),
                 "refund",
                 refund(booking, confirmation.refundMinor()));
         yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
@@ -318,7 +324,46 @@ final class MyBookingsHandler {
     return own.booking().getEventId() + "/" + own.booking().getBookingId();
   }
 
-  private String line(OwnBooking own) {
+  /**
+   * The valid booking for the event that a message names; of several, the one in the page or the
+   * newest.
+   */
+  Optional<OwnBooking> meant(List<OwnBooking> bookings, TurnInput input) {
+    var named =
+        input.nluResult().entitiesOf(SlotId.EVENT).stream()
+            .filter(event -> event.end() > 0)
+            .flatMap(event -> event.values().stream())
+            .toList();
+    return shownFirst(bookings).stream()
+        .filter(
+            own -> isActive(own) && (named.isEmpty() || named.contains(own.booking().getEventId())))
+        .findFirst();
+  }
+
+  private List<OwnBooking> shownFirst(List<OwnBooking> bookings) {
+    String shownEvent = formatter.facts().page().eventId();
+    return bookings.stream()
+        .sorted(
+            Comparator.<OwnBooking, Boolean>comparing(own -> !isShown(own))
+                .thenComparing(own -> !own.booking().getEventId().equals(shownEvent)))
+        .toList();
+  }
+
+  private boolean isShown(OwnBooking own) {
+    return formatter.facts().page().shows(own.booking().getEventId(), own.booking().getBookingId());
+  }
+
+  /** In a page, leads to the booking. */
+  DialogueReply withLink(DialogueReply reply, OwnBooking own) {
+    String name =
+        DialogueReply.bookingName(own.booking().getEventId(), own.booking().getBookingId());
+    return formatter.inPage()
+        ? reply.withFirstSuggestion(
+            DialogueReply.SuggestedAction.link(formatter.text(ReplyId.LINK_BOOKING), name))
+        : reply;
+  }
+
+  String line(OwnBooking own) {
     var booking = own.booking();
     return line(
         own.event(),
@@ -383,7 +428,7 @@ final class MyBookingsHandler {
         "date",
         event.map(formatter::start).orElse(""),
         "seats",
-        formatter.join(seatIds),
+        formatter.seats(event.map(Event::eventId).orElse(""), seatIds),
         "total",
         total,
         "state",

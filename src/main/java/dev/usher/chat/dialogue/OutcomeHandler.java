@@ -131,7 +131,7 @@ final class OutcomeHandler {
                 ? event.map(formatter::start).orElse("")
                 : formatter.date(readBack.startTimeMs(), formatter.zoneOf(readBack)),
             "seats",
-            formatter.join(booking.getSeatIdsList()),
+            formatter.seats(booking.getEventId(), booking.getSeatIdsList()),
             "total",
             formatter.money(booking.getTotalMinor(), booking.getCurrency()),
             "booking",
@@ -189,7 +189,8 @@ final class OutcomeHandler {
 
   /** Seats that are held, and how to pay for them without a saved card. */
   DialogueReply atCheckout(HoldRecord hold, TurnInput input) {
-    return withCheckoutLink(describeHold(ReplyId.NO_PAYMENT_METHOD, hold, input, ""), hold);
+    var reply = hold.getTotalMinor() == 0 ? ReplyId.FREE_AT_CHECKOUT : ReplyId.NO_PAYMENT_METHOD;
+    return withCheckoutLink(describeHold(reply, hold, input, ""), hold);
   }
 
   DialogueReply withCheckoutLink(DialogueReply reply, HoldRecord hold) {
@@ -214,7 +215,7 @@ final class OutcomeHandler {
         "tickets",
         formatter.tickets(hold.getSeatIdsCount()),
         "seats",
-        formatter.join(hold.getSeatIdsList()),
+        formatter.seats(hold.getEventId(), hold.getSeatIdsList()),
         "total",
         formatter.money(hold.getTotalMinor(), hold.getCurrency()),
         "until",

@@ -78,7 +78,9 @@ final class PartialReturnRule {
             "booking",
             name,
             "seats",
-            formatter.join(booking.seatIds()));
+            formatter.seats(booking.eventId(), booking.seatIds()),
+            "seat_ids",
+            String.join(" ", booking.seatIds()));
     return formatter.inPage()
         ? reply.withSuggestions(
             List.of(DialogueReply.SuggestedAction.link(formatter.text(ReplyId.LINK_BOOKING), name)))

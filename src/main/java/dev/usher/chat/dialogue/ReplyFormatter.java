@@ -1,5 +1,8 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.chat.facts.SeatNames;
+import dev.usher.chat.facts.Sentences;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.ReplyId;
@@ -22,7 +25,7 @@ import java.util.stream.IntStream;
  * Writes replies in one language. Uses no formatter of the JDK for dates and amounts, because their
  * output changes between versions.
  */
-final class ReplyFormatter {
+final class ReplyFormatter implements Sentences {
   private static final int DIGIT_GROUP = 3;
 
   private static final Set<ErrorReason> WITHOUT_OUTCOME =
@@ -40,11 +43,13 @@ final class ReplyFormatter {
   private final Language language;
   private final ZoneId zone;
   private final boolean inPage;
+  private final TurnFacts facts;
 
   /**
    * @param zone for events that have no time zone of their own
    */
-  ReplyFormatter(Language language, ZoneId zone, boolean inPage) {
+  ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts facts) {
+    this.facts = facts;
     this.language = language;
     this.zone = zone;
     this.inPage = inPage;
@@ -67,7 +72,8 @@ final class ReplyFormatter {
     return new DialogueReply(reply, text(reply, variables), List.of(), suggestions, "");
   }
 
-  String text(ReplyId reply, String... variables) {
+  @Override
+  public String text(ReplyId reply, String... variables) {
     String usual = language.replies().getOrDefault(reply, "");
     String sentence = inPage ? language.pageReplies().getOrDefault(reply, usual) : usual;
     return Language.Placeholders.fill(sentence, map(variables)).strip();
@@ -150,9 +156,9 @@ final class ReplyFormatter {
         : text(ReplyId.TOTAL, "total", money(minor, currency));
   }
 
-  /** A few free seats, such as those of companions, do not make an event free. */
+  /** A few free seats do not make an event free. */
   private String lowestPrice(SeatGroupView.Event event) {
-    var prices = event.prices().stream().map(SeatGroupView.Price::priceMinor).toList();
+    var prices = facts.openPricesMinor(event);
     var reply = prices.contains(0L) ? ReplyId.PRICE_SOME_FREE : ReplyId.PRICE_FROM;
     return prices.stream()
         .filter(minor -> minor > 0)
@@ -255,8 +261,23 @@ final class ReplyFormatter {
         : name.isEmpty() ? name : Character.toUpperCase(name.charAt(0)) + name.substring(1);
   }
 
-  /** "A-1, A-2 and A-3". */
-  String join(List<String> items) {
+  TurnFacts facts() {
+    return facts;
+  }
+
+  /** "Stalls, row A, seats 3 and 4". */
+  String seats(String eventId, List<String> seatIds) {
+    return new SeatNames(this).of(facts.plan(eventId), seatIds);
+  }
+
+  /** Adds how to reach the box office, if the reply sends the user there. */
+  DialogueReply withContact(DialogueReply reply) {
+    return reply.withText(
+        facts.contact().addTo(reply.text(), language.lexicon().cues().referrals(), this));
+  }
+
+  @Override
+  public String join(List<String> items) {
     if (items.size() < 2) {
       return String.join("", items);
     }

@@ -1,9 +1,11 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -43,6 +45,26 @@ final class SeatMatcher {
             .toList();
     String row = section.substring(section.indexOf(' ') + 1);
     return part.isEmpty() && !row.equals(section) ? inRow(all, row) : part;
+  }
+
+  /** Replaces a section of another hall, or "standing", with this plan's section of that kind. */
+  static Form.SlotValues withSectionOf(List<Seat> all, Form.SlotValues slots) {
+    String mark = slots.section().startsWith("!") ? "!" : "";
+    String name = slots.section().substring(mark.length());
+    var aliases = PlaceAliases.ofSection(name);
+    if (aliases.isEmpty() || !inSection(all, name).isEmpty()) {
+      return slots;
+    }
+    boolean standing = aliases.equals(PlaceAliases.ofSection(PlaceAliases.STANDING));
+    return Stream.concat(all.stream().filter(SeatMatcher::isFree), all.stream())
+        .filter(seat -> !standing || seat.isStanding())
+        .map(Seat::section)
+        .distinct()
+        .filter(
+            section -> standing || !Collections.disjoint(aliases, PlaceAliases.ofSection(section)))
+        .findFirst()
+        .map(section -> slots.withSection(mark + section))
+        .orElse(slots);
   }
 
   /** Where rows have letters, row 3 is row C. Only up to H, because many halls have no row I. */

@@ -12,6 +12,7 @@ import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Predicate;
@@ -43,11 +44,18 @@ final class SeatSelector {
 
   record NothingFree(DialogueReply reply) implements NoSeats {}
 
-  SeatChoice choose(Event event, EventSeatList plan, Form.SlotValues slots) {
+  SeatChoice choose(Event event, EventSeatList plan, Form.SlotValues asked) {
+    var slots = SeatMatcher.withSectionOf(plan, asked);
     if (!slots.seats().isEmpty()) {
       return chooseNamed(event, plan, slots);
     }
-    if (slots.wishes().exist()) {
+    // Standing places are alike, so the log takes any that are free.
+    var section = SeatMatcher.inSection(plan, slots.section());
+    boolean standing =
+        section.stream().allMatch(Seat::isStanding)
+            && slots.wishes().budget() == null
+            && !slots.wishes().has(Wish.ACCESSIBLE);
+    if (slots.wishes().exist() && !standing) {
       return chooseByWishes(event, plan, slots);
     }
     return SeatRequest.best(slots.quantity(), slots.section(), plan)
@@ -193,12 +201,13 @@ final class SeatSelector {
     int count = slots.quantity();
     long limitMinor = limitMinor(event, slots.wishes(), count);
     var free = section.stream().filter(SeatMatcher::isFree).toList();
+    var spaces = formatter.facts().plan(event.eventId()).companionSpaces();
     var best =
         free.stream()
             .filter(SeatSelector::isWheelchairPlace)
             .sorted(Comparator.comparingLong(Seat::priceMinor))
             .limit(MAX_WHEELCHAIR_PLACES)
-            .map(place -> nearest(free, place, count))
+            .map(place -> nearest(free, place, count, spaces))
             .flatMap(
                 party ->
                     preferred
@@ -219,7 +228,9 @@ final class SeatSelector {
     var places = seats.stream().filter(SeatSelector::isWheelchairPlace).map(Seat::seatId).toList();
     var remarks =
         new StringJoiner(" ")
-            .add(formatter.text(ReplyId.WHEELCHAIR_PLACES, "seats", formatter.join(places)));
+            .add(
+                formatter.text(
+                    ReplyId.WHEELCHAIR_PLACES, "seats", formatter.seats(event.eventId(), places)));
     if (!best.get().adjacent()) {
       remarks.add(formatter.text(ReplyId.NOT_TOGETHER));
     }
@@ -235,17 +246,28 @@ final class SeatSelector {
     return seat.access() == SeatAccess.SEAT_ACCESS_WHEELCHAIR;
   }
 
-  /** The place and the nearest seats that are in its row or marked; ties go to companion seats. */
-  private static Set<Seat> nearest(List<Seat> free, Seat place, int count) {
+  /**
+   * The place, its own companion seats, and then the nearest ordinary seats of its section.
+   *
+   * @param spaces the position of each companion seat's wheelchair space
+   */
+  private static Set<Seat> nearest(
+      List<Seat> free, Seat place, int count, Map<Integer, Integer> spaces) {
+    Predicate<Seat> own =
+        seat -> seat.equals(place) || spaces.getOrDefault(seat.position(), -1) == place.position();
     return free.stream()
         .filter(
-            seat ->
-                SeatMatcher.isAccessible(seat)
-                    || (seat.section().equals(place.section()) && seat.row().equals(place.row())))
+            own.or(
+                seat ->
+                    !SeatMatcher.isAccessible(seat)
+                        && !seat.isStanding()
+                        && seat.section().equals(place.section())))
         .sorted(
             Comparator.<Seat, Boolean>comparing(seat -> !seat.equals(place))
-                .thenComparingDouble(seat -> Math.hypot(seat.x() - place.x(), seat.y() - place.y()))
-                .thenComparing(seat -> seat.access() != SeatAccess.SEAT_ACCESS_COMPANION))
+                .thenComparing(own.negate()::test)
+                .thenComparing(seat -> !seat.row().equals(place.row()))
+                .thenComparingDouble(
+                    seat -> Math.hypot(seat.x() - place.x(), seat.y() - place.y())))
         .limit(count)
         .collect(Collectors.toSet());
   }
@@ -277,7 +299,10 @@ final class SeatSelector {
       return new Chosen(new SeatRequest.Named(SeatMatcher.seatIds(named.seats())), "");
     }
     String seatsTaken =
-        formatter.text(ReplyId.SEATS_TAKEN, "seats", formatter.join(SeatMatcher.seatIds(taken)));
+        formatter.text(
+            ReplyId.SEATS_TAKEN,
+            "seats",
+            formatter.seats(event.eventId(), SeatMatcher.seatIds(taken)));
     return new Chosen(
         SeatRequest.best(slots.quantity()),
         seatsTaken + " " + formatter.text(ReplyId.BEST_ALTERNATIVE));

@@ -88,12 +88,12 @@ final class VisitorQuestionHandler {
   }
 
   private String answer(List<Topic> topics, Event event) {
-    return topics.stream()
-        .map(
-            topic ->
-                sentence(topic, event).orElseGet(() -> formatter.text(ReplyId.VISITOR_UNKNOWN)))
-        .distinct()
-        .collect(Collectors.joining(" "));
+    var known = topics.stream().flatMap(topic -> sentence(topic, event).stream()).toList();
+    if (known.isEmpty()) {
+      return formatter.text(ReplyId.VISITOR_UNKNOWN);
+    }
+    String rest = known.size() < topics.size() ? formatter.text(ReplyId.VISITOR_MORE) : "";
+    return (String.join(" ", known) + " " + rest).strip();
   }
 
   /** Empty when it is not known. */
@@ -209,7 +209,9 @@ final class VisitorQuestionHandler {
               : new Respond(
                   conversation,
                   formatter.reply(
-                      ReplyId.VISITOR_ANSWER, "lines", places(read.seats(), seats, aisle)));
+                      ReplyId.VISITOR_ANSWER,
+                      "lines",
+                      places(eventId, read.seats(), seats, aisle)));
         });
   }
 
@@ -218,7 +220,7 @@ final class VisitorQuestionHandler {
   }
 
   /** A line for each row, and one about the aisles. */
-  private String places(EventSeatList plan, List<Seat> seats, boolean aisle) {
+  private String places(String eventId, EventSeatList plan, List<Seat> seats, boolean aisle) {
     var lines = new ArrayList<String>();
     seats.stream()
         .collect(
@@ -227,7 +229,7 @@ final class VisitorQuestionHandler {
                 LinkedHashMap::new,
                 Collectors.toList()))
         .values()
-        .forEach(row -> lines.add(place(plan, row)));
+        .forEach(row -> lines.add(place(eventId, plan, row)));
     var preferred = new PreferredSeatChooser(plan);
     if (seats.size() > 1 && preferred.areAdjacent(seats)) {
       lines.add(formatter.text(ReplyId.SIDE_BY_SIDE));
@@ -236,22 +238,23 @@ final class VisitorQuestionHandler {
     if (!atAisle.isEmpty()) {
       lines.add(
           formatter.text(
-              ReplyId.NEXT_TO_AISLE, "seats", formatter.join(SeatMatcher.seatIds(atAisle))));
+              ReplyId.NEXT_TO_AISLE,
+              "seats",
+              formatter.seats(eventId, SeatMatcher.seatIds(atAisle))));
     } else if (aisle) {
       lines.add(formatter.text(ReplyId.NOT_NEXT_TO_AISLE));
     }
     return String.join("\n", lines);
   }
 
-  private String place(EventSeatList plan, List<Seat> seats) {
+  private String place(String eventId, EventSeatList plan, List<Seat> seats) {
     var section = seats.getFirst().section();
     var row = seats.getFirst().row();
-    var names = formatter.join(SeatMatcher.seatIds(seats));
+    var names = formatter.seats(eventId, SeatMatcher.seatIds(seats));
     var preferred = new PreferredSeatChooser(plan);
     if (seats.getFirst().isStanding()
         || plan.stream().mapToDouble(Seat::x).distinct().count() == 1) {
-      return formatter.text(
-          ReplyId.SEAT_PLACE_PLAIN, "seats", names, "section", section, "row", row);
+      return formatter.text(ReplyId.SEAT_PLACE_PLAIN, "seats", names);
     }
     var fronts =
         plan.stream()
@@ -264,10 +267,6 @@ final class VisitorQuestionHandler {
         ReplyId.SEAT_PLACE,
         "seats",
         names,
-        "section",
-        section,
-        "row",
-        row,
         "side",
         formatter.text(
             aside < 1 / 3.0

@@ -72,6 +72,7 @@ public record Lexicon(
    * @param first like the first ordinal, but not a day of the month: "earlier"
    * @param choiceLeads before the number of an option: "number"
    * @param choiceEnds an ordinal before these is a choice: "the second please"
+   * @param eventLeads between a number and its event: "one for Hamlet"
    * @param ageLeads before a number that is an age: "aged"
    * @param units after a number that does not count tickets: "years"
    */
@@ -89,6 +90,7 @@ public record Lexicon(
       Set<String> first,
       Set<String> choiceLeads,
       Set<String> choiceEnds,
+      Set<String> eventLeads,
       Set<String> ageLeads,
       Set<String> units) {}
 
@@ -103,6 +105,7 @@ public record Lexicon(
    * @param adjectives are skipped: "little"
    * @param escorts the speaker comes too: "take" my two sons
    * @param copulas between a person and an age: "is"
+   * @param pairs words for two people, after a number: "couples"
    * @param spaces count as a person at the head of a list only: "wheelchair space"
    */
   public record PeopleWords(
@@ -113,6 +116,7 @@ public record Lexicon(
       Set<String> leaving,
       Set<String> adjectives,
       Set<String> spaces,
+      Set<String> pairs,
       Set<String> escorts,
       Set<String> copulas) {}
 
@@ -270,6 +274,10 @@ public record Lexicon(
    * @param discounted people who often pay less: "student"
    * @param fullPrice take back the wish for a reduction, unless one is named too
    * @param noReduction take it back in any case: "no discount"
+   * @param referrals in a reply, these send the user to the box office
+   * @param thisEvent the event that the page shows: "this show"
+   * @param titleQuestions before the name of an event, and before much else: "when is"
+   * @param placeLeads before a place or a period: "in"
    */
   public record Cues(
       Set<String> questions,
@@ -295,7 +303,50 @@ public record Lexicon(
       Set<String> discounts,
       Set<String> discounted,
       Set<String> fullPrice,
-      Set<String> noReduction) {}
+      Set<String> noReduction,
+      Set<String> referrals,
+      Set<String> thisEvent,
+      Set<String> titleQuestions,
+      Set<String> placeLeads,
+      ProgrammeCues schedule,
+      AfterSaleCues afterSale) {}
+
+  /**
+   * Searches of the programme.
+   *
+   * @param performances make a message one about the programme: "shows"
+   * @param daytime the morning or the afternoon: "matinee"
+   * @param greetings name a part of the day, and don't mean it: "good evening"
+   * @param negations before a part of the day that does not suit: "not in the"
+   * @param searches ask for the programme, whatever follows
+   * @param at before the time of a start
+   */
+  public record ProgrammeCues(
+      Set<String> performances,
+      Set<String> morning,
+      Set<String> afternoon,
+      Set<String> daytime,
+      Set<String> evening,
+      Set<String> negations,
+      Set<String> greetings,
+      Set<String> searches,
+      Set<String> at) {}
+
+  /**
+   * Requests about a booking that exists.
+   *
+   * @param beside more seats next to those of the booking
+   * @param oneMore one seat, whatever other numbers there are: "a fourth"
+   * @param passOn a ticket goes to somebody else, if a word of {@code recipients} is there too
+   */
+  public record AfterSaleCues(
+      Set<String> number,
+      Set<String> receipt,
+      Set<String> password,
+      Set<String> beside,
+      Set<String> oneMore,
+      Set<String> passOn,
+      Set<String> recipients) {}
 
   /** Reads a lexicon file. Spells the phrases and collects their words. */
   static ObjectReader reader() {

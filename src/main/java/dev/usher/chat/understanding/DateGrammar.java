@@ -114,11 +114,48 @@ final class DateGrammar {
     }
 
     Optional<ParsedDate> parse(TokenizedMessage words, int at, LocalDate today) {
-      return around(words, at, today)
+      return weekOf(words, at, today)
+          .or(() -> around(words, at, today))
           .or(() -> between(words, at, today))
           .or(() -> except(words, at, today))
           .or(() -> openPeriod(words, at, today))
           .or(() -> afterNext(words, at, today));
+    }
+
+    /** "The week of 11 January", "the second week of March". */
+    private Optional<ParsedDate> weekOf(TokenizedMessage words, int at, LocalDate today) {
+      boolean last = words.in(at, lexicon.quantities().last());
+      int ordinal = lexicon.quantities().ordinals().getOrDefault(words.at(at), 0);
+      int week = last || ordinal > 0 ? at + 1 : at;
+      if (!words.in(week, dates.weekWords())) {
+        return Optional.empty();
+      }
+      int of =
+          words.in(week + 1, lexicon.prepositions()) || words.in(week + 1, dates.fromWords())
+              ? week + 2
+              : week + 1;
+      return parseDate(words, of, today)
+          .or(
+              () ->
+                  parseDate(words, of + 1, today).filter(date -> words.in(of, lexicon.articles())))
+          .filter(date -> !date.value().isEmpty() && of > week + 1)
+          .filter(date -> (week == at) == date.first().equals(date.last()))
+          .map(
+              date -> {
+                if (week == at) {
+                  // To whoever names a Sunday, it begins the week.
+                  var monday = RelativeDates.monday(date.first().plusDays(1));
+                  return ParsedDate.of(
+                      monday.isAfter(date.first()) ? date.first() : monday,
+                      monday.plusDays(6),
+                      date.end());
+                }
+                var first =
+                    last
+                        ? date.last().minusDays(6)
+                        : date.first().withDayOfMonth(1).plusWeeks(ordinal - 1L);
+                return ParsedDate.of(first, first.plusDays(6), date.end());
+              });
     }
 
     /** "before the 3rd", "until Sunday", "after Christmas". */

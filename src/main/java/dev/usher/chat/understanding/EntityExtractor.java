@@ -40,6 +40,7 @@ final class EntityExtractor {
   List<Entity> extract(
       TokenizedMessage words, NameMatcher.NameIndex names, LocalDate today, Set<SlotId> requested) {
     var claims = new ArrayList<>(names(words, names, requested));
+    claims.addAll(quantityGrammar.singlesBeforeEvents(words, claims));
     claims.addAll(dateGrammar.dates(words, today));
     claims.addAll(timeGrammar.times(words, requested.contains(SlotId.TIME)));
     claims.addAll(moneyGrammar.amounts(words));
@@ -250,6 +251,28 @@ final class EntityExtractor {
               .filter(one -> !isAmbiguous(words, one.firstToken(), one.tokenCount()))
               .toList();
       return clear.isEmpty() ? found : clear;
+    }
+
+    /** "One for Hamlet and three for Othello", but not "the one for Hamlet". */
+    List<Entity> singlesBeforeEvents(TokenizedMessage words, List<Entity> names) {
+      var found = new ArrayList<Entity>();
+      for (var name : names) {
+        int lead =
+            name.firstToken() - (words.in(name.firstToken() - 1, lexicon.articles()) ? 2 : 1);
+        int at = words.in(lead, quantities.eventLeads()) ? lead - 1 : lead;
+        boolean begins =
+            at == 0
+                || !words.gapBefore(at).isBlank()
+                || words.in(at - 1, lexicon.separators())
+                || (at < lead && words.in(at - 1, quantities.leads()));
+        if (name.slot() == SlotId.EVENT
+            && begins
+            && !words.in(at, lexicon.articles())
+            && quantities.numbers().getOrDefault(words.at(at), 0) == 1) {
+          found.add(words.entity(SlotId.QUANTITY, "1", at, 1));
+        }
+      }
+      return found;
     }
 
     /** An age, a duration or a rate: "aged 7 and 9", "40 minutes". */

@@ -4,7 +4,6 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.Tokenizer;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -104,6 +103,9 @@ final class NameMatcher {
   /** Whether a one-word name is more likely a letter or an ordinary word here. */
   private boolean isOrdinaryWord(TokenizedMessage words, int at, NameIndex.Name name) {
     String word = name.words().getFirst();
+    if (name.slot() == SlotId.SECTION && word.equals("box")) {
+      return words.at(at + 1).equals("office");
+    }
     return name.words().size() == 1
         && (word.length() == 1
             || domainWords.contains(word)
@@ -207,23 +209,6 @@ final class NameMatcher {
   static final class NameIndex {
     static final int MIN_TYPO_LENGTH = 4;
 
-    /** Words for the same part of a hall. The plan and the user may speak different languages. */
-    private static final List<Set<String>> SECTION_KINDS =
-        List.of(
-            Set.of(
-                "balcony",
-                "circle",
-                "gallery",
-                "mezzanine",
-                "balkon",
-                "rang",
-                "galerie",
-                "empore",
-                "upstairs",
-                "oben"),
-            Set.of("stalls", "orchestra", "parterre", "parkett", "parquet", "downstairs", "unten"),
-            Set.of("box", "boxes", "loge", "logen"));
-
     /**
      * One spelling of a name.
      *
@@ -248,20 +233,23 @@ final class NameMatcher {
         add(SlotId.VENUE, event.venueDisplayName(), event.venueDisplayName());
         add(SlotId.CITY, event.city(), event.city());
         event.prices().forEach(price -> add(SlotId.SECTION, price.category(), price.category()));
-        catalog.sections().getOrDefault(event.eventId(), List.of()).forEach(this::addSection);
+        catalog
+            .sections()
+            .getOrDefault(event.eventId(), List.of())
+            .forEach(section -> add(SlotId.SECTION, section, section));
+      }
+      // After all names, so that a word which is a name itself means that name first.
+      for (var event : catalog.events()) {
+        addAliases(SlotId.CITY, event.city(), PlaceAliases.ofCity(event.city()));
+        for (var section : catalog.sections().getOrDefault(event.eventId(), List.of())) {
+          addAliases(SlotId.SECTION, section, PlaceAliases.ofSection(section));
+        }
       }
       names.values().forEach(all -> all.values().forEach(this::index));
     }
 
-    /** Adds the section by its name, and by what people call such a part of a hall. */
-    private void addSection(String section) {
-      add(SlotId.SECTION, section, section);
-      var name = Set.copyOf(Tokenizer.spellings(section).getFirst());
-      for (var kind : SECTION_KINDS) {
-        if (!Collections.disjoint(kind, name)) {
-          kind.forEach(word -> add(SlotId.SECTION, word, section));
-        }
-      }
+    private void addAliases(SlotId slot, String name, Set<String> aliases) {
+      aliases.forEach(alias -> add(slot, alias, name));
     }
 
     private void add(SlotId slot, String name, String value) {

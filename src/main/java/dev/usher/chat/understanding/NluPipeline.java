@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +37,13 @@ public final class NluPipeline {
   /** The candidates are stored with the conversation. */
   private static final int MAX_OTHER_EVENTS = 200;
 
-  private static final int MAX_NAME_LENGTH = 40;
-
   private final Language language;
   private final IntentModel model;
   private final SynonymNormalizer normalizer;
   private final SpellingCorrector spelling;
   private final Set<String> domainWords;
   private final EntityExtractor extractor;
+  private final UnknownNames.Finder unknownNames;
   private final SeatPreferenceGrammar wishGrammar;
   private final IntentClassifier classifier;
   private volatile @Nullable CachedIndex cachedIndex;
@@ -58,6 +58,7 @@ public final class NluPipeline {
     this.spelling = new SpellingCorrector(vocabulary);
     this.domainWords = Set.copyOf(language.domainWords());
     this.extractor = new EntityExtractor(language.lexicon(), domainWords, Set.copyOf(vocabulary));
+    this.unknownNames = new UnknownNames.Finder(language.lexicon(), domainWords, spelling);
     this.wishGrammar = new SeatPreferenceGrammar(language.lexicon());
     this.classifier = new IntentClassifier(model, language.thresholds().temperature());
   }
@@ -76,12 +77,26 @@ public final class NluPipeline {
     var found = extractor.extract(words, names, today, context.requestedSlots());
     var items = items(words, found);
     int template = template(items, context.lastAct());
-    var wanted = withOtherEvents(words, extractor.withoutRejected(words, found), catalog);
+    var wanted =
+        withOtherEvents(
+            words, withoutOtherCounts(words, extractor.withoutRejected(words, found)), catalog);
     var result =
         template >= 0
             ? fromTemplate(template, wanted)
             : fromClassifier(words, items, wanted, context);
     return result.withWishes(wishGrammar.wishes(words, found));
+  }
+
+  /** Drops the number of "in 2 cars", but not that of "2 cushioned seats" or of a named event. */
+  private List<Entity> withoutOtherCounts(TokenizedMessage words, List<Entity> found) {
+    if (found.size() != 1 || !countsSomethingElse(words, found.getFirst())) {
+      return found;
+    }
+    var ticketWords = language.lexicon().quantities().ticketWords();
+    boolean ofTickets =
+        IntStream.range(found.getFirst().firstToken(), words.size())
+            .anyMatch(at -> words.in(at, ticketWords));
+    return ofTickets || words.isMark(found.getFirst().endToken()) ? found : List.of();
   }
 
   /** "Anything but Hamlet" names all other events. */
@@ -115,26 +130,12 @@ public final class NluPipeline {
         .toList();
   }
 
-  /** A word where the name of an event stands, if it is neither such a name nor a known word. */
-  public Optional<String> findUnknownEvent(String message, NluResult parsed, EventCatalog catalog) {
-    if (parsed.has(SlotId.EVENT)) {
-      return Optional.empty();
-    }
+  /** The words that stand where a name does, and are none of the catalog. */
+  public UnknownNames findUnknownNames(String message, NluResult parsed, EventCatalog catalog) {
     var words =
         new TokenizedMessage(
             message, spelling.correct(Tokenizer.tokens(message), names(catalog)::contains));
-    for (int at = 1; at < words.size(); at++) {
-      var token = words.tokens().get(at);
-      if (words.follows(at, language.lexicon().cues().titles())
-          && !spelling.isKnown(token.text())
-          && Character.isLetter(token.text().codePointAt(0))
-          && token.end() - token.begin() <= MAX_NAME_LENGTH
-          && parsed.entities().stream()
-              .noneMatch(value -> value.begin() < token.end() && token.begin() < value.end())) {
-        return Optional.of(message.substring(token.begin(), token.end()));
-      }
-    }
-    return Optional.empty();
+    return unknownNames.find(words, parsed);
   }
 
   /** The requests of a message, each parsed by itself; one when it is a single request. */

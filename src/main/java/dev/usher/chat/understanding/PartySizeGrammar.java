@@ -103,6 +103,9 @@ final class PartySizeGrammar {
     while (words.in(noun, people.adjectives())) {
       noun += words.isMark(noun + 1) ? 2 : 1;
     }
+    if (number.isPresent() && words.in(noun, people.pairs())) {
+      return Optional.of(new Group(2 * number.getAsInt(), true, joined, noun + 1));
+    }
     int length =
         Math.max(
             words.longestPhrase(noun, people.counts().keySet()),

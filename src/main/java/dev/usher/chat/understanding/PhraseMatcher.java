@@ -26,6 +26,29 @@ public final class PhraseMatcher {
     this.questionMark = text.contains("?");
   }
 
+  private PhraseMatcher(String words, boolean questionMark) {
+    this.words = words;
+    this.questionMark = questionMark;
+  }
+
+  /** The same message without these phrases. */
+  public PhraseMatcher without(Set<String> phrases) {
+    String rest = words;
+    for (var phrase : phrases) {
+      rest = rest.replace(" " + phrase + " ", " ");
+    }
+    return new PhraseMatcher(rest, questionMark);
+  }
+
+  /** Whether one of the phrases comes right after one of the leads. */
+  public boolean hasAfter(Set<String> leads, Set<String> phrases) {
+    return leads.stream()
+        .anyMatch(
+            lead ->
+                phrases.stream()
+                    .anyMatch(phrase -> words.contains(" " + lead + " " + phrase + " ")));
+  }
+
   private static boolean isName(Tokenizer.Token token, List<Entity> entities) {
     return entities.stream()
         .filter(entity -> entity.slot() == SlotId.EVENT || entity.slot() == SlotId.VENUE)

@@ -260,6 +260,13 @@ public final class CallLimiter {
     }
   }
 
+  /** Counts a message to the assistant that has no session. Empty if it may be sent. */
+  public Optional<Refusal> countVisitorMessage(ClientAddress client) {
+    return client.isLimited()
+        ? refusal(client.network(), messages.count(client.network()), "messages")
+        : Optional.empty();
+  }
+
   /** Counts a conversation when its first message comes to this node. Empty if it is allowed. */
   public Optional<Refusal> countConversation(
       String conversation, ClientAddress client, String userId) {

@@ -28,7 +28,7 @@ public record ClientAddress(String ip, boolean isLimited) {
   }
 
   /** The key that identifies one caller: an IPv4 address, or an IPv6 /64 network. */
-  String network() {
+  public String network() {
     int end = -1;
     for (int group = 0; group < NETWORK_GROUPS; group++) {
       end = ip.indexOf(':', end + 1);

@@ -11,8 +11,11 @@ import dev.usher.api.chatbot.v1.SendMessageRequest;
 import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.api.chatbot.v1.Slot;
 import dev.usher.api.chatbot.v1.SuggestedAction;
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.Role;
 import dev.usher.chat.ChatClient;
 import dev.usher.chat.dialogue.DialogueReply;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
@@ -24,8 +27,12 @@ import dev.usher.grpc.limit.CallLimiter;
 import java.util.HexFormat;
 import java.util.IllformedLocaleException;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
@@ -45,13 +52,20 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
   private final UnaryOperator<String> conversationIdFactory;
   private final RequestIds requestIds;
   private final CallLimiter limits;
+  private final BooleanSupplier acceptsVisitors;
 
+  /**
+   * @param acceptsVisitors false while a node may run a release that would store their
+   *     conversations
+   */
   ChatbotGrpcService(
       CallAuthorizer authorizer,
       ChatClient chats,
       UnaryOperator<String> conversationIdFactory,
       RequestIds requestIds,
-      CallLimiter limits) {
+      CallLimiter limits,
+      BooleanSupplier acceptsVisitors) {
+    this.acceptsVisitors = acceptsVisitors;
     this.authorizer = authorizer;
     this.chats = chats;
     this.conversationIdFactory = conversationIdFactory;
@@ -67,12 +81,15 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
 
   private CompletionStage<SendMessageResponse> sendMessage(
       SendMessageRequest in, CallContext call) {
+    var user = sender(call);
     var violations = new Violations();
     var text = violations.required("text", in.getText(), MAX_TEXT_LENGTH);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     var conversation =
         in.getConversation().isEmpty()
-            ? conversationIdFactory.apply(conversationSeed(call.userId(), requestId))
+            ? conversationIdFactory.apply(
+                conversationSeed(
+                    call.caller().isPresent() ? user.userId() : call.client().network(), requestId))
             : parseConversation(in.getConversation(), violations);
     var paymentMethod =
         in.getPaymentMethod().isEmpty()
@@ -84,32 +101,103 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
         in.getEvent().isEmpty()
             ? ""
             : ResourceNames.parse(in.getEvent(), "events", "event", violations);
+    var booking = ResourceNames.match(in.getBooking(), "events", "bookings");
+    if (booking.isEmpty() && !in.getBooking().isEmpty()) {
+      violations.add("booking", "must be events/{event}/bookings/{booking}");
+    }
     if (in.getConfirmed() && token.isEmpty()) {
       violations.add("confirmation_token", "is required with confirmed");
     }
     var language = languageCode(in.getLanguageCode(), violations);
     violations.check();
-    limits
-        .countConversation(conversation, call.client(), call.userId())
-        .ifPresent(
-            refusal -> {
-              throw ApiErrors.rateLimited(refusal);
+    if (call.caller().isEmpty()) {
+      require(limits.countVisitorMessage(call.client()));
+    } else {
+      // A new guest costs nothing, so its conversations count for its network.
+      require(
+          limits.countConversation(
+              conversation,
+              call.client(),
+              call.isGuest() ? call.client().network() : user.userId()));
+    }
+    IntFunction<CompletionStage<ChatClient.Reply>> send =
+        guestSeats ->
+            chats.send(
+                new ChatClient.Turn(
+                    user,
+                    conversation,
+                    text,
+                    paymentMethod,
+                    token,
+                    requestId,
+                    language,
+                    in.getInPage(),
+                    in.getConfirmed(),
+                    booking.map(ids -> ids.get(0)).orElse(event),
+                    booking.map(ids -> ids.get(1)).orElse(""),
+                    in.getEventIsNew(),
+                    call.isGuest()
+                        ? new ChatClient.GuestAllowance(limits.guests().sharePercent(), guestSeats)
+                        : null),
+                call.timeout());
+    return send.apply(0)
+        .thenCompose(
+            reply ->
+                call.isGuest() && seatsWanted(reply) > 0
+                    ? sendWithSeats(send, seatsWanted(reply), call)
+                    : CompletableFuture.completedStage(reply))
+        .thenApply(
+            reply ->
+                ChatMessages.response(conversation, reply)
+                    .setNeedsSession(call.caller().isEmpty() && seatsWanted(reply) > 0)
+                    .build());
+  }
+
+  private Principal sender(CallContext call) {
+    if (call.caller().isEmpty() && !acceptsVisitors.getAsBoolean()) {
+      throw ApiErrors.of(
+          ErrorReason.SESSION_REQUIRED,
+          "Until all nodes are upgraded, the assistant needs a session. Log in first.");
+    }
+    if (call.caller().isPresent() && !call.has(Role.CUSTOMER)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "This method requires one of the roles CUSTOMER.",
+          Map.of("method", ChatMessages.SEND_MESSAGE, "roles", Role.CUSTOMER.name()));
+    }
+    return call.caller().orElse(ChatClient.Turn.VISITOR);
+  }
+
+  /**
+   * Repeats a guest's turn once its seats are counted. As in CreateHold, refused seats cost
+   * nothing.
+   */
+  private CompletionStage<ChatClient.Reply> sendWithSeats(
+      IntFunction<CompletionStage<ChatClient.Reply>> send, int seats, CallContext call) {
+    var refusal = limits.guests().countSeats(call.client(), seats);
+    if (refusal.isPresent()) {
+      throw ApiErrors.rateLimited(refusal.get(), "guestSeats");
+    }
+    return send.apply(seats)
+        .thenApply(
+            reply -> {
+              var use = reply.seatUse();
+              if (use != null && use.held() == 0) {
+                limits.guests().seatsRefused(call.client(), seats);
+              }
+              return reply;
             });
-    return chats
-        .send(
-            new ChatClient.Turn(
-                call.principal(),
-                conversation,
-                text,
-                paymentMethod,
-                token,
-                requestId,
-                language,
-                in.getInPage(),
-                in.getConfirmed(),
-                event),
-            call.timeout())
-        .thenApply(reply -> ChatMessages.response(conversation, reply));
+  }
+
+  private static int seatsWanted(ChatClient.Reply reply) {
+    var use = reply.seatUse();
+    return use == null ? 0 : use.wanted();
+  }
+
+  private static void require(Optional<CallLimiter.Refusal> refusal) {
+    if (refusal.isPresent()) {
+      throw ApiErrors.rateLimited(refusal.get());
+    }
   }
 
   /** Any well-formed code is valid; the assistant ignores languages that it does not speak. */
@@ -191,7 +279,7 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
 
     private ChatMessages() {}
 
-    static SendMessageResponse response(String conversationId, ChatClient.Reply reply) {
+    static SendMessageResponse.Builder response(String conversationId, ChatClient.Reply reply) {
       var conversation = ResourceNames.conversation(conversationId);
       var message =
           SendMessageResponse.newBuilder()
@@ -217,7 +305,7 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
       for (var suggestion : reply.suggestions()) {
         message.addSuggestedActions(action(conversation, reply, suggestion));
       }
-      return message.build();
+      return message;
     }
 
     /** Every action but a link names a method; the default is SendMessage. */

@@ -78,6 +78,7 @@ import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.seats.SeatGroups;
@@ -327,7 +328,10 @@ public final class EdgeServices {
                     deps.chat().chats(),
                     deps.chat().conversationIds(),
                     requestIds,
-                    limits),
+                    limits,
+                    () ->
+                        deps.payments().directory().replica().clusterVersion()
+                            >= ClusterVersion.V5),
                 exceptionMapper,
                 system)
             ::apply);

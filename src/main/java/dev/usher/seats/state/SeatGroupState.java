@@ -576,6 +576,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
 
     @Override
+    public Optional<SeatPlan> planOfEvent(String eventId) {
+      return events.find(eventId).map(event -> event.plan());
+    }
+
+    @Override
     public Optional<HoldRecord> hold(String eventId, String holdId) {
       return holds.table().find(new ResourceKey(eventId, holdId));
     }

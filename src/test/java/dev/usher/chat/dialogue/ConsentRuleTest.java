@@ -2,6 +2,7 @@ package dev.usher.chat.dialogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.model.IntentModel;
@@ -59,7 +60,7 @@ class ConsentRuleTest {
       var loaded = LanguageReader.loadBundled(language);
       return new Assistant(
           new NluPipeline(loaded, IntentModel.loadBundled(language)),
-          new DialogueManager(loaded, LONDON, false));
+          new DialogueManager(loaded, LONDON, false, TurnFacts.NONE));
     }
 
     boolean takesForYes(String message, ConfirmationRequest readBack) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.language.ReplyId;
@@ -81,7 +82,7 @@ class ConsentTableTest {
             id,
             new YAMLMapper().readValue(yaml, new TypeReference<Map<String, List<String>>>() {}),
             new NluPipeline(language, IntentModel.loadBundled(id)),
-            new DialogueManager(language, ZoneId.of("Europe/London"), false));
+            new DialogueManager(language, ZoneId.of("Europe/London"), false, TurnFacts.NONE));
       } catch (IOException e) {
         throw new AssertionError(e);
       }

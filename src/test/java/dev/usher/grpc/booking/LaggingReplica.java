@@ -11,6 +11,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
@@ -94,6 +95,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public int heldSeatCount(String eventId) {
       return now.heldSeatCount(eventId);
+    }
+
+    @Override
+    public Optional<SeatPlan> planOfEvent(String eventId) {
+      return now.planOfEvent(eventId);
     }
 
     @Override

@@ -83,6 +83,7 @@ import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.http.javadsl.Http;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client port on a free port, with the real state machines and small doubles of everything
@@ -478,6 +479,18 @@ public final class EdgeFixture implements AutoCloseable {
 
   /** Echoes messages; some texts make it fail in the ways in which a handler can fail. */
   private static final class TestChatClient implements ChatClient {
+    /** "Hold N" holds seats like a conversation, and "lose N" asks for them and gets none. */
+    private static @Nullable SeatUse seatUse(Turn turn) {
+      if (!turn.text().matches("(hold|lose) [0-9]+")) {
+        return null;
+      }
+      int seats = Integer.parseInt(turn.text().substring("hold ".length()));
+      var guest = turn.guest();
+      return guest == null || guest.seats() < seats
+          ? new SeatUse(seats, 0)
+          : new SeatUse(0, turn.text().startsWith("hold") ? seats : 0);
+    }
+
     @Override
     public CompletionStage<Reply> send(Turn turn, Duration timeout) {
       return switch (turn.text()) {
@@ -509,7 +522,8 @@ public final class EdgeFixture implements AutoCloseable {
                     turn.confirmationToken() + "!",
                     "model-1",
                     List.of("template echo-1"),
-                    turn.languageCode().isEmpty() ? "en" : turn.languageCode()));
+                    turn.languageCode().isEmpty() ? "en" : turn.languageCode(),
+                    seatUse(turn)));
       };
     }
 
