@@ -4,6 +4,7 @@ import static dev.usher.e2e.BrowserBuyer.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
@@ -70,6 +71,23 @@ class AssistantIT {
       tab.locator(".ticket").first().waitFor();
       assertThat(buyer.charges()).hasSize(1);
       assertThat(buyer.scriptErrors).isEmpty();
+    }
+  }
+
+  @Test
+  void aVisitorAsksWithoutALoginAndGetsSeatsAsAGuest(EndToEndFixture fixture) {
+    try (var window = Objects.requireNonNull(browser).newWindow(new Browser.NewContextOptions())) {
+      var tab = window.newPage();
+      tab.navigate("http://" + fixture.node(BrowserBuyer.NODE).clientAddress() + "/" + event);
+      click(tab, "Assistant");
+      say(tab, "how much are tickets?");
+      tab.getByText("Would you like to book?").waitFor();
+      assertThat(window.cookies()).isEmpty();
+
+      say(tab, "two tickets please");
+      tab.locator(".assistant").getByText(", row ").waitFor();
+      tab.getByText("Go to the checkout").click();
+      tab.locator(".contact input").waitFor();
     }
   }
 

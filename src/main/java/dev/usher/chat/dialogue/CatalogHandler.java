@@ -1,6 +1,5 @@
 package dev.usher.chat.dialogue;
 
-import java.util.Comparator;
 import dev.usher.chat.dialogue.DialogueAction.EventSeats;
 import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
 import dev.usher.chat.dialogue.DialogueAction.Respond;
@@ -13,6 +12,7 @@ import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.event.EventRows.SaleState;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +44,10 @@ final class CatalogHandler {
     var found =
         eventFilter.matching(slots, input.catalog()).stream()
             .filter(event -> isAffordable(event, slots))
-            .sorted(byPrice ? ProgrammeRules.cheapestFirst(formatter.facts()) : Comparator.comparingLong(Event::startTimeMs))
+            .sorted(
+                byPrice
+                    ? ProgrammeRules.cheapestFirst(formatter.facts())
+                    : Comparator.comparingLong(Event::startTimeMs))
             .toList();
     if (found.isEmpty()) {
       var reply = input.catalog().events().isEmpty() ? ReplyId.NO_EVENTS : ReplyId.NO_EVENTS_MATCH;

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConnectProtocolTest {
   private static final String CHAT = ChatbotService.name + "/SendMessage";
+  private static final String RESET_CHAT = ChatbotService.name + "/ResetConversation";
   private static final String LIST = BookingService.name + "/ListSeats";
   private static final String HOLD = BookingService.name + "/CreateHold";
   private static final String WATCH = BookingService.name + "/WatchSeats";
@@ -229,7 +230,7 @@ class ConnectProtocolTest {
   @Test
   void rolesAreThoseOfGrpc() throws Exception {
     var message = "{\"text\":\"hello\"}";
-    assertThat(browser.call(CHAT, message).statusCode()).isEqualTo(401);
+    assertThat(browser.call(RESET_CHAT, "{}").statusCode()).isEqualTo(401);
     assertThat(browser.call(CHAT, message, "authorization", "Bearer gate").statusCode())
         .isEqualTo(403);
     var answer = browser.call(CHAT, message, "authorization", "Bearer alice");
@@ -378,7 +379,7 @@ class ConnectProtocolTest {
 
     var message = "{\"text\":\"hello\"}";
     var sent = cookie.substring(0, cookie.indexOf(';'));
-    assertThat(browser.call(CHAT, message, "cookie", sent).statusCode()).isEqualTo(401);
+    assertThat(browser.call(RESET_CHAT, "{}", "cookie", sent).statusCode()).isEqualTo(401);
     var answer = browser.call(CHAT, message, "cookie", "a=b; " + sent, "usher-page", "1");
     assertThat(json(answer).get("text").asText()).isEqualTo("ann@example.org said hello");
 
