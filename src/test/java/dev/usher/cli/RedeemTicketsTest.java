@@ -191,6 +191,7 @@ class RedeemTicketsTest {
   void bookingsShowTheNumberOfRedeemedTickets() throws IOException {
     var booking =
         Booking.newBuilder()
+            .setNumber("7KQ2-M9XD")
             .setName(BOOKING)
             .setState(Booking.State.STATE_CONFIRMED)
             .addTickets(Ticket.newBuilder().setRedeemTime(Timestamp.getDefaultInstance()))
@@ -199,7 +200,7 @@ class RedeemTicketsTest {
     try (var node =
         FakeNode.start(
             new Answering<>(BookingServiceGrpc.getListBookingsMethod(), request -> answer))) {
-      assertThat(run(node, "", "bookings").out()).contains("confirmed, 1 redeemed");
+      assertThat(run(node, "", "bookings").out()).contains("confirmed, 1 redeemed", "7KQ2-M9XD");
     }
   }
 
