@@ -210,7 +210,9 @@ public record SavedSnapshot(
 
   private static void count(DirectorySnapshotPiece piece, Map<String, Long> counts) {
     switch (piece.getPieceCase()) {
-      case CLOCK, JOURNAL_PENDING -> {}
+      case CLOCK, JOURNAL_PENDING, LINK_SECRET -> {}
+      case HOUSE -> add("house settings", 1, counts);
+      case SELLER -> add("seller versions", 1, counts);
       case USER -> add("users", 1, counts);
       case SESSION -> add("sessions", 1, counts);
       case PAYMENT_METHOD -> add("payment methods", 1, counts);
