@@ -57,7 +57,8 @@ class EventCancellationProperties {
     var view = restarting.view();
     var event = view.event(EVENT).orElseThrow();
     assertThat(event.row().getCancellation().getComplete()).isTrue();
-    assertThat(event.freeSeatCount()).isEqualTo(event.seatCount());
+    int blocked = view.blocks(EVENT).stream().mapToInt(block -> block.blocked()).sum();
+    assertThat(event.freeSeatCount() + blocked).isEqualTo(event.seatCount());
     assertThat(restarting.model.nextDeadlineMs()).isEmpty();
     assertThat(view.bookingsAfter("", "", 1000))
         .noneMatch(BookingTable::hasSeats)
