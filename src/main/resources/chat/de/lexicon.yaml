@@ -161,6 +161,7 @@ cues:
   after_sale:
     number: [buchungsnummer, bestellnummer, auftragsnummer, reservierungsnummer, buchungscode, referenznummer, nummer meiner buchung, nummer meiner bestellung, nummer hat meine buchung]
     receipt: [quittung, beleg, kaufbeleg, zahlungsbeleg, eine rechnung, die rechnung, meine rechnung, keine rechnung]
+    paying: [zahlen, bezahlen, akzeptieren]
     password: [passwort, kennwort, nicht anmelden, nicht einloggen, nicht mehr anmelden, nicht mehr einloggen]
     beside: [neben uns, neben unseren, neben unserem, neben unsere, neben meinem platz, neben meinen, platz neben mir, plätze neben mir, bei uns sitzen]
     one_more: [noch einen, noch eine, noch ein, einen weiteren, eine weitere, einen zweiten, einen dritten, einen vierten, einen fünften, eine zweite, eine dritte, eine vierte, eine fünfte]

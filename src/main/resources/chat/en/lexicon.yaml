@@ -161,6 +161,7 @@ cues:
   after_sale:
     number: [booking number, order number, reference number, booking reference, confirmation number, reservation number, booking code, order reference, booking id, order id, number of my booking, number of my order, my reference]
     receipt: [receipt, receipts, an invoice, the invoice, my invoice, vat invoice, invoices, proof of payment, proof of purchase]
+    paying: [pay, paying, accept, take]
     password: [password, can't log in, cannot log in, can't login, can't sign in, cannot sign in, locked out, can't get into my account]
     beside: [beside ours, beside mine, beside us, beside our, beside my seat, beside my seats, next to ours, next to mine, next to us, next to our, next to my seat, next to my seats, next to the ones, next to the seats, adjacent to ours, adjacent to mine, adjacent to our, adjacent to my, sit with us, seat next to me, seat beside me]
     one_more: [another seat, another ticket, another one, one more, a second, a third, a fourth, a fifth, a sixth, an extra, an additional]

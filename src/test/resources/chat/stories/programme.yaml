@@ -79,6 +79,6 @@ numbers of other things order nothing:
   - { say: "order 3 pizzas", free: 16 }
   - { say: "we are coming in 2 cars", free: 16 }
   - { say: "I have 5 pounds", free: 16 }
-  - { say: "two", hear: ["2 tickets"] }
-  - { say: "that comes to 90, correct", hear: ["2 tickets"], bookings: [] }
+  - { say: "two", hear: ["2 tickets", "The total is £50.00"] }
+  - { say: "that comes to 50, correct", hear: ["2 tickets"], bookings: [] }
   - { say: "we have 3 dogs at home", hear: ["2 tickets"], free: 14 }

@@ -107,7 +107,8 @@ public final class PreferredSeatChooser {
   /** The middle is that of the allowed seats, such as those of the balcony. */
   private IntToDoubleFunction measure(int[] allowed, Place place, boolean aisle) {
     var depths = Arrays.stream(allowed).mapToDouble(layout::depth).summaryStatistics();
-    double middle = allowed.length == 0 ? 0 : (depths.getMin() + depths.getMax()) / 2;
+    // A little behind it, so that of two middle rows the one further from the stage wins.
+    double middle = allowed.length == 0 ? 0 : 0.49 * depths.getMin() + 0.51 * depths.getMax();
     return seat -> {
       double rowsAway =
           switch (place) {

@@ -157,6 +157,7 @@ class ChatStoriesTest {
         }
         if (parts.containsKey("free")) {
           assertThat(fixture.freeSeats(text(parts, "event", "tempest")))
+              .as("free seats after %s", parts)
               .isEqualTo(Integer.parseInt(text(parts, "free", "")));
         }
         if (parts.containsKey("bookings")) {

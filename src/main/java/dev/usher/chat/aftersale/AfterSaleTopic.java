@@ -39,7 +39,8 @@ public enum AfterSaleTopic {
     if (wording.has(cues.password())) {
       return Optional.of(PASSWORD);
     }
-    if (wording.has(cues.receipt()) && message.intent() != IntentId.PAYMENT_METHODS) {
+    if (wording.has(cues.receipt())
+        && !(message.intent() == IntentId.PAYMENT_METHODS && wording.has(cues.paying()))) {
       return Optional.of(RECEIPT);
     }
     if (wording.has(cues.passOn())

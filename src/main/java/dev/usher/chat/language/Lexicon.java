@@ -335,6 +335,7 @@ public record Lexicon(
   /**
    * Requests about a booking that exists.
    *
+   * @param paying with these words an invoice is a way to pay
    * @param beside more seats next to those of the booking
    * @param oneMore one seat, whatever other numbers there are: "a fourth"
    * @param passOn a ticket goes to somebody else, if a word of {@code recipients} is there too
@@ -342,6 +343,7 @@ public record Lexicon(
   public record AfterSaleCues(
       Set<String> number,
       Set<String> receipt,
+      Set<String> paying,
       Set<String> password,
       Set<String> beside,
       Set<String> oneMore,

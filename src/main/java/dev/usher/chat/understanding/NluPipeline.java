@@ -13,6 +13,7 @@ import dev.usher.seats.SeatGroupView;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -89,7 +90,8 @@ public final class NluPipeline {
 
   /** Drops the number of "in 2 cars", but not that of "2 cushioned seats" or of a named event. */
   private List<Entity> withoutOtherCounts(TokenizedMessage words, List<Entity> found) {
-    if (found.size() != 1 || !countsSomethingElse(words, found.getFirst())) {
+    if (found.size() != 1
+        || !(countsSomethingElse(words, found.getFirst()) || countsCorrectedPlural(words, found.getFirst()))) {
       return found;
     }
     var ticketWords = language.lexicon().quantities().ticketWords();
@@ -97,6 +99,18 @@ public final class NluPipeline {
         IntStream.range(found.getFirst().firstToken(), words.size())
             .anyMatch(at -> words.in(at, ticketWords));
     return ofTickets || words.isMark(found.getFirst().endToken()) ? found : List.of();
+  }
+
+  /** "Cars" is corrected to "cards", but is no typo if "car" is a word. */
+  private boolean countsCorrectedPlural(TokenizedMessage words, Entity entity) {
+    if (entity.slot() != SlotId.QUANTITY || entity.endToken() >= words.size()) {
+      return false;
+    }
+    var next = words.tokens().get(entity.endToken());
+    var typed = words.message().substring(next.begin(), next.end()).toLowerCase(Locale.ROOT);
+    return typed.endsWith("s")
+        && !spelling.isKnown(typed)
+        && spelling.isKnown(typed.substring(0, typed.length() - 1));
   }
 
   /** "Anything but Hamlet" names all other events. */
