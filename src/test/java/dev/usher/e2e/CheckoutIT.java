@@ -337,7 +337,7 @@ class CheckoutIT {
         "Öffentliche Probe für Groß und Klein, mit Gespräch über Bühne, Kostüme und Musik 🎭";
     var free = publish(fixture, "free", title, "0", "EUR");
     var tab = buyer.openTab("");
-    assertThat(tab.locator(".programme a").filter(hasText(title)).innerText()).contains("Free");
+    assertThat(tab.locator(".bill a").filter(hasText(title)).innerText()).contains("Free");
 
     tab = buyer.reserve(free);
     assertThat(tab.locator("main").innerText()).contains("Free").doesNotContain("€");
