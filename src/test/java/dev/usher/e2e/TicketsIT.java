@@ -50,7 +50,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tickets after the sale, on a small phone: by the mail's link, and without a network. */
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 class TicketsIT {
-  private static final String TITLE = "Fröken <b>Julie</b> הצגה 演劇 " + "W".repeat(40);
+  private static final String TITLE = "Drömspel <b>Agnes</b> הצגה 演劇 " + "W".repeat(40);
 
   private static EndToEndFixture fixture;
   private static Chromium browser;
