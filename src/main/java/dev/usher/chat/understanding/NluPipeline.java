@@ -91,7 +91,8 @@ public final class NluPipeline {
   /** Drops the number of "in 2 cars", but not that of "2 cushioned seats" or of a named event. */
   private List<Entity> withoutOtherCounts(TokenizedMessage words, List<Entity> found) {
     if (found.size() != 1
-        || !(countsSomethingElse(words, found.getFirst()) || countsCorrectedPlural(words, found.getFirst()))) {
+        || !(countsSomethingElse(words, found.getFirst())
+            || countsCorrectedPlural(words, found.getFirst()))) {
       return found;
     }
     var ticketWords = language.lexicon().quantities().ticketWords();
