@@ -240,12 +240,16 @@ final class EndToEndFixture implements AutoCloseable {
    * difference.
    */
   void assertSeatsAndMoneyAgree() {
-    assertThat(Poll.untilTrue(LONG_TIMEOUT, () -> pendingCount(reconcile()) == 0))
-        .as("no saga or settlement is pending (G6)")
-        .isTrue();
+    awaitSettlements();
     assertThat(Poll.untilTrue(LONG_TIMEOUT, this::isAllMailSent)).as("mail is sent (G19)").isTrue();
     assertThat(reconcile().getDifferencesList()).isEmpty();
     assertThat(sale.ledgerTotals().openAuthorizations()).isZero();
+  }
+
+  void awaitSettlements() {
+    assertThat(Poll.untilTrue(LONG_TIMEOUT, () -> pendingCount(reconcile()) == 0))
+        .as("no saga or settlement is pending (G6)")
+        .isTrue();
   }
 
   private boolean isAllMailSent() {

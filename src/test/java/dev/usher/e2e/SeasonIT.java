@@ -297,6 +297,7 @@ class SeasonIT {
     assertThat(cancel(event, true).getRefund()).isEqualTo(eur("3318"));
 
     guests.withoutMailServer(() -> cancelAndKillLeader(event, "groups/seats-1", () -> {}));
+    fixture.assertSeatsAndMoneyAgree();
 
     var unlucky = sales.getLast();
     var payment = ShortNames.id(unlucky.read().getPayment());
@@ -326,6 +327,7 @@ class SeasonIT {
     var others = openHamlet("hamlet-4").subList(0, 20);
 
     cancelAndKillLeader("events/arena-show", "groups/seats-0", () -> sell(others, 2));
+    fixture.assertSeatsAndMoneyAgree();
 
     var result = cancel("events/arena-show", false);
     assertThat(result.getTicketCount()).isEqualTo(20_000);
@@ -364,7 +366,7 @@ class SeasonIT {
         .as("the new leader ends the walk")
         .isTrue();
     fixture.cluster().start(progress -> {});
-    fixture.assertSeatsAndMoneyAgree();
+    fixture.awaitSettlements();
   }
 
   private static CancelEventResponse cancel(String event, boolean validateOnly) {
