@@ -3,6 +3,8 @@ import type { UserJson } from '@api/auth/v1/auth_service_pb.js';
 import type { Store } from './store.js';
 
 export const user: Store<UserJson | null>;
+export const pendingLogin: Store<object | null>;
+export function hasSession(): boolean;
 export class SessionDeclined extends Error {}
 export function isAccount(person: UserJson | null): boolean;
 export function sendsMail(): Promise<boolean>;

@@ -125,7 +125,7 @@ export function askForLogin({ why, mode } = {}) {
   return pendingLogin.value.end;
 }
 
-const hasSession = () => Boolean(user.value || localStorage.getItem(KEY));
+export const hasSession = () => Boolean(user.value || localStorage.getItem(KEY));
 
 async function requireLogin(why) {
   if (!(await askForLogin({ why }))) throw new SessionDeclined();

@@ -1,9 +1,15 @@
-/** What the node sends with the HTML of the shop, so that the first frame needs no call. */
+/** What the node sends with the HTML, so that the first frame needs no call. */
 import { w } from './words.js';
 
 /** @import { HouseJson } from '@api/house/v1/house_service_pb.js' */
 
-/** @typedef {{ path: string, module?: string, component?: string, with?: string[], title?: Record<string, string> }} PageRow */
+/**
+ * A row of a `pages.json`. Those from `roles` on are for staff pages; docs/pages.md explains them.
+ *
+ * @typedef {{ path?: string, module?: string, component?: string, with?: string[], title?: Record<string, string>,
+ *   roles?: string[], nav?: string, icon?: string, tab?: boolean, bare?: boolean, offline?: boolean, slot?: string
+ * }} PageRow
+ */
 
 /**
  * The house is without its long texts. The logo is the house's, or a ticket in its colour.

@@ -1,22 +1,21 @@
 /** The frame around the buyer's pages. Start here, and with `pages.json`, which says which address shows what. */
-import { html, render, useEffect, useState } from '../shared/preact.js';
+import { html, render, useState } from '../shared/preact.js';
 import { loadConfig } from '../shared/config.js';
+import { Connection } from '../shared/connection.js';
 import { Footer } from './footer.js';
 import { takeCodeFromAddress } from './kept-code.js';
 import { LoginDialog } from '../shared/login-dialog.js';
-import { Lazy, Page, loadAhead, loadPage } from './pages.js';
+import { Lazy, loadAhead, loadPage } from '../shared/page-loader.js';
+import { Page } from './pages.js';
 import { Announcer } from '../shared/parts.js';
 import { ReservationsBar } from './reservations-bar.js';
 import { path } from '../shared/router.js';
-import { onConnection, setNodes } from '../shared/rpc.js';
+import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
 
-/** A short interruption is not worth a word. */
-const QUIET_MS = 700;
-const MOVED_MS = 8_000;
 /** The other pages load after the first one has had the network and the processor to itself. */
 const LOAD_AHEAD_MS = 1_000;
 const ASSISTANT = 'assistant.js';
@@ -58,26 +57,6 @@ function Header({ onAssistant, isAssistantOpen }) {
         </button>
       </nav>
     </header>`;
-}
-
-/** One quiet line while the page looks for a node that answers, and when it has moved to another. */
-function Connection() {
-  const [word, setWord] = useState('');
-  useEffect(() => {
-    let timer;
-    let lastNode = location.origin;
-    return onConnection(({ lost, node }) => {
-      clearTimeout(timer);
-      if (lost) {
-        timer = setTimeout(() => setWord('connectionLost'), QUIET_MS);
-        return;
-      }
-      setWord(node === lastNode ? '' : 'connectionMoved');
-      lastNode = node;
-      timer = setTimeout(() => setWord(''), MOVED_MS);
-    });
-  }, []);
-  return html`<p class="connection" role="status">${w[word]}</p>`;
 }
 
 loadConfig().then(

@@ -3,15 +3,38 @@ package dev.usher.grpc.web;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The addresses of the shop, from {@code shop/pages.json}. The browser routes by the same rows. */
+/** The addresses in a {@code pages.json}. The browser routes by the same rows. */
 final class PageTable {
-  static final String FILE = "shop/pages.json";
-  private static final String MAIN = "shop/main.js";
+  /** Pages that share their HTML, and a folder with {@code main.js} and {@code pages.json}. */
+  enum PageSet {
+    SHOP("shop/", WebFiles.INDEX),
+    STAFF("staff/", WebFiles.STAFF);
+
+    private static final Pattern STAFF_PATH = Pattern.compile("/(office|counter|gate)(/.*)?");
+
+    private final String folder;
+    final String template;
+
+    PageSet(String folder, String template) {
+      this.folder = folder;
+      this.template = template;
+    }
+
+    static PageSet of(String path) {
+      return STAFF_PATH.matcher(path).matches() ? STAFF : SHOP;
+    }
+
+    /** The name of a file that is given relative to the folder. */
+    String file(String relative) {
+      return URI.create(folder).resolve(relative).toString();
+    }
+  }
 
   /**
    * @param path such as {@code /events/:id}
@@ -30,20 +53,25 @@ final class PageTable {
   private final List<PageRow> rows = new ArrayList<>();
   private final List<String> frameModules;
 
-  PageTable(WebFiles files) {
+  PageTable(WebFiles files, PageSet set) {
+    var file = set.file("pages.json");
+    var main = set.file("main.js");
     try {
-      json = new ObjectMapper().readTree(files.text(FILE));
+      json = new ObjectMapper().readTree(files.text(file));
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException(FILE + " is not JSON", e);
+      throw new IllegalStateException(file + " is not JSON", e);
     }
-    frameModules = List.copyOf(files.withImports(List.of(MAIN)));
+    frameModules = List.copyOf(files.withImports(List.of(main)));
     for (var row : json) {
-      var path = row.path("path").asText();
-      var modules = new ArrayList<>(List.of(MAIN));
-      if (row.has("module")) {
-        modules.add("shop/" + row.path("module").asText());
+      if (!row.has("path")) {
+        continue;
       }
-      row.path("with").forEach(module -> modules.add("shop/" + module.asText()));
+      var path = row.path("path").asText();
+      var modules = new ArrayList<>(List.of(main));
+      if (row.has("module")) {
+        modules.add(set.file(row.path("module").asText()));
+      }
+      row.path("with").forEach(module -> modules.add(set.file(module.asText())));
       rows.add(
           new PageRow(
               path,

@@ -11,12 +11,14 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.house.v1.House;
 import dev.usher.grpc.web.PageHead.Subject;
 import dev.usher.grpc.web.PageTable.PageRow;
+import dev.usher.grpc.web.PageTable.PageSet;
 import dev.usher.grpc.web.ProgrammeReader.ComingEvents;
 import dev.usher.grpc.web.ShopCatalog.ListedEvent;
 import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,8 +37,8 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * The HTML at the addresses of the shop, the programme, and the files for search engines. Nothing
- * here depends on the visitor, so each text is made once for what it shows, and kept.
+ * The HTML of the shop and of the staff pages, the programme, and the files for search engines.
+ * Nothing here depends on the visitor, so each text is made once for what it shows, and kept.
  */
 final class ShopPages {
   static final String PROGRAMME = "/page/programme.json";
@@ -73,7 +75,7 @@ final class ShopPages {
   private final ShopCatalog catalog;
   private final Executor executor;
   private final ProgrammeReader programme;
-  private final CompletableFuture<PageTable> packaged;
+  private final CompletableFuture<Map<PageSet, PageTable>> packaged;
   private final Cache<Rendering, EncodedText> pages =
       Caffeine.newBuilder()
           .maximumWeight(MAX_CACHED_BYTES)
@@ -92,10 +94,11 @@ final class ShopPages {
     this.packaged =
         CompletableFuture.supplyAsync(
             () -> {
-              var table = new PageTable(files);
+              var table = new PageTable(files, PageSet.SHOP);
               var head = new PageHead(House.getDefaultInstance(), "", Subject.titled("/", ""));
               render(new Rendering(WebFiles.INDEX, table.frameModules(), head), table);
-              return table;
+              return Map.of(
+                  PageSet.SHOP, table, PageSet.STAFF, new PageTable(files, PageSet.STAFF));
             });
   }
 
@@ -109,13 +112,20 @@ final class ShopPages {
     if (request.getUri().path().equals(PROGRAMME)) {
       return programme.read().thenApply(coming -> coming.json().respond(request, StatusCodes.OK));
     }
+    var set = PageSet.of(request.getUri().path());
     return catalog
         .house()
         .exceptionally(notStarted -> House.getDefaultInstance())
         .thenCompose(
             house ->
                 packaged.thenComposeAsync(
-                    table -> get(request, house, files.isEdited() ? new PageTable(files) : table),
+                    tables ->
+                        get(
+                            request,
+                            house,
+                            files.isEdited()
+                                ? new PageTable(files, set)
+                                : Objects.requireNonNull(tables.get(set))),
                     executor));
   }
 
@@ -156,7 +166,7 @@ final class ShopPages {
         .thenApplyAsync(
             found -> {
               var head = new PageHead(house, origin, found.subject());
-              return page(new Rendering(WebFiles.INDEX, modules, head), table)
+              return page(new Rendering(PageSet.of(path).template, modules, head), table)
                   .respond(request, found.status());
             },
             executor);

@@ -32,7 +32,8 @@ import org.apache.pekko.util.ByteString;
  * /assets/HASH/FOLDER/…}, so browsers can cache them forever.
  *
  * <p>In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. {@code shop/all.css} is made of
- * all style sheets in {@code shop}, in the order of their names.
+ * all style sheets in {@code shop}, in the order of their names, and {@code staff/all.css} of those
+ * in {@code staff}, {@code office}, {@code counter} and {@code gate}.
  */
 public final class WebFiles {
   /**
@@ -48,8 +49,14 @@ public final class WebFiles {
   private static final String ROOT = "web/";
   static final String INDEX = "index.html";
   static final String RETURNED = "returned.html";
-  private static final Set<String> TEMPLATES = Set.of(INDEX, RETURNED);
-  private static final String SHOP_STYLES = "shop/all.css";
+  static final String STAFF = "staff.html";
+  private static final Set<String> TEMPLATES = Set.of(INDEX, RETURNED, STAFF);
+  private static final Map<String, List<String>> JOINED_STYLES =
+      Map.of(
+          "shop/all.css",
+          List.of("shop/"),
+          "staff/all.css",
+          List.of("staff/", "office/", "counter/", "gate/"));
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^(?:import|export)\\b(?:[^;'\"]*?from)? ?['\"](\\.[^'\"]+)['\"]");
   private static final Pattern JS_DOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
@@ -157,19 +164,24 @@ public final class WebFiles {
   }
 
   private static Map<String, byte[]> withStyles(Map<String, byte[]> files) {
-    var styles = new ByteArrayOutputStream();
-    files.forEach(
-        (name, content) -> {
-          if (name.startsWith("shop/") && name.endsWith(".css")) {
-            styles.writeBytes(content);
+    JOINED_STYLES.forEach(
+        (joined, folders) -> {
+          var styles = new ByteArrayOutputStream();
+          for (var folder : folders) {
+            files.forEach(
+                (name, content) -> {
+                  if (name.startsWith(folder) && name.endsWith(".css")) {
+                    styles.writeBytes(content);
+                  }
+                });
           }
+          files.put(joined, styles.toByteArray());
         });
-    files.put(SHOP_STYLES, styles.toByteArray());
     return files;
   }
 
   private Optional<byte[]> read(String name) {
-    if (directory.isPresent() && name.equals(SHOP_STYLES)) {
+    if (directory.isPresent() && JOINED_STYLES.containsKey(name)) {
       return Optional.ofNullable(withStyles(readDirectory(directory.get())).get(name));
     }
     var edited =

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ShopPagesTest {
@@ -150,6 +151,22 @@ class ShopPagesTest {
 
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.body()).contains(NOINDEX, "Globe").doesNotContain("canonical", "{{");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/office, 200",
+    "/office/events/secret, 200",
+    "/office/nope, 404",
+    "/gate/no/pe, 404"
+  })
+  void staffPagesHaveHtmlOfTheirOwnThatNamesNoEvent(String path, int status) throws Exception {
+    var page = browser.get(path);
+
+    assertThat(page.statusCode()).isEqualTo(status);
+    assertThat(page.body())
+        .contains("staff/main.js", NOINDEX)
+        .doesNotContain("shop/main.js", "Secret", "{{");
   }
 
   @Test

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WebRouterTest {
@@ -147,7 +148,7 @@ class WebRouterTest {
   void theModulesOfAFirstViewAreLessThanNinetyKilobytes() {
     var files = new WebFiles(Optional.empty());
 
-    assertThat(new PageTable(files).rows())
+    assertThat(new PageTable(files, PageTable.PageSet.SHOP).rows())
         .allSatisfy(
             page ->
                 assertThat(
@@ -158,13 +159,14 @@ class WebRouterTest {
                     .isBetween(1, 90_000));
   }
 
-  @Test
-  void everyListedPageExportsItsComponent() throws Exception {
+  @ParameterizedTest
+  @EnumSource
+  void everyListedPageExportsItsComponent(PageTable.PageSet set) throws Exception {
     var files = new WebFiles(Optional.empty());
 
-    for (var page : Browser.JSON.readTree(files.text(PageTable.FILE))) {
+    for (var page : Browser.JSON.readTree(files.text(set.file("pages.json")))) {
       if (page.has("module")) {
-        assertThat(files.text("shop/" + page.get("module").asText()))
+        assertThat(files.text(set.file(page.get("module").asText())))
             .containsPattern("export (function|const) " + page.get("component").asText() + "\\b");
       }
     }

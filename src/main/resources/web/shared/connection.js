@@ -1,0 +1,27 @@
+import { html, useEffect, useState } from './preact.js';
+import { onConnection } from './rpc.js';
+import { w } from './words.js';
+
+/** A short interruption is not worth a word. */
+const QUIET_MS = 700;
+const MOVED_MS = 8_000;
+
+/** One quiet line while the page looks for a node that answers, and when it has moved to another. */
+export function Connection() {
+  const [word, setWord] = useState(/** @type {'connectionLost' | 'connectionMoved' | ''} */ (''));
+  useEffect(() => {
+    let timer = 0;
+    let lastNode = location.origin;
+    return onConnection(({ lost, node }) => {
+      clearTimeout(timer);
+      if (lost) {
+        timer = setTimeout(() => setWord('connectionLost'), QUIET_MS);
+        return;
+      }
+      setWord(node === lastNode ? '' : 'connectionMoved');
+      lastNode = node;
+      timer = setTimeout(() => setWord(''), MOVED_MS);
+    });
+  }, []);
+  return html`<p class="connection" role="status">${word && w[word]}</p>`;
+}

@@ -1,0 +1,48 @@
+/** A dialog is open while it is rendered: `${isOpen && html`<${Dialog} onClose=${() => setOpen(false)}>…`}`. */
+import { Waiting } from '../shared/parts.js';
+import { html, useId, useLayoutEffect, useRef } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { w } from '../shared/words.js';
+import { Form } from './fields.js';
+import { Icon } from './icons.js';
+import { Facts } from './layout.js';
+import { Problem } from './notice.js';
+
+/** @import { Content, FactRows } from './layout.js' */
+
+/** @param {{ title: string, onClose: () => void, isWide?: boolean, children?: Content }} props */
+export function Dialog({ title, onClose, isWide, children }) {
+  const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
+  const id = useId();
+  useLayoutEffect(() => {
+    const opener = /** @type {HTMLElement | null} */ (document.activeElement);
+    dialog.current?.showModal();
+    return () => queueMicrotask(() => opener?.focus());
+  }, []);
+  return html`
+    <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClose}>
+      <div class="stack"><h2 id=${id}>${title}</h2>${children}</div>
+      <button type="button" class="icon-button close" aria-label=${w.close} onClick=${onClose}><${Icon} name="close" /></button>
+    </dialog>`;
+}
+
+/**
+ * Asks before an action, and closes when it has worked. `sums` are shown first; if they are a function, the button waits
+ * for its answer. Children may be fields.
+ *
+ * @param {{ title: string, text?: Content, sums?: FactRows | (() => Promise<FactRows>), label: string, isDanger?: boolean,
+ *   isWide?: boolean, action: () => Promise<unknown>, onClose: () => void, texts?: Record<string, string[]>, children?: Content }} props
+ */
+export function Confirm({ title, text, sums, action, onClose, isWide, children, ...form }) {
+  const loaded = useLoaded(async () => (typeof sums === 'function' ? sums() : []), []);
+  const rows = typeof sums === 'function' ? loaded.value : (sums ?? []);
+  return html`
+    <${Dialog} ...${{ title, onClose, isWide }}>
+      <${Form} ...${form} action=${() => action().then(onClose)} disabled=${!rows} onCancel=${onClose}>
+        ${text && html`<p>${text}</p>`}
+        ${rows ? rows.length > 0 && html`<${Facts} kind="sums" rows=${rows} />` : !loaded.error && html`<${Waiting} lines=${2} />`}
+        <${Problem} error=${loaded.error} retry=${loaded.reload} texts=${form.texts} />
+        ${children}
+      <//>
+    <//>`;
+}

@@ -1,0 +1,102 @@
+/** The frame around the staff pages. Start here, and with `pages.json`, which says who sees what at which address. */
+import { loadConfig } from '../shared/config.js';
+import { Connection } from '../shared/connection.js';
+import { LoginDialog } from '../shared/login-dialog.js';
+import { findPage, Lazy, loadAhead, loadPage } from '../shared/page-loader.js';
+import { Announcer } from '../shared/parts.js';
+import { html, render, useEffect, useRef } from '../shared/preact.js';
+import { navigate, path } from '../shared/router.js';
+import { setNodes } from '../shared/rpc.js';
+import { askForLogin, hasSession, isAccount, loadUser, logOut, pendingLogin, user } from '../shared/session.js';
+import { site, siteName } from '../shared/site.js';
+import { useStore } from '../shared/store.js';
+import { language, setTimeZone, w } from '../shared/words.js';
+import { maySee, staff } from './api.js';
+import { EventFrame } from './event-frame.js';
+import { Empty, PageHeader } from './layout.js';
+import { LanguageSwitch, Navigation } from './navigation.js';
+import { Notices } from './notice.js';
+import { s } from './words.js';
+
+const LOAD_AHEAD_MS = 1_000;
+
+function App() {
+  const address = useStore(path);
+  const person = useStore(staff);
+  useStore(language);
+  const page = findPage(address);
+  const isOffline = !person && !user.value && page?.row.offline && hasSession();
+  const isIn = person || isOffline;
+  return html`
+    <a class="skip" href="#main">${w.skip}</a>
+    <${Connection} />
+    <div class="staff" data-layout=${!isIn || page?.row.bare ? 'bare' : 'office'}>
+      ${isIn && !page?.row.bare && html`<${Navigation} />`}
+      <main id="main" tabindex="-1">
+        ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${LoggedOut} />`}
+      </main>
+    </div>
+    <${LoginDialog} isForStaff />
+    <${Notices} />
+    <${Announcer} />`;
+}
+
+/** @param {{ address: string, page: ReturnType<typeof findPage>, isAllowed: boolean }} props */
+function Page({ address, page, isAllowed }) {
+  const home = site.pages.find((row) => row.nav && maySee(row))?.path;
+  const goesHome = !isAllowed && address === '/office' && home;
+  useEffect(() => {
+    if (goesHome) navigate(goesHome, { replace: true });
+  }, [goesHome]);
+  if (page && isAllowed) {
+    return page.row.tab
+      ? html`<${EventFrame} key=${page.props.id} page=${page} />`
+      : html`<${Lazy} key=${address} ...${page} />`;
+  }
+  const roles = (page?.row.roles ?? []).map((role) => Reflect.get(s.roles, role)).join(', ');
+  return html`
+    <div class="stack closed">
+      <${PageHeader} title=${page ? s.notAllowed : w.notFound} />
+      <${Empty} text=${page ? s.needsRole(roles) : s.notFoundText}>
+        ${home && html`<a class="primary" href=${home}>${s.toStart}</a>`}
+        ${page && html`<button class="quiet" onClick=${logOut}>${w.logOut}</button>`}
+      <//>
+    </div>`;
+}
+
+function LoggedOut() {
+  const button = useRef(/** @type {HTMLElement | null} */ (null));
+  useEffect(() => {
+    button.current?.focus();
+    askForLogin();
+  }, []);
+  return html`
+    <div class="logged-out">
+      <img class="logo" src=${site.logo} alt="" />
+      <${PageHeader} title=${siteName()} text=${s.forStaff} />
+      <button class="primary" ref=${button} onClick=${() => askForLogin()}>${w.logIn}</button>
+      <${LanguageSwitch} />
+    </div>`;
+}
+
+/** When a session ends during a call, the page stays behind the login with all that was typed. */
+function followUser() {
+  if (isAccount(user.value)) staff.set(user.value);
+  else if (!pendingLogin.value) staff.set(null);
+}
+
+user.subscribe(() => queueMicrotask(followUser));
+pendingLogin.subscribe(() => queueMicrotask(followUser));
+
+loadConfig().then(
+  (/** @type {{ nodes: string[], timeZone: string }} */ { nodes, timeZone }) => {
+    setNodes(nodes);
+    setTimeZone(site.house.timeZone || timeZone);
+  },
+  () => {}, // The page goes on with this node.
+);
+const known = loadUser();
+Promise.all([loadPage(path.value), findPage(path.value)?.row.offline || known]).then(() => {
+  render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app')));
+  setTimeout(() => loadAhead([]), LOAD_AHEAD_MS);
+});

@@ -1,0 +1,51 @@
+/** Says what has worked, and what has not. */
+import { Note } from '../shared/parts.js';
+import { html } from '../shared/preact.js';
+import { SessionDeclined } from '../shared/session.js';
+import { Store, useStore } from '../shared/store.js';
+import { w } from '../shared/words.js';
+import { Icon } from './icons.js';
+import { s } from './words.js';
+
+/** @import { CallError } from '../shared/rpc.js' */
+
+const SHOWN_MS = 5_000;
+const notice = new Store('');
+let timer = 0;
+
+/**
+ * Shows for a few seconds that an action has worked. It stays when the page changes.
+ *
+ * @param {string} text
+ */
+export function notify(text) {
+  notice.set(text);
+  clearTimeout(timer);
+  timer = setTimeout(() => notice.set(''), SHOWN_MS);
+}
+
+export function Notices() {
+  const text = useStore(notice);
+  return html`<div class="notices" role="status">${text && html`<p><${Icon} name="check" />${text}</p>`}</div>`;
+}
+
+/**
+ * Why a call failed; nothing without an error. A reason without a text here gets the server's message, which is English.
+ *
+ * @param {{ error?: Error & Partial<CallError>, retry?: () => void, texts?: Record<string, string[]> }} props `texts`
+ *   has a title and a text for the reasons that the page expects
+ */
+export function Problem({ error, retry, texts }) {
+  if (!error) return null;
+  /** @type {Record<string, string[]>} */
+  const all = { ...s.problems, ...texts };
+  const [title, text] =
+    error instanceof SessionDeclined ? [w.logIn] : (all[error.reason ?? ''] ?? all[error.code ?? ''] ?? [s.failed]);
+  const faults = (error.fields ?? []).filter(({ description = '' }) => !error.message.includes(description));
+  return html`
+    <${Note} title=${title}>
+      ${text ? html`<p>${text}</p>` : html`<p lang=${error.code && 'en'}>${error.message}</p>`}
+      ${!text && faults.length > 0 && html`<ul lang="en">${faults.map(({ field, description }) => html`<li>${field}: ${description}</li>`)}</ul>`}
+      ${retry && html`<button type="button" class="quiet" onClick=${retry}>${w.tryAgain}</button>`}
+    <//>`;
+}

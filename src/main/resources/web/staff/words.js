@@ -1,0 +1,152 @@
+/** The texts that several staff pages use. A page's own texts are in an `ownWords` beside it. */
+import { ownWords } from '../shared/own-words.js';
+import { site } from '../shared/site.js';
+import { language, longDate, shortDate, zonedClock } from '../shared/words.js';
+
+/** @import { PageRow } from '../shared/site.js' */
+
+export const s = ownWords({
+  en: {
+    forStaff: 'Office, counter and gate',
+    notAllowed: 'This page is not for your role',
+    needsRole: (/** @type {string} */ roles) =>
+      `It needs one of these roles: ${roles}. An operator can give it to you.`,
+    notFoundText: 'The address may be mistyped, or what it led to was deleted.',
+    toStart: 'Go to the start',
+    groups: { programme: 'Programme', sales: 'Sales', door: 'Front of house', house: 'House' },
+    roles: {
+      ORGANIZER: 'Organizer',
+      BOX_OFFICE: 'Box office',
+      GATE: 'Gate',
+      FINANCE: 'Finance',
+      OPERATOR: 'Operator',
+      AUDITOR: 'Auditor',
+    },
+    shop: 'Shop',
+    cluster: 'Cluster',
+    events: 'Events',
+    eventPages: 'Pages of this event',
+    states: {
+      draft: 'Draft',
+      scheduled: 'Sale starts later',
+      open: 'On sale',
+      soldOut: 'Sold out',
+      paused: 'Paused',
+      ended: 'Sale ended',
+      cancelled: 'Cancelled',
+    },
+    save: 'Save',
+    saved: 'Saved.',
+    cancel: 'Cancel',
+    back: 'Back',
+    edit: 'Edit',
+    remove: 'Remove',
+    delete: 'Delete',
+    more: 'Show more',
+    actions: 'Actions',
+    nothingHere: 'Nothing here yet.',
+    optional: 'optional',
+    date: 'Date',
+    time: 'Time',
+    badAmount: (/** @type {string} */ example) => `Please type an amount such as ${example}.`,
+    badTime: 'Please type a date, and a time such as 19:30.',
+    skippedTime: 'This time does not exist on that day, because the clocks go forward.',
+    repeatedTime: 'The clocks go back that night. This is the first of the two times.',
+    failed: 'That did not work',
+    problems: {
+      unavailable: [
+        'No server answers',
+        'It is not known whether your request arrived. Try again: nothing is done twice.',
+      ],
+      deadline_exceeded: [
+        'The server did not answer in time',
+        'It is not known whether it was done. Try again: nothing is done twice.',
+      ],
+      ROLE_REQUIRED: ['Your role may not do this', 'An operator can give you the role that it needs.'],
+      ETAG_MISMATCH: ['Somebody else has changed this meanwhile', 'Nothing was changed. Check it, and try again.'],
+      RESOURCE_NOT_FOUND: ['This is not here', 'It may have been deleted, or the address is mistyped.'],
+    },
+  },
+  de: {
+    forStaff: 'Büro, Kasse und Einlass',
+    notAllowed: 'Diese Seite ist nicht für Ihre Rolle',
+    needsRole: (roles) => `Sie braucht eine dieser Rollen: ${roles}. Die Administration kann sie Ihnen geben.`,
+    notFoundText: 'Vielleicht ist die Adresse vertippt, oder ihr Ziel wurde gelöscht.',
+    toStart: 'Zum Anfang',
+    groups: { programme: 'Spielplan', sales: 'Verkauf', door: 'Vorderhaus', house: 'Haus' },
+    roles: {
+      ORGANIZER: 'Veranstalter',
+      BOX_OFFICE: 'Kasse',
+      GATE: 'Einlass',
+      FINANCE: 'Buchhaltung',
+      OPERATOR: 'Administration',
+      AUDITOR: 'Revision',
+    },
+    shop: 'Shop',
+    cluster: 'Cluster',
+    events: 'Veranstaltungen',
+    eventPages: 'Seiten dieser Veranstaltung',
+    states: {
+      draft: 'Entwurf',
+      scheduled: 'Verkauf geplant',
+      open: 'Im Verkauf',
+      soldOut: 'Ausverkauft',
+      paused: 'Pausiert',
+      ended: 'Verkauf beendet',
+      cancelled: 'Abgesagt',
+    },
+    save: 'Speichern',
+    saved: 'Gespeichert.',
+    cancel: 'Abbrechen',
+    back: 'Zurück',
+    edit: 'Bearbeiten',
+    remove: 'Entfernen',
+    delete: 'Löschen',
+    more: 'Mehr anzeigen',
+    actions: 'Aktionen',
+    nothingHere: 'Hier ist noch nichts.',
+    optional: 'optional',
+    date: 'Datum',
+    time: 'Uhrzeit',
+    badAmount: (example) => `Bitte geben Sie einen Betrag wie ${example} ein.`,
+    badTime: 'Bitte geben Sie ein Datum und eine Uhrzeit wie 19:30 ein.',
+    skippedTime: 'Diese Uhrzeit gibt es an dem Tag nicht, weil die Uhren vorgestellt werden.',
+    repeatedTime: 'In dieser Nacht werden die Uhren zurückgestellt. Gemeint ist die erste der beiden Zeiten.',
+    failed: 'Das hat nicht geklappt',
+    problems: {
+      unavailable: [
+        'Kein Server antwortet',
+        'Ob Ihre Anfrage ankam, ist nicht bekannt. Versuchen Sie es noch einmal: Nichts geschieht doppelt.',
+      ],
+      deadline_exceeded: [
+        'Der Server hat nicht rechtzeitig geantwortet',
+        'Ob es ausgeführt wurde, ist nicht bekannt. Versuchen Sie es noch einmal: Nichts geschieht doppelt.',
+      ],
+      ROLE_REQUIRED: ['Ihre Rolle darf das nicht', 'Die Administration kann Ihnen die nötige Rolle geben.'],
+      ETAG_MISMATCH: [
+        'Jemand anderes hat das inzwischen geändert',
+        'Nichts wurde geändert. Bitte prüfen Sie es und versuchen Sie es noch einmal.',
+      ],
+      RESOURCE_NOT_FOUND: ['Das gibt es hier nicht', 'Vielleicht wurde es gelöscht, oder die Adresse ist vertippt.'],
+    },
+  },
+});
+
+/** @param {PageRow} row */
+export const titleOf = ({ title = {} }) => title[language.value] ?? title.en ?? '';
+
+/** The zone of times that belong to no event. */
+export const houseZone = () => site.house.timeZone || Intl.DateTimeFormat().resolvedOptions().timeZone;
+
+/**
+ * For tables: "Fri 1 Mar, 20:00", with the year unless it is this one. Empty without a time.
+ *
+ * @param {string | undefined} time
+ * @param {string} [zone]
+ */
+export function when(time, zone) {
+  if (!time) return '';
+  const [year] = /\d{4}/.exec(longDate(time, zone)) ?? [];
+  const isThisYear = year === String(new Date().getFullYear());
+  return `${shortDate(time, zone)}${year && !isThisYear ? ` ${year}` : ''}, ${zonedClock(time, zone)}`;
+}
