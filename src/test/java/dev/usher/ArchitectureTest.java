@@ -75,6 +75,7 @@ class ArchitectureTest {
         "seats.price",
         "seats.storage");
     allow("seats.event", "seats.proto");
+    allow("seats.exchange", "seats", "seats.holder", "seats.ledger", "seats.table");
     allow("seats.holder", "seats.proto");
     allow("seats.price", "seats.proto");
     allow("seats.promo", "seats", "seats.price", "seats.proto", "seats.table");
@@ -83,6 +84,7 @@ class ArchitectureTest {
     allow(
         "seats.state",
         "seats.promo",
+        "seats.exchange",
         "seats.holder",
         "seats.mail",
         "seats.event",
@@ -280,6 +282,7 @@ class ArchitectureTest {
         "ticket",
         "grpc",
         "grpc.booking");
+    allow("grpc.exchange", "raft", "replica", "seats..", "booking..", "grpc", "grpc.booking");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -342,6 +345,7 @@ class ArchitectureTest {
         "planfile",
         "seats.plan",
         "seats.proto");
+    allow("cli.exchange", "cli.client", "cli.command", "cli.term");
     allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");

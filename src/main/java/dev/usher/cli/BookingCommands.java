@@ -20,6 +20,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
@@ -577,29 +578,6 @@ final class BookingCommands {
           .setCategory(lookup.category(category))
           .setAllowSplit(split)
           .build();
-    }
-  }
-
-  /** A booking's full name; its id alone does not identify the event. */
-  static final class BookingNameParameter {
-    @Parameters(
-        index = "0",
-        paramLabel = "BOOKING",
-        description = "Full name, events/EVENT/bookings/ID. `usher bookings` shows it.")
-    private String name = "";
-
-    String validated() {
-      return validated(name);
-    }
-
-    static String validated(String name) {
-      if (!name.matches("events/[^/]+/bookings/[^/]+")) {
-        throw CliException.usage(
-            "invalid booking '"
-                + name
-                + "'; expected events/EVENT/bookings/ID, as shown by usher bookings");
-      }
-      return name;
     }
   }
 }

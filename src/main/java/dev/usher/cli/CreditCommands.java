@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
@@ -41,8 +42,7 @@ final class CreditCommands {
         "  usher return events/hamlet/bookings/b52… --all --reason 'ill'"
       })
   static final class ReturnTickets extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Parameters(
         index = "1..*",
@@ -117,8 +117,7 @@ final class CreditCommands {
         "  usher credit events/hamlet/bookings/b52… stalls-a-2 --full --reason 'broken seat'"
       })
   static final class CreditTickets extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Parameters(
         index = "1..*",

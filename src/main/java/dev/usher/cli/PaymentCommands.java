@@ -23,6 +23,7 @@ import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
@@ -366,8 +367,7 @@ final class PaymentCommands {
         "  usher settlement write-off events/hamlet/bookings/b52… --reason 'paid by bank transfer'"
       })
   static final class WriteOffSettlement extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Option(
         names = "--reason",

@@ -18,6 +18,7 @@ import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
@@ -27,6 +28,7 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
+import dev.usher.cli.exchange.MoveTicketCommand;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
@@ -55,7 +57,8 @@ final class TicketCommands {
   static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "ticket",
-        "Reissue tickets, verify them without a connection, and replace their key.",
+        "Move or reissue tickets, verify them without a connection, and replace their key.",
+        new MoveTicketCommand(cli),
         new TransferCommands.Reissue(cli),
         new SaveKeys(cli),
         new Verify(cli),
@@ -71,8 +74,7 @@ final class TicketCommands {
       },
       footer = {"", "Example:", "  usher tickets events/hamlet/bookings/b52…"})
   static final class ListTickets extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Option(
         names = "--prices",
@@ -180,8 +182,7 @@ final class TicketCommands {
       },
       footer = {"", "Example:", "  usher mail resend events/hamlet/bookings/b52…"})
   static final class Resend extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     Resend(CliContext cli) {
       super(cli);
@@ -281,7 +282,7 @@ final class TicketCommands {
         }
         return requests;
       }
-      var booking = BookingCommands.BookingNameParameter.validated(tickets.getFirst());
+      var booking = BookingNameParameter.validated(tickets.getFirst());
       if (tickets.size() == 1) {
         throw CliException.usage("missing seats: give the booking and the seats of its tickets");
       }

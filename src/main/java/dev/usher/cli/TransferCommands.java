@@ -5,6 +5,7 @@ import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
@@ -33,8 +34,7 @@ final class TransferCommands {
         "  usher transfer events/hamlet/bookings/b52… stalls-a-2 --to sam@example.org"
       })
   static final class Transfer extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Parameters(
         index = "1..*",
@@ -100,8 +100,7 @@ final class TransferCommands {
         "  usher ticket reissue events/hamlet/bookings/b52… stalls-a-2 --to-buyer"
       })
   static final class Reissue extends ApiCommand {
-    @Mixin
-    final BookingCommands.BookingNameParameter booking = new BookingCommands.BookingNameParameter();
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Parameters(
         index = "1..*",

@@ -8,6 +8,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PlanSeat;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,8 +37,12 @@ public record PapersReader(CodeSigner signer, Letterhead defaults, ZoneId cluste
     }
     var plan = view.seatMap(eventId).flatMap(map -> view.seatingPlan(map.planId())).orElseThrow();
     var seats = new HashMap<String, PlanSeat>();
-    for (var line : booking.getLinesList()) {
-      view.seat(eventId, line.getSeatId())
+    var seatIds = new ArrayList<String>();
+    booking.getLinesList().forEach(line -> seatIds.add(line.getSeatId()));
+    // The receipt has the seats as they were sold.
+    booking.getIssuesList().forEach(issue -> seatIds.addAll(issue.getPreviousSeatIdsList()));
+    for (var seatId : seatIds) {
+      view.seat(eventId, seatId)
           .ifPresent(seat -> seats.put(seat.seatId(), plan.getSeats(seat.position())));
     }
     return Optional.of(

@@ -192,6 +192,7 @@ public final class SeatGroups {
           DELETE_HOLD,
           REDEEM_TICKET,
           REISSUE_TICKETS,
+          MOVE_TICKETS,
           MAIL,
           RETURN_TICKETS,
           CREDIT_TICKETS,
@@ -236,6 +237,7 @@ public final class SeatGroups {
       case REFUSE_BOOKING -> command.getRefuseBooking().getOrder().getEventId();
       case FENCE -> command.getFence().getEventId();
       case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
+      case MOVE_TICKETS -> command.getMoveTickets().getEventId();
       case TRANSFER_TICKETS -> command.getTransferTickets().getEventId();
       case REISSUE_TICKETS -> command.getReissueTickets().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();

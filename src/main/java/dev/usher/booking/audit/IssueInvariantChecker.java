@@ -9,10 +9,21 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Checks that each ticket was let in by its newest code, and that each code is on record (G11). */
 final class IssueInvariantChecker {
+  private static final Set<Type> ISSUING =
+      Set.of(Type.TYPE_TRANSFER, Type.TYPE_REISSUE, Type.TYPE_SEAT_MOVE);
+
   private IssueInvariantChecker() {}
+
+  private static List<String> issuedSeats(LedgerRecord record) {
+    return record.getLinesList().stream()
+        .filter(line -> record.getType() != Type.TYPE_SEAT_MOVE || line.getCount() > 0)
+        .map(LedgerLine::getSeatId)
+        .toList();
+  }
 
   /** Whether {@link #check} needs this record of a redemption. */
   static boolean hasLaterIssue(LedgerRecord redemption) {
@@ -26,9 +37,8 @@ final class IssueInvariantChecker {
     var problems = new ArrayList<String>();
     var issued =
         records.stream()
-            .filter(
-                each -> each.getType() == Type.TYPE_TRANSFER || each.getType() == Type.TYPE_REISSUE)
-            .map(each -> each.getLinesList().stream().map(LedgerLine::getSeatId).toList())
+            .filter(each -> ISSUING.contains(each.getType()))
+            .map(IssueInvariantChecker::issuedSeats)
             .toList();
     var stated = booking.getIssuesList().stream().map(each -> List.copyOf(each.getSeatIdsList()));
     if (!issued.equals(stated.toList())) {

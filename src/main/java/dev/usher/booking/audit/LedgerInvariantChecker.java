@@ -5,6 +5,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
@@ -136,7 +137,14 @@ final class LedgerInvariantChecker {
       seatIds.remove(line.getSeatId());
       checkLine(line, bySeat.getOrDefault(line.getSeatId(), List.of()));
     }
-    seatIds.forEach(id -> add(Promise.LEDGER_ADDS_UP, "has records, but no line, for seat " + id));
+    for (var id : seatIds) {
+      if (TicketHolders.hasMovedFrom(booking, id)) {
+        var empty = TicketLine.newBuilder().setSeatId(id).setReturned(true).build();
+        checkLine(empty, bySeat.getOrDefault(id, List.of()));
+      } else {
+        add(Promise.LEDGER_ADDS_UP, "has records, but no line, for seat " + id);
+      }
+    }
     compare(
         Promise.LEDGER_ADDS_UP,
         "money kept",

@@ -11,11 +11,11 @@ import dev.usher.seats.proto.BookingRecord;
 import java.util.Optional;
 
 /** What buyer, recipients and staff each see of a booking whose tickets were sent on. */
-final class HolderViews {
+public final class HolderViews {
   private HolderViews() {}
 
   /** The buyer's view for a stranger, whom the caller has to turn away. */
-  static Optional<Booking> of(BookingRecord record, String userId, boolean isStaff) {
+  public static Optional<Booking> of(BookingRecord record, String userId, boolean isStaff) {
     var booking = BookingProtoMapper.booking(record);
     if (record.getIssuesCount() == 0 || record.getUserId().equals(userId)) {
       return booking;

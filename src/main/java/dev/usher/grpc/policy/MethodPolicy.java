@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.BookingProto;
 import dev.usher.api.catalog.v1.CatalogProto;
 import dev.usher.api.chatbot.v1.ChatbotProto;
 import dev.usher.api.cluster.v1.ClusterProto;
+import dev.usher.api.exchange.v1.ExchangeProto;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.house.v1.HouseProto;
 import dev.usher.api.ledger.v1.LedgerProto;
@@ -47,6 +48,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               CatalogProto.getDescriptor(),
               ChatbotProto.getDescriptor(),
               ClusterProto.getDescriptor(),
+              ExchangeProto.getDescriptor(),
               HouseProto.getDescriptor(),
               LedgerProto.getDescriptor(),
               MailProto.getDescriptor(),

@@ -18,6 +18,8 @@ import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.ChatbotServicePowerApiHandlerFactory;
 import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.cluster.v1.ClusterServicePowerApiHandlerFactory;
+import dev.usher.api.exchange.v1.ExchangeService;
+import dev.usher.api.exchange.v1.ExchangeServicePowerApiHandlerFactory;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthPowerApiHandlerFactory;
 import dev.usher.api.house.v1.HouseService;
@@ -61,6 +63,7 @@ import dev.usher.grpc.cluster.ClusterGrpcService;
 import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
+import dev.usher.grpc.exchange.ExchangeGrpcService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
@@ -194,6 +197,7 @@ public final class EdgeServices {
           CatalogService.description,
           HouseService.description,
           BookingService.description,
+          ExchangeService.description,
           LedgerService.description,
           PaymentService.description,
           MailService.description,
@@ -315,6 +319,9 @@ public final class EdgeServices {
     handlers.put(
         MailService.name,
         MailServicePowerApiHandlerFactory.create(mail(), exceptionMapper, system)::apply);
+    handlers.put(
+        ExchangeService.name,
+        ExchangeServicePowerApiHandlerFactory.create(exchanges(), exceptionMapper, system)::apply);
     handlers.put(BookingService.name, bookings(watchSettings));
     handlers.put(
         PaymentService.name,
@@ -386,6 +393,10 @@ public final class EdgeServices {
     var auth = new AuthClient(deps.auth(), system.scheduler());
     var buyers = new BuyerRpcHandler(auth, deps.seats(), links, limits);
     return new AuthGrpcService(authorizer(), auth, buyers, links, cards, requestIds);
+  }
+
+  private ExchangeGrpcService exchanges() {
+    return new ExchangeGrpcService(authorizer(), deps.seats(), requestIds);
   }
 
   private TicketCodeService ticketCodes() {

@@ -59,6 +59,7 @@ final class BookingLetters {
       case KIND_CANCELLED ->
           papers.stored().isReceived() ? cancelledForFriend() : Optional.of(cancelled());
       case KIND_MESSAGE -> notice.map(this::message);
+      case KIND_SEAT_MOVE -> newCodes("seat-move");
       case KIND_TRANSFER -> newCodes("transfer");
       case KIND_REISSUE -> newCodes("reissue");
       case KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();

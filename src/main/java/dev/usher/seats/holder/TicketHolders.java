@@ -2,6 +2,7 @@ package dev.usher.seats.holder;
 
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.TicketIssue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,14 +87,33 @@ public final class TicketHolders {
     return holder.equals(userId) ? Optional.empty() : sent;
   }
 
-  /** The issues of a ticket after its sale, oldest first. */
-  public static List<TicketIssue> history(BookingRecord booking, String seatId) {
+  /** Whether a ticket has left this seat by a move, and the booking has no line for it now. */
+  public static boolean hasMovedFrom(BookingRecord booking, String seatId) {
     return booking.getIssuesList().stream()
-        .filter(issue -> issue.getSeatIdsList().contains(seatId))
-        .toList();
+            .anyMatch(issue -> issue.getPreviousSeatIdsList().contains(seatId))
+        && booking.getLinesList().stream().noneMatch(line -> line.getSeatId().equals(seatId));
   }
 
-  /** A ticket's reissues, or its transfers. */
+  /** The issues of a ticket after its sale, oldest first, also those at its earlier seats. */
+  public static List<TicketIssue> history(BookingRecord booking, String seatId) {
+    var history = new ArrayList<TicketIssue>();
+    var seat = seatId;
+    long moveRevision = -1;
+    for (var issue : booking.getIssuesList().reversed()) {
+      int position = issue.getSeatIdsList().indexOf(seat);
+      // Another issue of the same move has the ticket that came to the earlier seat.
+      if (position >= 0 && issue.getRevision() != moveRevision) {
+        history.addFirst(issue);
+        if (issue.getPreviousSeatIdsCount() > 0) {
+          seat = issue.getPreviousSeatIds(position);
+          moveRevision = issue.getRevision();
+        }
+      }
+    }
+    return history;
+  }
+
+  /** A ticket's reissues and seat moves, or its transfers. */
   public static long count(BookingRecord booking, String seatId, boolean byStaff) {
     return history(booking, seatId).stream().filter(issue -> issue.getByStaff() == byStaff).count();
   }

@@ -244,15 +244,14 @@ final class BookingArchive {
         .filter(sold -> sold.booking().getEventId().equals(eventId));
   }
 
-  /** The booking to which a seat was sold last. It must be archived, and its event must not. */
-  Sold holderOf(EventTable.LiveEvent event, String seatId) {
+  /** The archived booking to which a seat was sold last. It misses a ticket moved there since. */
+  Optional<Sold> holderOf(EventTable.LiveEvent event, String seatId) {
     int position = event.plan().requirePosition(seatId);
     return read(
             bySeat.find(seatHash(event.id(), position)),
             booking -> booking.getSeatsList().contains(position))
         .filter(sold -> sold.booking().getEventId().equals(event.id()))
-        .max(Comparator.comparingLong(Sold::soldRevision))
-        .orElseThrow(() -> new IllegalStateException("seat " + seatId + " has no holder"));
+        .max(Comparator.comparingLong(Sold::soldRevision));
   }
 
   /** The last archived state of each matching booking in these blocks. */
@@ -425,6 +424,7 @@ final class BookingArchive {
     private static boolean hasLinesAsSold(EventTable.LiveEvent event, BookingRecord booking) {
       return booking.getInLedger()
           && booking.getReversalsCount() == 0
+          && booking.getIssuesList().stream().allMatch(each -> each.getPreviousSeatIdsCount() == 0)
           && booking.getLinesCount() == booking.getSeatIdsCount()
           && booking.getLinesList().equals(Bookkeeper.linesAsSold(event, booking));
     }

@@ -362,6 +362,10 @@ final class BookingTransitions {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     var ticket = SeatResourceName.ticket(key, command.getSeatId());
     var booking = bookings.find(key).map(books::upgraded).orElse(null);
+    if (booking != null && TicketHolders.hasMovedFrom(booking, command.getSeatId())) {
+      return SeatResults.refused(
+          ErrorReason.TICKET_REPLACED, ticket, ticket + " is not valid: it has another seat now.");
+    }
     if (booking == null || !booking.getSeatIdsList().contains(command.getSeatId())) {
       return booking != null && hasLine(booking, command.getSeatId())
           ? SeatResults.refused(

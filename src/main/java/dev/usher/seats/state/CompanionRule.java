@@ -5,6 +5,7 @@ import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.Refusal;
 import java.util.List;
 import java.util.Optional;
@@ -88,6 +89,22 @@ final class CompanionRule {
     var kept = own.stream().filter(id -> !sent.contains(id)).sorted().toList();
     return check(event.plan(), sent, space -> false, "Send both.")
         .or(() -> check(event.plan(), kept, space -> !sent.contains(space), "Send both."));
+  }
+
+  /** Only this booking counts, since one from the counter may have no buyer. */
+  Optional<Refusal> checkMove(EventTable.LiveEvent event, BookingRecord booking, MoveTickets move) {
+    var from = move.getSeatIdsList();
+    var to = move.getNewSeatIdsList();
+    var kept = booking.getSeatIdsList().stream().filter(id -> !from.contains(id)).toList();
+    var advice = "Move both, or allow the companion seat alone.";
+    return check(event.plan(), to, kept::contains, advice)
+        .or(
+            () ->
+                check(
+                    event.plan(),
+                    kept,
+                    space -> to.contains(space) || !from.contains(space),
+                    advice));
   }
 
   private Optional<Refusal> check(

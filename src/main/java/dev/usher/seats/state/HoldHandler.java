@@ -463,27 +463,32 @@ final class HoldHandler {
     if (!givesRaceReports) {
       return SeatResults.seatsUnavailable(taken, index);
     }
-    var first =
-        taken.stream()
-            .map(seatId -> raceReport(event, seatId))
-            .min(Comparator.comparingLong(RaceReport::revision))
-            .orElseThrow();
-    return SeatResults.seatsUnavailable(taken, index, first.revision(), timeMs - first.timeMs());
+    return taken.stream()
+        .flatMap(seatId -> raceReport(event, seatId).stream())
+        .min(Comparator.comparingLong(RaceReport::revision))
+        .map(
+            first ->
+                SeatResults.seatsUnavailable(
+                    taken, index, first.revision(), timeMs - first.timeMs()))
+        .orElseGet(() -> SeatResults.seatsUnavailable(taken, index));
   }
 
   /** The revision and log time at which a seat was taken. */
   private record RaceReport(long revision, long timeMs) {}
 
-  private RaceReport raceReport(EventTable.LiveEvent event, String seatId) {
+  private Optional<RaceReport> raceReport(EventTable.LiveEvent event, String seatId) {
     var seats = event.seats();
     if (seats.isHolderArchived(seatId)) {
-      var sold = bookings.archive().holderOf(event, seatId);
-      return new RaceReport(sold.soldRevision(), sold.booking().getCreateTimeMillis());
+      return bookings
+          .archive()
+          .holderOf(event, seatId)
+          .map(sold -> new RaceReport(sold.soldRevision(), sold.booking().getCreateTimeMillis()));
     }
     int position = event.plan().requirePosition(seatId);
     if (seats.isBlocked(position)) {
-      return new RaceReport(
-          seats.changedRevision(seatId), blocks.blockTimeMs(event, seats.blockOf(position)));
+      return Optional.of(
+          new RaceReport(
+              seats.changedRevision(seatId), blocks.blockTimeMs(event, seats.blockOf(position))));
     }
     var holder = new ResourceKey(event.id(), seats.holder(seatId));
     long takenMs =
@@ -492,7 +497,7 @@ final class HoldHandler {
             .map(HoldRecord::getCreateTimeMillis)
             .or(() -> bookings.find(holder).map(BookingRecord::getCreateTimeMillis))
             .orElseThrow(() -> new IllegalStateException("seat " + seatId + " has no holder"));
-    return new RaceReport(seats.changedRevision(seatId), takenMs);
+    return Optional.of(new RaceReport(seats.changedRevision(seatId), takenMs));
   }
 
   private void countUnused(HoldRecord hold, long timeMs) {

@@ -283,6 +283,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               .fence(index, timeMs, command.getFence())
               .orElseGet(() -> transitions.fence(index, timeMs, command.getFence()));
       case RELEASE_UNPAID -> transitions.release(index, timeMs, command.getReleaseUnpaid());
+      case MOVE_TICKETS -> transfers.move(index, timeMs, command.getMoveTickets());
       case TRANSFER_TICKETS -> transfers.transfer(index, timeMs, command.getTransferTickets());
       case REISSUE_TICKETS -> transfers.reissue(index, timeMs, command.getReissueTickets());
       case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
@@ -460,7 +461,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       digest.add(archive.digest());
     } else {
       // As older nodes compute it, which requires reading the whole archive.
-      events.digest(digest, (event, seatId) -> archive.holderOf(event, seatId).key().id());
+      events.digest(
+          digest, (event, seatId) -> archive.holderOf(event, seatId).orElseThrow().key().id());
       old.ifPresent(format -> format.digestHolds(digest));
       archive.snapshot().forEachOrdered(digest::add);
     }

@@ -2,6 +2,7 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
+import dev.usher.seats.exchange.SeatMove;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -9,6 +10,7 @@ import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Actor;
 import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatResult;
@@ -23,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Gives tickets a new issue, after which their earlier codes do not admit (G11). Seats and money
- * stay as they are.
+ * Gives tickets a new issue, after which their earlier codes do not admit (G11). The money stays as
+ * it is.
  */
 final class TransferHandler {
   private final EventTable events;
@@ -111,6 +113,67 @@ final class TransferHandler {
         });
   }
 
+  SeatResult move(long index, long timeMs, MoveTickets command) {
+    var seatIds = command.getSeatIdsList();
+    return withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        seatIds,
+        booking -> true,
+        booking ->
+            SeatCommandChecks.ids("staff_user_id", command.getStaffUserId())
+                .or(() -> checkValid(booking, seatIds))
+                .or(() -> checkNewSeats(index, booking, command))
+                .or(
+                    () ->
+                        checkLimits(
+                            booking, seatIds, true, new SeatMove(booking, command).issues().size()))
+                .map(SeatResults::refused)
+                .orElseGet(() -> move(index, timeMs, booking, command)));
+  }
+
+  private Optional<Refusal> checkNewSeats(long index, BookingRecord booking, MoveTickets command) {
+    var event = events.get(booking.getEventId());
+    var newSeatIds = command.getNewSeatIdsList();
+    var malformed =
+        newSeatIds.size() == command.getSeatIdsCount()
+            ? SeatCommandChecks.seatIds(newSeatIds)
+            : SeatCommandChecks.malformed("new_seat_ids", "one for each of seat_ids");
+    if (malformed.isPresent()) {
+      return malformed;
+    }
+    var unknown = event.seats().unknown(newSeatIds);
+    if (!unknown.isEmpty()) {
+      return Optional.of(SeatResults.seatsNotFound(event.id(), unknown));
+    }
+    var taken = event.seats().taken(SeatMove.takenSeats(command), true);
+    if (!taken.isEmpty()) {
+      return Optional.of(SeatResults.seatsUnavailable(taken, index));
+    }
+    // A booking has one redemption for a seat, also if staff have returned that ticket since.
+    return newSeatIds.stream()
+        .flatMap(seatId -> checkNotRedeemed(booking, seatId).stream())
+        .findFirst()
+        .or(
+            () ->
+                command.getAllowCompanionAlone()
+                    ? Optional.empty()
+                    : companions.checkMove(event, booking, command));
+  }
+
+  private SeatResult move(long index, long timeMs, BookingRecord booking, MoveTickets command) {
+    var event = events.get(booking.getEventId());
+    var move = new SeatMove(booking, command);
+    var taken = SeatMove.takenSeats(command);
+    boolean isArchived = event.seats().isHolderArchived(command.getSeatIds(0));
+    event.seats().book(taken, booking.getBookingId(), index);
+    event.seats().free(move.freedSeats(), booking.getBookingId(), index);
+    if (isArchived) {
+      event.seats().forgetHolder(taken, booking.getBookingId());
+    }
+    var records = move.records(seatId -> Bookkeeper.categoryOf(event, seatId));
+    return SeatResults.done(books.put(index, timeMs, booking, move.moved(index, timeMs), records));
+  }
+
   private SeatResult withBooking(
       ResourceKey key,
       List<String> seatIds,
@@ -181,10 +244,14 @@ final class TransferHandler {
               name,
               " is not paid yet; try again when its booking is confirmed."));
     }
+    return checkNotRedeemed(booking, seatId);
+  }
+
+  private static Optional<Refusal> checkNotRedeemed(BookingRecord booking, String seatId) {
     return booking.getRedemptionsList().stream()
         .filter(redemption -> redemption.getSeatId().equals(seatId))
         .findFirst()
-        .map(redemption -> SeatResults.ticketRedeemed(name, redemption));
+        .map(redemption -> SeatResults.ticketRedeemed(ticketName(booking, seatId), redemption));
   }
 
   private static Optional<Refusal> checkNotBlocked(BookingRecord booking) {
@@ -202,7 +269,12 @@ final class TransferHandler {
     return seatIds.stream()
         .filter(seatId -> TicketHolders.count(booking, seatId, byStaff) >= ofTicket)
         .findFirst()
-        .map(id -> limit(ticketName(booking, id), ofTicket, byStaff ? "reissues" : "transfers"));
+        .map(
+            id ->
+                limit(
+                    ticketName(booking, id),
+                    ofTicket,
+                    byStaff ? "reissues and seat moves" : "transfers"));
   }
 
   private static Refusal limit(String name, int limit, String things) {

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
+import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
@@ -121,6 +122,23 @@ class TransferMailTest {
 
     assertThat(codes(only(BUYER, "reissue"))).containsExactly(code(0));
     assertThat(codes(only(FRIEND, "reissue"))).containsExactly(code(1));
+  }
+
+  @Test
+  void aMovedTicketGoesToItsHolder() {
+    send(1, 2, FRIEND, "");
+    var move =
+        MoveTicketRequest.newBuilder()
+            .setName(OutboxFixture.name(1))
+            .addSeats("events/hamlet/seats/F-2")
+            .addNewSeats("events/hamlet/seats/F-3");
+    box.call(
+        "exchange.v1.ExchangeService/MoveTicket", move, Booking.getDefaultInstance(), BOX_OFFICE);
+
+    var mail = only(FRIEND, "seat_move");
+    assertThat(mail.text()).contains("another seat", "Seat 3");
+    assertThat(codes(mail)).containsExactly(code(1));
+    assertThat(all(BUYER, "seat_move")).isEmpty();
   }
 
   @Test

@@ -56,6 +56,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     WITH_PROMO_CODE,
     FENCE,
     RELEASE,
+    MOVE,
     TRANSFER,
     REISSUE,
     REDEEM
@@ -203,6 +204,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
           case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
+          case MOVE -> TestTransfers.move(bookingId, seats[0], "a-" + (1 + amount % 5));
           case TRANSFER ->
               TestTransfers.transfer(
                   bookingId, amount < 9 ? userId : "friend-" + user, "friend-" + hold, seats[0]);

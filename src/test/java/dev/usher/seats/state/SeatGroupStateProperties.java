@@ -127,6 +127,7 @@ class SeatGroupStateProperties {
       var first = play(group, step);
       if (step.command().hasReturnTickets()
           || step.command().hasCreditTickets()
+          || step.command().hasMoveTickets()
           || step.command().hasReissueTickets()) {
         // The request table keeps these from being applied twice.
         continue;

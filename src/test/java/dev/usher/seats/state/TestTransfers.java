@@ -34,6 +34,19 @@ public final class TestTransfers {
     return command;
   }
 
+  /** The seats are separated by commas. */
+  static SeatCommand.Builder move(String bookingId, String from, String to) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getMoveTicketsBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setStaffUserId("clerk")
+        .addAllSeatIds(List.of(from.split(",", -1)))
+        .addAllNewSeatIds(List.of(to.split(",", -1)));
+    return command;
+  }
+
   static SeatCommand.Builder scan(String bookingId, String seatId, int issue) {
     var command = SeatGroupStateFixture.redeem(bookingId, seatId, "scan-" + issue);
     command.getRedeemTicketBuilder().setIssue(issue);

@@ -1,0 +1,26 @@
+package dev.usher.cli.command;
+
+import picocli.CommandLine.Parameters;
+
+/** A booking's full name; its id alone does not identify the event. */
+public final class BookingNameParameter {
+  @Parameters(
+      index = "0",
+      paramLabel = "BOOKING",
+      description = "Full name, events/EVENT/bookings/ID. `usher bookings` shows it.")
+  private String name = "";
+
+  public String validated() {
+    return validated(name);
+  }
+
+  public static String validated(String name) {
+    if (!name.matches("events/[^/]+/bookings/[^/]+")) {
+      throw CliException.usage(
+          "invalid booking '"
+              + name
+              + "'; expected events/EVENT/bookings/ID, as shown by usher bookings");
+    }
+    return name;
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * ExchangeService: seat moves and exchanges. Start with {@link
+ * dev.usher.grpc.exchange.ExchangeGrpcService}.
+ *
+ * <p>Depends on {@code grpc}, {@code grpc.booking}, {@code booking} and {@code seats}.
+ */
+@NullMarked
+package dev.usher.grpc.exchange;
+
+import org.jspecify.annotations.NullMarked;
