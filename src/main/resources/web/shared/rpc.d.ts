@@ -1,4 +1,5 @@
 /** The types of rpc.js. Methods and messages come from the protos; bin/check-scripts generates `@api`. */
+import type { ApiKeyService } from '@api/apikey/v1/api_key_service_pb.js';
 import type { AuthService } from '@api/auth/v1/auth_service_pb.js';
 import type { BookingService } from '@api/booking/v1/booking_service_pb.js';
 import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
@@ -12,6 +13,7 @@ import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
 
 interface Services {
+  'apikey.ApiKeyService': typeof ApiKeyService;
   'auth.AuthService': typeof AuthService;
   'booking.BookingService': typeof BookingService;
   'catalog.CatalogService': typeof CatalogService;

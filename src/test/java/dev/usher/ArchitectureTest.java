@@ -96,7 +96,8 @@ class ArchitectureTest {
         "seats",
         "seats.plan",
         "seats.storage");
-    allow("directory", "raft", "replica..");
+    allow("directory", "directory.integration", "raft", "replica..");
+    allow("directory.integration", "directory.proto", "raft", "replica.statemachine");
     allow("journal", "raft", "replica..", "directory");
     allow(
         "backup",
@@ -111,7 +112,7 @@ class ArchitectureTest {
     // Application
     allow("auth.audit");
     allow("auth.link", "raft", "replica..", "directory");
-    allow("auth", "raft", "replica..", "directory", "auth.link");
+    allow("auth", "raft", "replica..", "directory..", "auth.link");
     allow("ticket");
     allow("picture");
     allow("planfile", "planfile.sheet", "seats", "seats.plan");
@@ -283,6 +284,7 @@ class ArchitectureTest {
         "grpc",
         "grpc.booking");
     allow("grpc.exchange", "raft", "replica", "seats..", "booking..", "grpc", "grpc.booking");
+    allow("grpc.integration", "auth", "directory..", "grpc", "raft", "replica..", "seats");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -346,6 +348,7 @@ class ArchitectureTest {
         "seats.plan",
         "seats.proto");
     allow("cli.exchange", "cli.client", "cli.command", "cli.term");
+    allow("cli.integration", "cli.client", "cli.command", "cli.term");
     allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");

@@ -1,6 +1,7 @@
 package dev.usher.auth;
 
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.ApiKeyGrant;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -9,8 +10,17 @@ import org.apache.pekko.actor.typed.ActorRef;
 
 /** Requests to {@link AuthActor} and their replies. */
 public final class AuthActorMessages {
-  /** The authenticated caller. */
-  public record Principal(String userId, String sessionId, Set<Role> roles) {
+  /**
+   * The authenticated caller.
+   *
+   * @param apiKey if the caller is the service account of a key, which has no session
+   */
+  public record Principal(
+      String userId, String sessionId, Set<Role> roles, Optional<ApiKeyGrant> apiKey) {
+    public Principal(String userId, String sessionId, Set<Role> roles) {
+      this(userId, sessionId, roles, Optional.empty());
+    }
+
     public Principal {
       roles = Set.copyOf(roles);
     }

@@ -74,6 +74,11 @@ final class AuthErrors {
     return new Refused("SESSION_EXPIRED", "The session has expired; log in again.", NO_RETRY);
   }
 
+  static Refused apiKeyInvalid() {
+    return new Refused(
+        "API_KEY_INVALID", "This API key is incomplete, expired, rotated or revoked.", NO_RETRY);
+  }
+
   static Refused linkInvalid() {
     return new Refused(
         "LINK_INVALID", "This link is incomplete or no longer valid; ask for a new one.", NO_RETRY);

@@ -16,10 +16,13 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /** Normalizes email addresses and passwords; creates tokens and ids. */
 public final class CredentialFormat {
+  static final String API_KEY_PREFIX = "usk_";
+
   private static final int TOKEN_BYTES = 32;
   private static final int ID_BYTES = 16;
 
@@ -60,10 +63,17 @@ public final class CredentialFormat {
   }
 
   /** 256 random bits in base64url. */
-  static Secret token(SecureRandom random) {
+  static Secret token(RandomGenerator random) {
     var bytes = new byte[TOKEN_BYTES];
     random.nextBytes(bytes);
     return new Secret(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+  }
+
+  /**
+   * @param random cryptographically strong
+   */
+  public static Secret apiKey(RandomGenerator random) {
+    return new Secret(API_KEY_PREFIX + token(random).value());
   }
 
   /** A prefix and 128 random bits in hex. */
@@ -74,7 +84,7 @@ public final class CredentialFormat {
   }
 
   /** The SHA-256 that the directory stores. A random token needs no salt. */
-  static Bytes digest(Secret token) {
+  public static Bytes digest(Secret token) {
     return digest(List.of(token.value()));
   }
 

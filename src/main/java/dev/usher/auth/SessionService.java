@@ -18,6 +18,7 @@ import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.Session;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.CheckedCredentials;
 import dev.usher.directory.proto.CreateGuest;
 import dev.usher.directory.proto.CreateSession;
@@ -39,7 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** Logs users in and out and authenticates tokens. Safe for any thread. */
+/** Logs users in and out and authenticates tokens and API keys. Safe for any thread. */
 final class SessionService {
   private static final int MAX_TOKEN_LENGTH = 256;
   private static final int MAX_LOOKUPS_PER_READ = 4_096;
@@ -139,7 +140,7 @@ final class SessionService {
         .thenApply(
             caller ->
                 caller
-                    .map(found -> new LoggedIn(found.user(), found.session(), token))
+                    .map(found -> new LoggedIn(found.user(), found.session().orElseThrow(), token))
                     // Ended by another login, or by an operator, since it was created.
                     .orElseThrow(() -> new RefusedException(AuthErrors.sessionExpired())));
   }
@@ -166,24 +167,41 @@ final class SessionService {
     return found
         .thenApply(
             caller -> {
-              caller.ifPresent(one -> renewal.used(one.session()));
+              caller.flatMap(Caller::session).ifPresent(renewal::used);
               return caller
                   .<AuthenticateReply>map(Caller::authenticated)
-                  .orElseGet(AuthErrors::sessionExpired);
+                  .orElseGet(
+                      () ->
+                          token.value().startsWith(CredentialFormat.API_KEY_PREFIX)
+                              ? AuthErrors.apiKeyInvalid()
+                              : AuthErrors.sessionExpired());
             })
         .exceptionally(AuthErrors::of);
   }
 
-  private record Caller(User user, Session session) {
+  /** Has either a session or a key. */
+  private record Caller(User user, Optional<Session> session, Optional<ApiKeyState> key) {
     Authenticated authenticated() {
       var roles = user.roles().stream().map(Role::valueOf).collect(Collectors.toUnmodifiableSet());
       return new Authenticated(
-          new Principal(user.userId(), session.sessionId(), roles), Optional.of(user));
+          new Principal(
+              user.userId(),
+              session.map(Session::sessionId).orElse(""),
+              roles,
+              key.map(ApiKeyState::getGrant)),
+          Optional.of(user));
     }
   }
 
   private static Optional<Caller> findCaller(AccountDirectoryView view, Bytes digest) {
-    return view.session(digest).map(session -> new Caller(owner(view, session), session));
+    return view.session(digest)
+        .map(session -> new Caller(owner(view, session), Optional.of(session), Optional.empty()))
+        .or(
+            () ->
+                view.apiKeys()
+                    .findBySecret(digest)
+                    .map(
+                        key -> new Caller(User.ofApiKey(key), Optional.empty(), Optional.of(key))));
   }
 
   private static User owner(AccountDirectoryView view, Session session) {

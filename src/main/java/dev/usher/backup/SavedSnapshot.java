@@ -213,6 +213,7 @@ public record SavedSnapshot(
       case CLOCK, JOURNAL_PENDING, LINK_SECRET -> {}
       case HOUSE -> add("house settings", 1, counts);
       case SELLER -> add("seller versions", 1, counts);
+      case API_KEY -> add("API keys", 1, counts);
       case USER -> add("users", 1, counts);
       case SESSION -> add("sessions", 1, counts);
       case PAYMENT_METHOD -> add("payment methods", 1, counts);

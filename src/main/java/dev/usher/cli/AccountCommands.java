@@ -5,7 +5,6 @@ import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.DeleteSessionRequest;
-import dev.usher.api.auth.v1.Role;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.User;
 import dev.usher.cli.client.CallFailedException;
@@ -15,11 +14,10 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.RoleNames;
 import dev.usher.cli.command.SessionStore;
 import dev.usher.text.EmailAddresses;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -28,18 +26,7 @@ import picocli.CommandLine.Option;
 
 /** {@code usher register}, {@code login} and {@code logout}. */
 final class AccountCommands {
-  static final String ROLES =
-      "customer, gate, box-office, organizer, finance, operator or auditor.";
-
   private AccountCommands() {}
-
-  static Role role(String name) {
-    String constant = "ROLE_" + name.strip().replace('-', '_').toUpperCase(Locale.ROOT);
-    return Arrays.stream(Role.values())
-        .filter(role -> role.name().equals(constant) && role != Role.ROLE_UNSPECIFIED)
-        .findFirst()
-        .orElseThrow(() -> CliException.usage("unknown role '" + name + "'; use " + ROLES));
-  }
 
   @Command(
       name = "register",
@@ -70,7 +57,8 @@ final class AccountCommands {
         hideParamSyntax = true,
         paramLabel = "ROLE,…",
         description =
-            "Roles of the account (default: customer). Only operators can assign others: " + ROLES,
+            "Roles of the account (default: customer). Only operators can assign others: "
+                + RoleNames.ALL,
         order = 5)
     List<String> roles = List.of();
 
@@ -80,7 +68,7 @@ final class AccountCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var parsedRoles = roles.stream().map(AccountCommands::role).toList();
+      var parsedRoles = roles.stream().map(RoleNames::parse).toList();
       String email = credentials.email(cli);
       User user =
           client.call(
@@ -167,16 +155,20 @@ final class AccountCommands {
 
     @Override
     protected int run(UsherClient client) {
-      if (cli.sessions().load().isEmpty()) {
+      var saved = cli.sessions().load();
+      if (saved.isEmpty()) {
         return print(Empty.getDefaultInstance(), () -> "Not logged in.");
       }
       try {
-        client.call(
-            AuthServiceGrpc.getDeleteSessionMethod(),
-            DeleteSessionRequest.newBuilder()
-                .setName("users/me/sessions/current")
-                .setRequestId(newRequestId())
-                .build());
+        // The client may have an API key instead.
+        client
+            .withToken(saved.get().token())
+            .call(
+                AuthServiceGrpc.getDeleteSessionMethod(),
+                DeleteSessionRequest.newBuilder()
+                    .setName("users/me/sessions/current")
+                    .setRequestId(newRequestId())
+                    .build());
       } catch (CallFailedException e) {
         // The session has already expired or been revoked.
         if (ErrorExplanation.of(e).exitCode() != ExitCode.AUTH) {

@@ -26,6 +26,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.RoleNames;
 import dev.usher.cli.command.SessionStore;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -33,7 +34,6 @@ import dev.usher.cli.term.Times;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -91,15 +91,11 @@ final class UserCommands {
             .row("email", user.getEmail())
             .row("email confirmed", user.getEmailConfirmed() ? "yes" : "no")
             .row("display name", user.getDisplayName())
-            .row("roles", roles(user))
+            .row("roles", RoleNames.text(user.getRolesList()))
             .row("created", Times.text(user.getCreateTime()))
             .row("state", state(user))
             .row("second factor", user.getTotpEnabled() ? "yes" : "no");
     return table.render();
-  }
-
-  private static String roles(User user) {
-    return user.getRolesList().stream().map(ShortNames::label).collect(Collectors.joining(", "));
   }
 
   private static String state(User user) {
@@ -150,7 +146,7 @@ final class UserCommands {
         throw CliException.usage("--limit must be at least 1");
       }
       var request = ListUsersRequest.newBuilder().setPageSize(Math.min(limit, 1000));
-      role.map(AccountCommands::role).ifPresent(request::setRole);
+      role.map(RoleNames::parse).ifPresent(request::setRole);
       guestEmail.ifPresent(email -> request.setGuests(true).setEmail(email));
       List<User> users =
           PageFetcher.first(
@@ -169,7 +165,7 @@ final class UserCommands {
           user ->
               table.row(
                   user.getEmail(),
-                  roles(user),
+                  RoleNames.text(user.getRolesList()),
                   state(user),
                   Times.text(user.getCreateTime()),
                   ShortNames.id(user.getName())));
@@ -293,7 +289,7 @@ final class UserCommands {
         split = ",",
         hideParamSyntax = true,
         paramLabel = "ROLE,…",
-        description = AccountCommands.ROLES)
+        description = RoleNames.ALL)
     List<String> roles = List.of();
 
     Roles(CliContext cli) {
@@ -302,7 +298,7 @@ final class UserCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var parsed = roles.stream().map(AccountCommands::role).toList();
+      var parsed = roles.stream().map(RoleNames::parse).toList();
       return update(client, User.newBuilder().addAllRoles(parsed), "roles");
     }
   }

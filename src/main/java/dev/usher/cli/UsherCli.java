@@ -12,6 +12,7 @@ import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.event.CatalogCommands;
+import dev.usher.cli.integration.ApiKeyCommands;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
 import dev.usher.cli.operations.CertificateCommands;
@@ -71,10 +72,11 @@ public final class UsherCli {
         "  5  not logged in, or not allowed",
         "",
         "Environment:",
-        "  USHER_NODES  nodes to call, HOST:PORT,…",
-        "  USHER_CA     certificate of the cluster's authority; turns TLS on",
-        "  USHER_HOME   directory of the login session (default: ~/.config/usher)",
-        "  NO_COLOR     disables colors"
+        "  USHER_NODES    nodes to call, HOST:PORT,…",
+        "  USHER_CA       certificate of the cluster's authority; turns TLS on",
+        "  USHER_HOME     directory of the login session (default: ~/.config/usher)",
+        "  USHER_API_KEY  an API key, used instead of the login",
+        "  NO_COLOR       disables colors"
       })
   static final class Root {
     @Mixin final CommonOptions common = new CommonOptions();
@@ -237,6 +239,7 @@ public final class UsherCli {
             ClusterCommands.group(cli),
             SnapshotCommands.group(cli),
             MailCommands.group(cli, new TicketCommands.Resend(cli)),
+            ApiKeyCommands.group(cli),
             AuditCommands.group(cli),
             SandboxCommands.group(cli)));
     if (!tools.isEmpty()) {

@@ -1,6 +1,8 @@
 package dev.usher.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.directory.integration.ApiKeyTable;
+import dev.usher.directory.integration.ApiKeyView;
 import dev.usher.directory.proto.CreateLinkSecret;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryClock;
@@ -37,6 +39,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
+  private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final AccountDirectoryView view = new View();
 
   private int clusterVersion = ClusterVersion.V1;
@@ -62,6 +65,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     contacts.expire(timeMs);
     journal.expire(timeMs);
     ticketKeys.expire(timeMs);
+    apiKeys.expire(timeMs);
   }
 
   @Override
@@ -109,6 +113,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_TICKET_KEY -> ticketKeys.create(command.getCreateTicketKey());
       case EXTEND_TICKET_KEYS -> ticketKeys.extend(command.getExtendTicketKeys());
       case ROTATE_TICKET_KEY -> ticketKeys.rotate(timeMs, command.getRotateTicketKey());
+      case API_KEY -> DirectoryResults.of(apiKeys.apply(timeMs, command.getApiKey()));
       case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
@@ -175,6 +180,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             contacts.nextExpiryMs(),
             users.nextLockoutEndMs(),
             journal.nextExpiryMs(),
+            apiKeys.nextExpiryMs(),
             ticketKeys.nextExpiryMs())
         .flatMapToLong(OptionalLong::stream)
         .min();
@@ -204,6 +210,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             journal.snapshot(),
             ticketKeys.snapshot(),
             house.snapshot(),
+            apiKeys.all().stream()
+                .map(key -> DirectorySnapshotPiece.newBuilder().setApiKey(key).build()),
             linkSecret.stream()
                 .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
@@ -221,6 +229,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret = Optional.empty();
     ticketKeys.clear();
     house.clear();
+    apiKeys.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -237,6 +246,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case LINK_SECRET -> linkSecret = Optional.of(piece.getLinkSecret());
         case TICKET_KEY -> ticketKeys.restore(piece.getTicketKey());
         case OLD_TICKET_KEY -> ticketKeys.restore(piece.getOldTicketKey());
+        case API_KEY -> apiKeys.put(piece.getApiKey());
         case HOUSE -> house.restore(piece.getHouse());
         case SELLER -> house.restore(piece.getSeller());
         case PIECE_NOT_SET ->
@@ -267,6 +277,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret.ifPresent(digest::add);
     ticketKeys.digest(digest);
     house.digest(digest);
+    apiKeys.all().forEach(digest::add);
     return digest.finish();
   }
 
@@ -288,7 +299,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
 
     @Override
     public Optional<User> user(String userId) {
-      return users.find(userId);
+      return users.find(userId).or(() -> apiKeys.find(userId).map(User::ofApiKey));
     }
 
     @Override
@@ -349,6 +360,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Optional<TicketKeys> ticketKeys() {
       return ticketKeys.keys();
+    }
+
+    @Override
+    public ApiKeyView apiKeys() {
+      return apiKeys;
     }
 
     @Override

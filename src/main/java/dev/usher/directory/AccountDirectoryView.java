@@ -1,6 +1,8 @@
 package dev.usher.directory;
 
+import dev.usher.directory.integration.ApiKeyView;
 import dev.usher.directory.proto.AccountState;
+import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.raft.Bytes;
@@ -23,7 +25,7 @@ public interface AccountDirectoryView {
   /** Accounts, without guests. */
   int userCount();
 
-  /** An account or a guest. */
+  /** An account, a guest, or the service account of an API key. */
   Optional<User> user(String userId);
 
   /**
@@ -74,6 +76,8 @@ public interface AccountDirectoryView {
 
   HouseSettings house();
 
+  ApiKeyView apiKeys();
+
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();
 
@@ -94,6 +98,21 @@ public interface AccountDirectoryView {
       int loginFailures,
       long lockedUntilMs,
       AccountState account) {
+    /** The key's service account, which has neither address nor password. */
+    public static User ofApiKey(ApiKeyState key) {
+      var grant = key.getGrant();
+      return new User(
+          key.getKeyId(),
+          "",
+          grant.getDisplayName(),
+          "",
+          Set.copyOf(grant.getRolesList()),
+          key.getCreateTimeMillis(),
+          0,
+          0,
+          AccountState.getDefaultInstance());
+    }
+
     public boolean guest() {
       return account.getGuest();
     }

@@ -34,6 +34,10 @@ final class DirectoryResults {
         .build();
   }
 
+  static DirectoryResult of(Optional<DirectoryRefusal> refusal) {
+    return refusal.map(why -> DirectoryResult.newBuilder().setRefusal(why).build()).orElse(DONE);
+  }
+
   static DirectoryResult notFound(String name) {
     return refused(ErrorReason.RESOURCE_NOT_FOUND, "There is no " + name + ".");
   }

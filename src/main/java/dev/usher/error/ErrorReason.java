@@ -50,6 +50,8 @@ public enum ErrorReason {
   PROMO_CODE_NEEDED(Code.FAILED_PRECONDITION),
   /** The event has as many promo codes as it can have; name, limit. */
   PROMO_CODE_LIMIT(Code.FAILED_PRECONDITION),
+  /** There are as many API keys or webhook endpoints as there can be. */
+  INTEGRATION_LIMIT(Code.FAILED_PRECONDITION),
   /** The payment provider does not charge so little; total, minimum, currency. */
   TOTAL_BELOW_MINIMUM(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */
@@ -158,6 +160,9 @@ public enum ErrorReason {
   TOTP_CODE_INVALID(Code.UNAUTHENTICATED),
   PASSWORD_EXPIRED(Code.UNAUTHENTICATED),
   USER_DISABLED(Code.UNAUTHENTICATED),
+  API_KEY_INVALID(Code.UNAUTHENTICATED),
+  /** The API key is limited to events, and the call names another one or none. */
+  EVENT_NOT_ALLOWED(Code.PERMISSION_DENIED),
   ROLE_REQUIRED(Code.PERMISSION_DENIED),
   /** A guest cannot do this. */
   ACCOUNT_REQUIRED(Code.PERMISSION_DENIED),

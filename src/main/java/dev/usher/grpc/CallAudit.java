@@ -79,10 +79,10 @@ public final class CallAudit {
         .thenCompose(result -> result);
   }
 
-  /** Records a call that was refused because the caller lacks a role. Does not wait. */
-  void refused(String method, CallContext call) {
+  /** Records a call that was refused for lack of permission. Does not wait. */
+  void refused(String method, CallContext call, ErrorReason reason) {
     if (logs.access().reserve()) {
-      var unused = logs.access().append(record(method, "", call, ErrorReason.ROLE_REQUIRED.name()));
+      var unused = logs.access().append(record(method, "", call, reason.name()));
     }
   }
 

@@ -194,7 +194,7 @@ public final class CallAuthorizer {
           "You have " + caller.maxStreams() + " open streams at this node. Close one first.");
     }
     return stream
-        .map(response -> countResponse(call, response))
+        .map(response -> countResponse(call, withinScope(call, response)))
         .watchTermination(
             (started, end) -> {
               end.whenComplete((done, failure) -> limits.closeStream(caller));
@@ -203,7 +203,7 @@ public final class CallAuthorizer {
   }
 
   private <T> CompletionStage<T> counted(CallContext call, CompletionStage<T> work) {
-    return work.thenApply(response -> countResponse(call, response));
+    return work.thenApply(response -> countResponse(call, withinScope(call, response)));
   }
 
   private <T> T countResponse(CallContext call, T response) {
@@ -254,7 +254,25 @@ public final class CallAuthorizer {
             anonymous,
             token.orElseThrow(CallAuthorizer::sessionRequired),
             session != Policy.Session.SESSION_OPTIONAL_STALE)
-        .thenApply(call -> count(requireRole(call, policy), policy.name()));
+        .thenApply(
+            call -> count(requireScope(requireRole(call, policy), policy, request), policy.name()));
+  }
+
+  private CallContext requireScope(CallContext call, MethodPolicy policy, Message request) {
+    if (call.eventScope().filter(scope -> !scope.allows(policy, request)).isPresent()) {
+      audit.refused(policy.name(), call, ErrorReason.EVENT_NOT_ALLOWED);
+      throw ApiErrors.of(
+          ErrorReason.EVENT_NOT_ALLOWED,
+          "This API key is limited to certain events. A call must name one of them, and no other.");
+    }
+    return call;
+  }
+
+  @SuppressWarnings("unchecked") // a message's builder builds the same class
+  private static <T> T withinScope(CallContext call, T response) {
+    return response instanceof Message message
+        ? call.eventScope().map(scope -> (T) scope.filter(message)).orElse(response)
+        : response;
   }
 
   private CompletionStage<CallContext> findGuest(CallContext anonymous, Metadata metadata) {
@@ -352,7 +370,7 @@ public final class CallAuthorizer {
   private CallContext requireRole(CallContext call, MethodPolicy required) {
     if (!required.roles().isEmpty() && required.roles().stream().noneMatch(call::has)) {
       var method = required.name();
-      audit.refused(method, call);
+      audit.refused(method, call, ErrorReason.ROLE_REQUIRED);
       var roles = required.roles().stream().map(Enum::name).sorted().toList();
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,

@@ -5,8 +5,10 @@ import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.policy.EventScope;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.apache.pekko.grpc.javadsl.Metadata;
@@ -42,6 +44,14 @@ public record CallContext(
 
   public boolean has(Role role) {
     return caller.isPresent() && caller.get().has(role);
+  }
+
+  /** Present if the caller is an API key that is limited to events. */
+  Optional<EventScope> eventScope() {
+    return caller
+        .flatMap(AuthActorMessages.Principal::apiKey)
+        .filter(key -> key.getEventIdsCount() > 0)
+        .map(key -> new EventScope(Set.copyOf(key.getEventIdsList())));
   }
 
   /** Whether the caller can see unpublished events; for other callers they are NOT_FOUND. */

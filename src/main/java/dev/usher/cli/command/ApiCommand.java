@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** A command that calls the cluster, with the saved session if there is one. */
+/** A command that calls the cluster, with an API key or the saved session if there is one. */
 public abstract class ApiCommand implements Callable<Integer> {
   private static final int MAX_TIMEOUT_SECONDS = 86_400;
 
@@ -39,6 +39,8 @@ public abstract class ApiCommand implements Callable<Integer> {
 
   @Mixin final TlsOptions tls = new TlsOptions();
 
+  @Mixin final ApiKeyOption apiKey = new ApiKeyOption();
+
   protected final CliContext cli;
 
   protected ApiCommand(CliContext cli) {
@@ -56,7 +58,11 @@ public abstract class ApiCommand implements Callable<Integer> {
     try (var channels = channels()) {
       var client = UsherClient.of(channels, Duration.ofSeconds(timeoutSeconds), cli.clock());
       var loggedIn =
-          cli.sessions().load().map(session -> client.withToken(session.token())).orElse(client);
+          apiKey
+              .key(cli.environment())
+              .or(() -> cli.sessions().load().map(SessionStore.SavedSession::token))
+              .map(client::withToken)
+              .orElse(client);
       try {
         return run(loggedIn);
       } catch (CallFailedException e) {

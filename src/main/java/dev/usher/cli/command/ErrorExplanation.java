@@ -114,6 +114,10 @@ public record ErrorExplanation(
           Map.entry("SESSION_REQUIRED", "Log in: usher login"),
           Map.entry("SESSION_EXPIRED", "Log in again: usher login"),
           Map.entry("SESSION_REVOKED", "Log in again: usher login"),
+          Map.entry(
+              "API_KEY_INVALID", "Check USHER_API_KEY or the key's file, or ask for a new key"),
+          Map.entry("EVENT_NOT_ALLOWED", "Name one of the key's events, or use another key"),
+          Map.entry("INTEGRATION_LIMIT", "Remove one that is no longer needed"),
           Map.entry("ROLE_REQUIRED", "Log in with an account that has the role"),
           Map.entry("RESOURCE_NOT_FOUND", "Check the name"),
           Map.entry(

@@ -2,6 +2,7 @@ package dev.usher.grpc.policy;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
+import dev.usher.api.apikey.v1.ApiKeyProto;
 import dev.usher.api.auth.v1.AuthProto;
 import dev.usher.api.booking.v1.BookingProto;
 import dev.usher.api.catalog.v1.CatalogProto;
@@ -43,6 +44,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
 
   private static final Map<String, MethodPolicy> BY_NAME =
       Stream.of(
+              ApiKeyProto.getDescriptor(),
               AuthProto.getDescriptor(),
               BookingProto.getDescriptor(),
               CatalogProto.getDescriptor(),

@@ -8,6 +8,8 @@ import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsReque
 import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
 
 import com.google.rpc.ErrorDetailsProto;
+import dev.usher.api.apikey.v1.ApiKeyService;
+import dev.usher.api.apikey.v1.ApiKeyServicePowerApiHandlerFactory;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.AuthServicePowerApiHandlerFactory;
 import dev.usher.api.booking.v1.BookingService;
@@ -64,6 +66,7 @@ import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.exchange.ExchangeGrpcService;
+import dev.usher.grpc.integration.ApiKeyGrpcService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
@@ -194,6 +197,7 @@ public final class EdgeServices {
   public static final List<ServiceDescription> SERVICES =
       List.of(
           AuthService.description,
+          ApiKeyService.description,
           CatalogService.description,
           HouseService.description,
           BookingService.description,
@@ -304,6 +308,9 @@ public final class EdgeServices {
         AuthService.name,
         AuthServicePowerApiHandlerFactory.create(accounts(cards), exceptionMapper, system)::apply);
     handlers.put(
+        ApiKeyService.name,
+        ApiKeyServicePowerApiHandlerFactory.create(apiKeys(), exceptionMapper, system)::apply);
+    handlers.put(
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
                 new CatalogGrpcService(
@@ -397,6 +404,11 @@ public final class EdgeServices {
 
   private ExchangeGrpcService exchanges() {
     return new ExchangeGrpcService(authorizer(), deps.seats(), requestIds);
+  }
+
+  private ApiKeyGrpcService apiKeys() {
+    return new ApiKeyGrpcService(
+        authorizer(), deps.payments().directory(), deps.seats(), deps.runtime().random());
   }
 
   private TicketCodeService ticketCodes() {

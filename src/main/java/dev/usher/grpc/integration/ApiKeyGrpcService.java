@@ -1,0 +1,291 @@
+package dev.usher.grpc.integration;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Durations;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.apikey.v1.ApiKey;
+import dev.usher.api.apikey.v1.ApiKeyServicePowerApi;
+import dev.usher.api.apikey.v1.CreateApiKeyRequest;
+import dev.usher.api.apikey.v1.GetCurrentApiKeyRequest;
+import dev.usher.api.apikey.v1.ListApiKeysRequest;
+import dev.usher.api.apikey.v1.ListApiKeysResponse;
+import dev.usher.api.apikey.v1.RevokeApiKeyRequest;
+import dev.usher.api.apikey.v1.RotateApiKeyRequest;
+import dev.usher.auth.CredentialFormat;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.integration.ApiKeyTable;
+import dev.usher.directory.proto.ApiKeyCommand;
+import dev.usher.directory.proto.ApiKeyGrant;
+import dev.usher.directory.proto.ApiKeyRotation;
+import dev.usher.directory.proto.ApiKeyState;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallAuthorizer;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatGroups;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.grpc.javadsl.Metadata;
+
+/** Creates, lists, rotates and revokes API keys. */
+public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
+  private static final String COLLECTION = "apiKeys";
+  private static final String ROLE_PREFIX = "ROLE_";
+
+  private final CallAuthorizer authorizer;
+  private final AccountDirectoryClient directory;
+  private final SeatGroups seats;
+  private final RequestIds requestIds;
+  private final RandomGenerator random;
+
+  /**
+   * @param random cryptographically strong
+   */
+  public ApiKeyGrpcService(
+      CallAuthorizer authorizer,
+      AccountDirectoryClient directory,
+      SeatGroups seats,
+      RandomGenerator random) {
+    this.authorizer = authorizer;
+    this.directory = directory;
+    this.seats = seats;
+    this.requestIds = new RequestIds(random);
+    this.random = random;
+  }
+
+  @Override
+  public CompletionStage<ApiKey> createApiKey(CreateApiKeyRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> create(in, call));
+  }
+
+  private CompletionStage<ApiKey> create(CreateApiKeyRequest in, CallContext call) {
+    var violations = new Violations();
+    var grant = parseGrant(in.getApiKey(), violations).setCreatorId(call.userId()).build();
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    requireManager(call, grant);
+    var writer = new DirectoryWriter(directory, call, in, requestId);
+    var command = ApiKeyCommand.newBuilder().setKeyId(writer.newId("k")).setCreate(grant);
+    return requireEvents(grant.getEventIdsList(), call)
+        .thenCompose(found -> withNewSecret(writer, command));
+  }
+
+  private static ApiKeyGrant.Builder parseGrant(ApiKey key, Violations violations) {
+    var grant =
+        ApiKeyGrant.newBuilder()
+            .setDisplayName(
+                violations.name(
+                    "api_key.display_name", key.getDisplayName(), ApiKeyTable.MAX_NAME_LENGTH));
+    if (key.getRolesCount() == 0) {
+      violations.add("api_key.roles", "is required");
+    }
+    for (var role : key.getRolesList().stream().distinct().sorted().toList()) {
+      switch (role) {
+        case ROLE_OPERATOR -> violations.add("api_key.roles", "cannot include operator");
+        case ROLE_UNSPECIFIED, UNRECOGNIZED -> violations.add("api_key.roles", "has no such role");
+        default -> grant.addRoles(role.name().substring(ROLE_PREFIX.length()));
+      }
+    }
+    if (key.getEventsCount() > ApiKeyTable.MAX_EVENTS) {
+      violations.add("api_key.events", "must be at most " + ApiKeyTable.MAX_EVENTS);
+    }
+    key.getEventsList().stream()
+        .distinct()
+        .map(name -> ResourceNames.parse(name, "events", "api_key.events", violations))
+        .forEach(grant::addEventIds);
+    if (key.hasExpireTime()) {
+      grant.setExpireTimeMillis(millis("api_key.expire_time", key.getExpireTime(), violations));
+    }
+    return grant;
+  }
+
+  private static long millis(String field, Timestamp time, Violations violations) {
+    if (!Timestamps.isValid(time) || time.getSeconds() <= 0) {
+      violations.add(field, "must be a time in the future");
+      return 0;
+    }
+    return Timestamps.toMillis(time);
+  }
+
+  /** A mistyped event would otherwise show only at the door. */
+  private CompletionStage<Void> requireEvents(List<String> eventIds, CallContext call) {
+    return CompletableFuture.allOf(
+        eventIds.stream()
+            .map(
+                id ->
+                    seats
+                        .groupOf(id)
+                        .read(view -> view.event(id).isPresent(), call.timeout())
+                        .thenAccept(
+                            exists -> {
+                              if (!exists) {
+                                throw ApiErrors.notFound(ResourceNames.event(id));
+                              }
+                            })
+                        .toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new));
+  }
+
+  private CompletionStage<ApiKey> withNewSecret(
+      DirectoryWriter writer, ApiKeyCommand.Builder command) {
+    var secret = CredentialFormat.apiKey(random);
+    var digest = ByteString.copyFrom(CredentialFormat.digest(secret).unsafeArray());
+    var keyId = command.getKeyId();
+    return writer
+        .apply(
+            DirectoryCommand.newBuilder().setApiKey(command.setSecretSha256(digest)),
+            view -> view.apiKeys().find(keyId))
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(name(keyId))))
+        .thenApply(
+            row ->
+                toProto(row)
+                    .setSecret(row.getSecretSha256().equals(digest) ? secret.value() : "")
+                    .build());
+  }
+
+  @Override
+  public CompletionStage<ApiKey> getCurrentApiKey(GetCurrentApiKeyRequest in, Metadata metadata) {
+    return authorizer.unary(
+        in,
+        metadata,
+        call ->
+            find(call.userId(), call)
+                .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(name("current"))))
+                .thenApply(row -> toProto(row).build()));
+  }
+
+  @Override
+  public CompletionStage<ListApiKeysResponse> listApiKeys(
+      ListApiKeysRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, this::list);
+  }
+
+  private CompletionStage<ListApiKeysResponse> list(CallContext call) {
+    requirePerson(call);
+    boolean seesAll = call.has(Role.OPERATOR) || call.has(Role.AUDITOR);
+    return directory
+        .read(view -> view.apiKeys().all(), call.timeout())
+        .thenApply(
+            rows ->
+                rows.stream()
+                    .filter(row -> seesAll || ApiKeyTable.isGateKey(row.getGrant()))
+                    .sorted(Comparator.comparingLong(ApiKeyState::getCreateTimeMillis).reversed())
+                    .map(row -> toProto(row).build())
+                    .toList())
+        .thenApply(keys -> ListApiKeysResponse.newBuilder().addAllApiKeys(keys).build());
+  }
+
+  @Override
+  public CompletionStage<ApiKey> rotateApiKey(RotateApiKeyRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> rotate(in, call));
+  }
+
+  private CompletionStage<ApiKey> rotate(RotateApiKeyRequest in, CallContext call) {
+    var violations = new Violations();
+    var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", violations);
+    var rotation = ApiKeyRotation.newBuilder();
+    long overlapMs = Durations.isValid(in.getOverlap()) ? Durations.toMillis(in.getOverlap()) : -1;
+    if (overlapMs < 0 || overlapMs > ApiKeyTable.MAX_OVERLAP.toMillis()) {
+      violations.add("overlap", "must be 0 to " + ApiKeyTable.MAX_OVERLAP.toDays() + " days");
+    }
+    if (in.hasExpireTime()) {
+      rotation.setExpireTimeMillis(millis("expire_time", in.getExpireTime(), violations));
+    }
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var command =
+        ApiKeyCommand.newBuilder().setKeyId(keyId).setRotate(rotation.setOverlapMillis(overlapMs));
+    return find(keyId, call)
+        .thenCompose(
+            found -> {
+              requireManager(
+                  call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
+              return withNewSecret(new DirectoryWriter(directory, call, in, requestId), command);
+            });
+  }
+
+  @Override
+  public CompletionStage<Empty> revokeApiKey(RevokeApiKeyRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> revoke(in, call));
+  }
+
+  private CompletionStage<Empty> revoke(RevokeApiKeyRequest in, CallContext call) {
+    var violations = new Violations();
+    var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", violations);
+    var writer = new DirectoryWriter(directory, call, in, requestIds.orRandom("", violations));
+    violations.check();
+    var command =
+        DirectoryCommand.newBuilder()
+            .setApiKey(ApiKeyCommand.newBuilder().setKeyId(keyId).setRevoke(true));
+    return find(keyId, call)
+        .thenCompose(
+            found -> {
+              requireManager(
+                  call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
+              return writer.apply(command, view -> Empty.getDefaultInstance());
+            });
+  }
+
+  private CompletionStage<Optional<ApiKeyState>> find(String keyId, CallContext call) {
+    return directory.read(view -> view.apiKeys().find(keyId), call.timeout());
+  }
+
+  private static void requireManager(CallContext call, ApiKeyGrant grant) {
+    requirePerson(call);
+    if (!call.has(Role.OPERATOR) && !ApiKeyTable.isGateKey(grant)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "The box office manages only gate keys; other keys require the role OPERATOR.",
+          Map.of("roles", Role.OPERATOR.name()));
+    }
+  }
+
+  /** Keys that a key has made would outlive its revocation. */
+  private static void requirePerson(CallContext call) {
+    if (call.principal().apiKey().isPresent()) {
+      throw ApiErrors.of(ErrorReason.ACCOUNT_REQUIRED, "An API key cannot manage keys. Log in.");
+    }
+  }
+
+  private static String name(String keyId) {
+    return COLLECTION + "/" + keyId;
+  }
+
+  private static ApiKey.Builder toProto(ApiKeyState row) {
+    var grant = row.getGrant();
+    var key =
+        ApiKey.newBuilder()
+            .setName(name(row.getKeyId()))
+            .setDisplayName(grant.getDisplayName())
+            .setServiceAccount(ResourceNames.user(row.getKeyId()))
+            .setCreator(ResourceNames.user(grant.getCreatorId()))
+            .setCreateTime(Timestamps.fromMillis(row.getCreateTimeMillis()))
+            .setExpired(row.getSecretSha256().isEmpty());
+    grant
+        .getRolesList()
+        .forEach(role -> key.addRoles(dev.usher.api.auth.v1.Role.valueOf(ROLE_PREFIX + role)));
+    grant.getEventIdsList().forEach(id -> key.addEvents(ResourceNames.event(id)));
+    if (grant.getExpireTimeMillis() != 0) {
+      key.setExpireTime(Timestamps.fromMillis(grant.getExpireTimeMillis()));
+    }
+    if (row.getRotateTimeMillis() != 0) {
+      key.setRotateTime(Timestamps.fromMillis(row.getRotateTimeMillis()));
+    }
+    if (row.getOldSecretExpireMillis() != 0) {
+      key.setOldSecretExpireTime(Timestamps.fromMillis(row.getOldSecretExpireMillis()));
+    }
+    return key;
+  }
+}
