@@ -173,6 +173,7 @@ replies:
   bookings: "Ihre Buchungen:\n{lines}"
   booking_line: "{event}, {date}: {seats}, {total}, {state}"
   more_bookings: "… und {count} ältere."
+  state_reserved: "reserviert, an der Kasse zu bezahlen"
   state_committed: "Zahlung läuft"
   state_confirmed: "bestätigt"
   state_cancelled: "storniert"

@@ -173,6 +173,7 @@ replies:
   bookings: "Your bookings:\n{lines}"
   booking_line: "{event}, {date}: {seats}, {total}, {state}"
   more_bookings: "… and {count} older ones."
+  state_reserved: "reserved, to be paid at the box office"
   state_committed: "payment being taken"
   state_confirmed: "confirmed"
   state_cancelled: "cancelled"

@@ -66,7 +66,15 @@ class ArchitectureTest {
     allow("sharding", "raft");
     // Replicated state
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
-    allow("seats", "seats.mail", "raft", "replica..", "seats.event", "seats.plan", "seats.ledger");
+    allow(
+        "seats",
+        "seats.counter",
+        "seats.mail",
+        "raft",
+        "replica..",
+        "seats.event",
+        "seats.plan",
+        "seats.ledger");
     allow(
         "seats.ledger",
         "raft",
@@ -74,6 +82,7 @@ class ArchitectureTest {
         "seats.proto",
         "seats.price",
         "seats.storage");
+    allow("seats.counter", "seats.proto", "seats.table");
     allow("seats.event", "seats.proto");
     allow("seats.exchange", "seats", "seats.holder", "seats.ledger", "seats.table");
     allow("seats.holder", "seats.proto");
@@ -85,6 +94,7 @@ class ArchitectureTest {
         "seats.state",
         "seats.promo",
         "seats.exchange",
+        "seats.counter",
         "seats.holder",
         "seats.mail",
         "seats.event",
@@ -237,6 +247,7 @@ class ArchitectureTest {
     allow(
         "grpc.booking",
         "seats.event",
+        "seats.counter",
         "seats.promo",
         "seats.holder",
         "grpc.account",

@@ -600,7 +600,7 @@ public final class SagaFlow {
         case STATE_COMMITTED -> capture(booking);
         case STATE_CONFIRMED, STATE_CANCELLED -> steps.end(new Booked(booking));
         case STATE_RELEASED -> steps.end(new Refused(BookingRefusals.captureFailed()));
-        case STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
+        case STATE_FENCED, STATE_REJECTED, STATE_RESERVED, STATE_UNSPECIFIED, UNRECOGNIZED ->
             throw new IllegalStateException(
                 "the commit of "
                     + order.name()

@@ -111,6 +111,16 @@ public enum ErrorReason {
   BOOKING_FENCED(Code.FAILED_PRECONDITION),
   /** The booking is paid, so it can be cancelled but not released; name. */
   BOOKING_PAID(Code.FAILED_PRECONDITION),
+  /** The booking is paid, cancelled or lapsed, so the counter takes no money for it; name. */
+  NOT_RESERVED(Code.FAILED_PRECONDITION),
+  /** The booking is owed nothing at the counter; name. */
+  NO_PAYOUT_DUE(Code.FAILED_PRECONDITION),
+  /** The till has a shift that is not closed. */
+  SHIFT_OPEN(Code.FAILED_PRECONDITION),
+  /** The shift is closed, or being closed. */
+  SHIFT_CLOSED(Code.FAILED_PRECONDITION),
+  /** The amount is in another currency than the shift. */
+  SHIFT_CURRENCY(Code.FAILED_PRECONDITION),
   /** A guest has to give an address before booking. */
   EMAIL_REQUIRED(Code.FAILED_PRECONDITION),
   /** The cluster has no mail relay, so there are no guests and no mailed links. */

@@ -69,12 +69,13 @@ public final class BookingMoney {
         - Math.min(value(booking), booking.getCapturedMinor());
   }
 
-  /** The refunds that are still to be sent, or have failed. */
+  /** The refunds that are still to be sent or paid out, or have failed. */
   public static List<RefundRecord> outstanding(BookingRecordOrBuilder booking) {
     return booking.getRefundsList().stream()
         .filter(
             refund ->
                 refund.getState() == RefundRecord.State.STATE_DUE
+                    || refund.getState() == RefundRecord.State.STATE_AT_COUNTER
                     || refund.getState() == RefundRecord.State.STATE_FAILED)
         .toList();
   }

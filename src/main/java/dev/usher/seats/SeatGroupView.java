@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
@@ -181,6 +182,8 @@ public interface SeatGroupView {
   LedgerView ledger();
 
   MailView mail();
+
+  CounterView counter();
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

@@ -159,6 +159,10 @@ public final class SeatGroups {
           RECORD_CAPTURES,
           COPY_VENUE_DETAILS,
           USE_VENUE,
+          SELL_TICKETS,
+          PAY_BOOKING,
+          RECORD_PAYOUT,
+          FENCE_SHIFT,
           RECORD_VOID,
           RECORD_REFUND,
           CANCEL_BOOKING,
@@ -187,6 +191,7 @@ public final class SeatGroups {
           SET_PROMO_CODE,
           DELETE_PROMO_CODE,
           CREATE_HOLD,
+          HOLD_AT_COUNTER,
           UPDATE_HOLD,
           EXTEND_HOLD,
           DELETE_HOLD,
@@ -225,6 +230,10 @@ public final class SeatGroups {
       case SHORTEN_HOLD -> command.getShortenHold().getEventId();
       case COMMIT_BOOKING -> command.getCommitBooking().getEventId();
       case RECORD_CAPTURE -> command.getRecordCapture().getEventId();
+      case HOLD_AT_COUNTER -> command.getHoldAtCounter().getEventId();
+      case SELL_TICKETS -> command.getSellTickets().getSeats().getEventId();
+      case PAY_BOOKING -> command.getPayBooking().getEventId();
+      case RECORD_PAYOUT -> command.getRecordPayout().getEventId();
       case RECORD_VOID -> command.getRecordVoid().getEventId();
       case CANCEL_BOOKING -> command.getCancelBooking().getEventId();
       case RETURN_TICKETS -> command.getReturnTickets().getEventId();
@@ -241,7 +250,7 @@ public final class SeatGroups {
       case TRANSFER_TICKETS -> command.getTransferTickets().getEventId();
       case REISSUE_TICKETS -> command.getReissueTickets().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
-      case RECORD_CAPTURES, MAIL, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
+      case RECORD_CAPTURES, FENCE_SHIFT, MAIL, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
           throw new IllegalArgumentException("no command for one group: " + command);
     };
   }

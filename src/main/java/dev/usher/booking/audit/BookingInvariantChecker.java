@@ -186,6 +186,7 @@ public final class BookingInvariantChecker {
                       case STATE_FENCED,
                           STATE_REJECTED,
                           STATE_RELEASED,
+                          STATE_RESERVED,
                           STATE_UNSPECIFIED,
                           UNRECOGNIZED ->
                           false;
@@ -260,13 +261,14 @@ public final class BookingInvariantChecker {
                     + BookingMoney.owed(booking)
                     + "; see usher settlement list");
           }
-          if (booking.getCreateTimeMillis() < input.sinceMs()) {
+          if (booking.getCreateTimeMillis() < input.sinceMs() || booking.hasCounter()) {
             return;
           }
           switch (booking.getState()) {
             case STATE_CONFIRMED -> checkConfirmed(name, booking, payment);
             case STATE_CANCELLED -> checkCancelled(name, booking, payment);
             case STATE_COMMITTED,
+                STATE_RESERVED,
                 STATE_FENCED,
                 STATE_REJECTED,
                 STATE_RELEASED,
@@ -387,7 +389,7 @@ public final class BookingInvariantChecker {
   /** Whether the seats of the booking are sold to it. */
   static boolean hasSeats(BookingRecord booking) {
     return switch (booking.getState()) {
-      case STATE_COMMITTED, STATE_CONFIRMED -> true;
+      case STATE_COMMITTED, STATE_CONFIRMED, STATE_RESERVED -> true;
       case STATE_CANCELLED,
           STATE_FENCED,
           STATE_REJECTED,

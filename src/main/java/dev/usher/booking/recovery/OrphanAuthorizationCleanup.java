@@ -216,7 +216,7 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
     }
     return switch (booking.getState()) {
       case STATE_COMMITTED, STATE_CONFIRMED -> true;
-      case STATE_CANCELLED, STATE_FENCED, STATE_REJECTED, STATE_RELEASED ->
+      case STATE_CANCELLED, STATE_FENCED, STATE_REJECTED, STATE_RELEASED, STATE_RESERVED ->
           booking.getVoidPending();
       case STATE_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalStateException("booking " + booking.getBookingId() + " has no state");

@@ -317,6 +317,7 @@ final class MyBookingsHandler {
   private static boolean isActive(OwnBooking own) {
     var state = own.booking().getState();
     return state == BookingRecord.State.STATE_COMMITTED
+        || state == BookingRecord.State.STATE_RESERVED
         || state == BookingRecord.State.STATE_CONFIRMED;
   }
 
@@ -438,6 +439,7 @@ final class MyBookingsHandler {
   private String state(BookingRecord booking) {
     return switch (booking.getState()) {
       case STATE_COMMITTED -> formatter.text(ReplyId.STATE_COMMITTED);
+      case STATE_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
       case STATE_CONFIRMED -> confirmedState(booking);
       case STATE_CANCELLED -> formatter.text(cancelledState(booking));
       case STATE_RELEASED, STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->

@@ -114,6 +114,7 @@ final class OutcomeHandler {
               STATE_FENCED,
               STATE_REJECTED,
               STATE_RELEASED,
+              STATE_RESERVED,
               STATE_UNSPECIFIED,
               UNRECOGNIZED ->
               ReplyId.BOOKING_ENDED;

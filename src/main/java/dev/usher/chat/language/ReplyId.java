@@ -176,6 +176,7 @@ public enum ReplyId {
   BOOKING_LINE("event", "date", "seats", "total", "state"),
   MORE_BOOKINGS("count"),
   STATE_COMMITTED,
+  STATE_RESERVED,
   STATE_CONFIRMED,
   STATE_CANCELLED,
   STATE_PAYMENT_FAILED,

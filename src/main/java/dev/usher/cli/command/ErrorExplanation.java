@@ -135,6 +135,11 @@ public record ErrorExplanation(
           Map.entry("SALE_ENDED", "Ask the box office, or choose another event: usher events"),
           Map.entry("REFUND_WINDOW_CLOSED", "Ask the box office"),
           Map.entry("BOOKING_FENCED", "Book again without --request-id"),
+          Map.entry("NOT_RESERVED", "See the open reservations: usher counter reservations"),
+          Map.entry("NO_PAYOUT_DUE", "See what is owed: usher counter owed"),
+          Map.entry("SHIFT_OPEN", "Go on with that shift, or close it: usher shift close"),
+          Map.entry("SHIFT_CLOSED", "See the tills and their shifts: usher shift list"),
+          Map.entry("SHIFT_CURRENCY", "Use a till for each currency: usher shift list"),
           Map.entry("BOOKING_PAID", "Cancel the booking instead: usher cancel BOOKING"),
           Map.entry(
               "TRANSFER_ABORTED", "Repeat it when the node has caught up: usher cluster status"),

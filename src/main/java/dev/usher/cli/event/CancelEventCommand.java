@@ -118,6 +118,9 @@ final class CancelEventCommand extends ApiCommand {
         "Bookings: %s\nTickets: %s\nRefunds to cards: %s"
             .formatted(
                 sums.getBookingCount(), sums.getTicketCount(), Amounts.text(sums.getRefund()));
+    if (Amounts.minor(sums.getPayout()) > 0) {
+      text += "\nOwed at the counter: " + Amounts.text(sums.getPayout());
+    }
     return Amounts.minor(sums.getVoided()) == 0
         ? text
         : text + "\nVoided before capture: " + Amounts.text(sums.getVoided());

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingLine;
+import dev.usher.api.booking.v1.CounterDetails;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.MailProblem;
 import dev.usher.api.booking.v1.ReceiptSummary;
@@ -19,6 +20,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.counter.CounterMoney;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.mail.MailView;
 import dev.usher.seats.proto.BookingReceipt;
@@ -33,6 +35,7 @@ import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.ticket.BookingNumber;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -234,6 +237,7 @@ public final class BookingProtoMapper {
   private static Optional<Booking.State> state(BookingRecord.State state) {
     return switch (state) {
       case STATE_COMMITTED -> Optional.of(Booking.State.STATE_COMMITTED);
+      case STATE_RESERVED -> Optional.of(Booking.State.STATE_RESERVED);
       case STATE_CONFIRMED -> Optional.of(Booking.State.STATE_CONFIRMED);
       case STATE_CANCELLED -> Optional.of(Booking.State.STATE_CANCELLED);
       case STATE_RELEASED -> Optional.of(Booking.State.STATE_PAYMENT_FAILED);
@@ -272,7 +276,33 @@ public final class BookingProtoMapper {
     record.getLinesList().forEach(line -> message.addLines(line(eventId, currency, line)));
     record.getRefundsList().forEach(refund -> message.addRefunds(refund(currency, refund)));
     record.getReceiptsList().forEach(receipt -> message.addReceipts(receipt(currency, receipt)));
+    if (record.hasCounter()) {
+      message.setCounter(counter(record));
+    }
+    if (record.getCounter().getNoCustomer()) {
+      message.clearUser();
+    }
     return withReversals(message, record).build();
+  }
+
+  private static CounterDetails counter(BookingRecord record) {
+    var currency = record.getCurrency();
+    var details = CounterDetails.newBuilder().setLapsed(record.getCounter().getLapsed());
+    for (var payment : record.getCounter().getPaymentsList()) {
+      details
+          .addPaymentsBuilder()
+          .setMethod(payment.getMethod().name().replace("METHOD_", "").toLowerCase(Locale.ROOT))
+          .setAmount(MoneyCodec.toProto(payment.getAmountMinor(), currency));
+    }
+    if (record.getState() == BookingRecord.State.STATE_RESERVED) {
+      details
+          .setPaymentDue(MoneyCodec.toProto(BookingMoney.value(record), currency))
+          .setPayByTime(Timestamps.fromMillis(record.getCounter().getPayByMillis()));
+    }
+    if (CounterMoney.payoutDue(record) > 0) {
+      details.setPayoutDue(MoneyCodec.toProto(CounterMoney.payoutDue(record), currency));
+    }
+    return details.build();
   }
 
   private static BookingLine line(String eventId, String currency, TicketLine line) {
@@ -291,6 +321,7 @@ public final class BookingProtoMapper {
             .setState(
                 switch (refund.getState()) {
                   case STATE_DUE, STATE_PENDING -> Refund.State.STATE_PENDING;
+                  case STATE_AT_COUNTER -> Refund.State.STATE_AT_COUNTER;
                   case STATE_MADE -> Refund.State.STATE_MADE;
                   case STATE_FAILED -> Refund.State.STATE_FAILED;
                   case STATE_WRITTEN_OFF -> Refund.State.STATE_WRITTEN_OFF;

@@ -196,6 +196,9 @@ public final class CreditRpcHandler {
     summary
         .getSeatIdsList()
         .forEach(id -> credit.addSeats(ResourceNames.seat(booking.getEventId(), id)));
+    if (summary.getPayoutMinor() > 0) {
+      credit.setPayout(MoneyCodec.toProto(summary.getPayoutMinor(), booking.getCurrency()));
+    }
     if (summary.hasCreditNote()) {
       credit.setCreditNote(ReceiptNumbers.format(summary.getCreditNote()));
     }

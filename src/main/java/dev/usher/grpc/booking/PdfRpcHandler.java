@@ -108,6 +108,7 @@ public final class PdfRpcHandler {
     if (tickets.isEmpty() && booking.receipts().isEmpty()) {
       throw ApiErrors.of(
           booking.booking().getState() == BookingRecord.State.STATE_COMMITTED
+                  || booking.booking().getState() == BookingRecord.State.STATE_RESERVED
               ? ErrorReason.TICKET_UNPAID
               : ErrorReason.TICKET_CANCELLED,
           name + " has neither a valid ticket nor a receipt.",

@@ -75,7 +75,7 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
     var reason =
         switch (booking.getState()) {
           case STATE_CONFIRMED -> BookingMoney.ticketBlock(booking).orElse(null);
-          case STATE_COMMITTED -> ErrorReason.TICKET_UNPAID;
+          case STATE_COMMITTED, STATE_RESERVED -> ErrorReason.TICKET_UNPAID;
           default -> ErrorReason.TICKET_CANCELLED;
         };
     if (reason != null) {

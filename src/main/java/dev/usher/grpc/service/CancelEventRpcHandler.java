@@ -98,6 +98,7 @@ final class CancelEventRpcHandler {
         .setBookingCount(a.getBookingCount() + b.getBookingCount())
         .setTicketCount(a.getTicketCount() + b.getTicketCount())
         .setRefundMinor(a.getRefundMinor() + b.getRefundMinor())
+        .setPayoutMinor(a.getPayoutMinor() + b.getPayoutMinor())
         .setVoidedMinor(a.getVoidedMinor() + b.getVoidedMinor())
         .build();
   }
@@ -108,6 +109,7 @@ final class CancelEventRpcHandler {
         .setBookingCount(sums.getBookingCount())
         .setTicketCount(sums.getTicketCount())
         .setRefund(MoneyCodec.toProto(sums.getRefundMinor(), event.currency()))
+        .setPayout(MoneyCodec.toProto(sums.getPayoutMinor(), event.currency()))
         .setVoided(MoneyCodec.toProto(sums.getVoidedMinor(), event.currency()))
         .build();
   }

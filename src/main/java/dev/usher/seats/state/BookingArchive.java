@@ -403,7 +403,12 @@ final class BookingArchive {
         case STATE_CONFIRMED -> {}
         case STATE_CANCELLED -> archived.setCancelled(true);
         case STATE_RELEASED -> archived.setReleased(true);
-        case STATE_COMMITTED, STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
+        case STATE_COMMITTED,
+            STATE_RESERVED,
+            STATE_FENCED,
+            STATE_REJECTED,
+            STATE_UNSPECIFIED,
+            UNRECOGNIZED ->
             throw new IllegalStateException(
                 SeatResourceName.booking(sold.key()) + " cannot be archived: " + booking);
       }
@@ -413,6 +418,9 @@ final class BookingArchive {
       }
       if (!booking.getHoldId().isEmpty()) {
         archived.setHoldId(encodeId(booking.getHoldId()));
+      }
+      if (booking.hasCounter()) {
+        archived.setCounter(booking.getCounter());
       }
       if (booking.getRedemptionsCount() > 0) {
         encodeRedemptions(booking, archived);
@@ -486,6 +494,9 @@ final class BookingArchive {
               .setRevision(archived.getRevision());
       if (!archived.getHoldId().isEmpty()) {
         booking.setHoldId(decodeId(archived.getHoldId()));
+      }
+      if (archived.hasCounter()) {
+        booking.setCounter(archived.getCounter());
       }
       for (int position : archived.getSeatsList()) {
         booking.addSeatIds(event.plan().seat(position).getSeatId());

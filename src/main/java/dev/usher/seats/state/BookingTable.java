@@ -98,7 +98,7 @@ final class BookingTable {
    *
    * @param refusal of a REJECTED booking, returned again when the commit is repeated
    * @param purgeMs log time at which the row is deleted, or {@link #NEVER}
-   * @param pendingSinceRevision revision since which any settlement is pending; 0 if none is
+   * @param pendingSinceRevision since when it is reserved or a settlement is pending, or 0
    * @param pendingSinceMs log time since which the current settlements are pending; 0 if none is
    */
   private record OpenState(
@@ -115,6 +115,8 @@ final class BookingTable {
   private record Pending(long sinceRevision, ResourceKey key) {}
 
   private static final long NEVER = Long.MAX_VALUE;
+  private static final Set<State> WITH_SEATS =
+      EnumSet.of(State.STATE_COMMITTED, State.STATE_CONFIRMED, State.STATE_RESERVED);
 
   /** Estimated heap of a booking with its part of the indexes. */
   private static final long ROW_BYTES = 550;
@@ -178,8 +180,7 @@ final class BookingTable {
   }
 
   static boolean hasSeats(BookingRecord booking) {
-    return booking.getState() == State.STATE_COMMITTED
-        || booking.getState() == State.STATE_CONFIRMED;
+    return WITH_SEATS.contains(booking.getState());
   }
 
   static IllegalStateException missingState(ResourceKey key) {
@@ -189,7 +190,8 @@ final class BookingTable {
   /** Whether the buyer had the seats at some time. Only such bookings are listed to the user. */
   static boolean isSold(BookingRecord booking) {
     return switch (booking.getState()) {
-      case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED -> true;
+      case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED, STATE_RESERVED ->
+          true;
       case STATE_FENCED, STATE_REJECTED -> false;
       case STATE_UNSPECIFIED, UNRECOGNIZED -> throw missingState(keyOf(booking));
     };
@@ -458,15 +460,10 @@ final class BookingTable {
     long soldRevision = before == null ? 0 : before.soldRevision();
     long pendingSince = openBefore.pendingSinceRevision();
     boolean isNewlySold = soldRevision == 0 && isSold(booking);
-    boolean isNewlyPending = pendingSince == 0 && hasPendingSettlement(booking);
-    var open =
-        new OpenState(
-            refusal,
-            purgeMs,
-            isNewlyPending
-                ? booking.getRevision()
-                : hasPendingSettlement(booking) ? pendingSince : 0,
-            pendingSinceMs(before, booking, timeMs));
+    boolean isPending = hasPendingSettlement(booking) || booking.getState() == State.STATE_RESERVED;
+    long since = pendingSince == 0 ? booking.getRevision() : pendingSince;
+    long sinceMs = pendingSinceMs(before, booking, timeMs);
+    var open = new OpenState(refusal, purgeMs, isPending ? since : 0, sinceMs);
     var row =
         Row.of(
             key,

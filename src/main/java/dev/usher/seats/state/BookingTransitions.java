@@ -66,7 +66,7 @@ final class BookingTransitions {
     if (command.getCapturedMinor() < 0) {
       return SeatResults.refused(SeatResults.malformed("captured_minor", "must not be negative"));
     }
-    return change(
+    return changePaidOnline(
         keyOf(command),
         booking -> recordCapture(index, timeMs, booking, command.getCapturedMinor()));
   }
@@ -112,7 +112,7 @@ final class BookingTransitions {
                 capturedMinor,
                 booking.getPaymentId());
           }
-          case STATE_CONFIRMED, STATE_UNSPECIFIED, UNRECOGNIZED ->
+          case STATE_CONFIRMED, STATE_RESERVED, STATE_UNSPECIFIED, UNRECOGNIZED ->
               throw new IllegalStateException(nameOf(booking) + " is confirmed without a capture");
         };
     return SeatResults.done(books.put(index, timeMs, booking, captured, List.of(record)));
@@ -168,7 +168,7 @@ final class BookingTransitions {
     if (command.getRefundedMinor() < 0) {
       return SeatResults.refused(SeatResults.malformed("refunded_minor", "must not be negative"));
     }
-    return change(
+    return changePaidOnline(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> recordRefund(index, timeMs, booking, command.getRefundedMinor()));
   }
@@ -230,7 +230,7 @@ final class BookingTransitions {
 
   /** The bank has returned a refund: it is pending again, and the provider cannot make it. */
   SeatResult recordFailedRefund(long index, long timeMs, RecordFailedRefund command) {
-    return change(
+    return changePaidOnline(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking ->
             command.getRefundedMinor() < 0
@@ -315,7 +315,7 @@ final class BookingTransitions {
                       ErrorReason.BOOKING_PAID,
                       nameOf(booking),
                       nameOf(booking) + " is paid; cancel it instead.");
-              case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED ->
+              case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED, STATE_RESERVED ->
                   SeatResults.done(booking);
               case STATE_UNSPECIFIED, UNRECOGNIZED -> throw BookingTable.missingState(key);
             });
@@ -374,7 +374,7 @@ final class BookingTransitions {
     }
     return switch (booking.getState()) {
       case STATE_CONFIRMED -> redeemConfirmed(index, timeMs, booking, command);
-      case STATE_COMMITTED ->
+      case STATE_COMMITTED, STATE_RESERVED ->
           SeatResults.refused(
               ErrorReason.TICKET_UNPAID,
               ticket,
@@ -449,6 +449,12 @@ final class BookingTransitions {
 
   private SeatResult change(ResourceKey key, Function<BookingRecord, SeatResult> change) {
     return books.withBooking(key, change);
+  }
+
+  /** The provider has no payment of a booking made at the counter. */
+  private SeatResult changePaidOnline(ResourceKey key, Function<BookingRecord, SeatResult> change) {
+    return change(
+        key, booking -> booking.hasCounter() ? Bookkeeper.notFound(key) : change.apply(booking));
   }
 
   private SeatResult release(long index, long timeMs, BookingRecord booking) {

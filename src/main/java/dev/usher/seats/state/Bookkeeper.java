@@ -23,6 +23,7 @@ import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -36,11 +37,17 @@ final class Bookkeeper {
   private final EventTable events;
   private final BookingTable bookings;
   private final Ledger ledger;
+  private final List<Consumer<BookingRecord>> observers = new ArrayList<>();
 
   Bookkeeper(EventTable events, BookingTable bookings, Ledger ledger) {
     this.events = events;
     this.bookings = bookings;
     this.ledger = ledger;
+  }
+
+  /** Passes each booking that is stored to a table that lists some of them. */
+  void afterChange(Consumer<BookingRecord> observer) {
+    observers.add(observer);
   }
 
   boolean hasLedger() {
@@ -145,6 +152,7 @@ final class Bookkeeper {
     }
     var booking = changed.setRevision(index).build();
     bookings.put(booking, timeMs);
+    observers.forEach(observer -> observer.accept(booking));
     return booking;
   }
 

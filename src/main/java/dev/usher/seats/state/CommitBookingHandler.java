@@ -90,7 +90,7 @@ final class CommitBookingHandler {
         rejections.addPendingVoid(index, timeMs, existing, command);
         yield SeatResults.refused(rejections.refusalOf(existing).orElseThrow());
       }
-      case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED ->
+      case STATE_COMMITTED, STATE_CONFIRMED, STATE_CANCELLED, STATE_RELEASED, STATE_RESERVED ->
           isOwner ? SeatResults.done(existing) : SeatResults.refused(SeatResults.notFound(name));
       case STATE_UNSPECIFIED, UNRECOGNIZED -> throw BookingTable.missingState(key);
     };
@@ -208,7 +208,7 @@ final class CommitBookingHandler {
     var standing = command.getStandingList();
     int count = SeatAssignment.count(named, standing);
     var invalid =
-        SeatAssignment.check(event, named, standing)
+        SeatAssignment.check(event, named, standing, event.seatLimit())
             .or(() -> holds.checkAllSeats(event, command.getUserId(), count));
     if (invalid.isPresent()) {
       return new Rejected(invalid.get());
@@ -284,7 +284,7 @@ final class CommitBookingHandler {
               .map(booking -> SeatResults.holdBooked(booking, index))
               .orElseGet(() -> SeatResults.holdExpired(key.id(), List.of(), index)));
     }
-    if (!hold.get().getUserId().equals(command.getUserId())) {
+    if (!hold.get().getUserId().equals(command.getUserId()) || hold.get().getAtCounter()) {
       return new Rejected(SeatResults.notFound(SeatResourceName.hold(key)));
     }
     List<String> seatIds = hold.get().getSeatIdsList();

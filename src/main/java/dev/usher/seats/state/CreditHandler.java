@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.counter.CounterMoney;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.ledger.TicketLines;
@@ -261,7 +262,7 @@ final class CreditHandler {
   private Optional<Refusal> checkInTime(long timeMs, BookingRecord booking, boolean isStaff) {
     var event = events.get(booking.getEventId());
     if (!isStaff) {
-      return isReturnableAfterMove(timeMs, booking)
+      return isReturnableAfterMove(timeMs, booking) || booking.getState() == State.STATE_RESERVED
           ? Optional.empty()
           : event.checkRefundable(timeMs);
     }
@@ -281,11 +282,18 @@ final class CreditHandler {
     if (seatIds.size() == booking.getSeatIdsCount()) {
       return Optional.empty();
     }
-    return checkPaid(booking).or(() -> checkLimit(booking));
+    return booking.getState() == State.STATE_RESERVED
+        ? Optional.empty()
+        : checkPaid(booking).or(() -> checkLimit(booking));
+  }
+
+  private static boolean isUnpaid(BookingRecord booking) {
+    return booking.getState() == State.STATE_COMMITTED
+        || booking.getState() == State.STATE_RESERVED;
   }
 
   private static Optional<Refusal> checkPaid(BookingRecord booking) {
-    return booking.getState() != State.STATE_COMMITTED
+    return !isUnpaid(booking)
         ? Optional.empty()
         : Optional.of(
             refusal(
@@ -401,7 +409,7 @@ final class CreditHandler {
         freed.add(line.getSeatId());
         summary.setKeptFeeMinor(summary.getKeptFeeMinor() + TicketLines.left(changed));
       }
-      if (before.getState() != State.STATE_COMMITTED) {
+      if (!isUnpaid(before)) {
         var category = Bookkeeper.categoryOf(events.get(before.getEventId()), line.getSeatId());
         record.addLines(TicketLines.change(line, changed, category));
       }
@@ -416,13 +424,16 @@ final class CreditHandler {
       RefundRules.balance(after, timeMs, 0);
     }
     if (after.getRefundsCount() > before.getRefundsCount()) {
-      var refund = after.getRefundsList().getLast();
-      record.setRefund(
-          LedgerRefund.newBuilder()
-              .setNumber(refund.getNumber())
-              .setAmountMinor(refund.getAmountMinor()));
+      // At the counter it may be two: one for money from an exchange, one for the rest.
+      var last = after.getRefundsList().getLast();
+      long minor =
+          before.hasCounter()
+              ? BookingMoney.due(after) - BookingMoney.due(before)
+              : last.getAmountMinor();
+      record.setRefund(LedgerRefund.newBuilder().setNumber(last.getNumber()).setAmountMinor(minor));
     }
     summary
+        .setPayoutMinor(CounterMoney.payoutDue(after) - CounterMoney.payoutDue(before))
         .setAmountMinor(BookingMoney.value(before) - BookingMoney.value(after))
         .setRefundMinor(record.getRefund().getAmountMinor());
     record.setType(freed.isEmpty() ? Type.TYPE_CREDIT : Type.TYPE_RETURN);

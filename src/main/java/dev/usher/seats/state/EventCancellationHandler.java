@@ -196,7 +196,8 @@ final class EventCancellationHandler {
       return;
     }
     sums.setBookingCount(sums.getBookingCount() + 1)
-        .setRefundMinor(sums.getRefundMinor() + credit.getRefundMinor());
+        .setRefundMinor(sums.getRefundMinor() + credit.getRefundMinor() - credit.getPayoutMinor())
+        .setPayoutMinor(sums.getPayoutMinor() + credit.getPayoutMinor());
     if (BookingTable.hasSeats(before)) {
       sums.setTicketCount(sums.getTicketCount() + before.getSeatIdsCount());
     }

@@ -543,13 +543,13 @@ final class EventTable {
     }
 
     /** Refuses duplicates, unknown seats and too many seats; the seats may be taken. */
-    Optional<Refusal> checkSeats(List<String> seatIds) {
+    Optional<Refusal> checkSeats(List<String> seatIds, int limit) {
       var malformed = SeatCommandChecks.seatIds(seatIds);
       if (malformed.isPresent()) {
         return malformed;
       }
-      if (seatIds.size() > seatLimit()) {
-        return Optional.of(SeatResults.seatLimit(seatLimit()));
+      if (seatIds.size() > limit) {
+        return Optional.of(SeatResults.seatLimit(limit));
       }
       var unknown = seats.unknown(seatIds);
       return unknown.isEmpty()

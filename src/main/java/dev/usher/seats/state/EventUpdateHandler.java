@@ -21,12 +21,22 @@ import java.util.Optional;
 
 /** Changes events, and records each change in the ledger. */
 final class EventUpdateHandler {
+  interface MoveObserver {
+    void moved(long index, long timeMs, String eventId);
+  }
+
   private final EventTable events;
   private final Ledger ledger;
+  private final List<MoveObserver> observers = new ArrayList<>();
 
   EventUpdateHandler(EventTable events, Ledger ledger) {
     this.events = events;
     this.ledger = ledger;
+  }
+
+  /** Tells an observer of each event whose start has changed. */
+  void afterMove(MoveObserver observer) {
+    observers.add(observer);
   }
 
   /** An update that changes nothing leaves the revision as it is. */
@@ -150,5 +160,8 @@ final class EventUpdateHandler {
                 EventChange.newBuilder()
                     .addAllFields(fields)
                     .setPreviousStartTimeMillis(hasMoved ? previousStartMs : 0)));
+    if (hasMoved) {
+      observers.forEach(observer -> observer.moved(index, timeMs, event.id()));
+    }
   }
 }

@@ -105,7 +105,7 @@ final class HoldHandler {
       return SeatResults.refused(problem.get());
     }
     return switch (SeatAssignment.select(
-        event.get(), command, companions.isEnabled(), promo.getBlock())) {
+        event.get(), command, companions.isEnabled(), promo.getBlock(), event.get().seatLimit())) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
@@ -141,7 +141,7 @@ final class HoldHandler {
     if (hold == null) {
       return SeatResults.refused(SeatResults.holdExpired(key.id(), List.of(), index));
     }
-    if (!hold.getUserId().equals(command.getUserId())) {
+    if (!hold.getUserId().equals(command.getUserId()) || hold.getAtCounter()) {
       return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
     }
     var event = events.get(key.eventId());
@@ -501,7 +501,7 @@ final class HoldHandler {
   }
 
   private void countUnused(HoldRecord hold, long timeMs) {
-    if (limitsAllSeats) {
+    if (limitsAllSeats && !hold.getAtCounter()) {
       unused.add(hold, timeMs);
     }
   }

@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import dev.usher.seats.BookingMoney;
+import dev.usher.seats.counter.CounterMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRecord.State;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
  * <pre>
  *   DUE → PENDING → MADE → FAILED      as the provider reports it, by number
  *   DUE, FAILED → WRITTEN_OFF          by finance
+ *   AT_COUNTER → MADE, WRITTEN_OFF     by a payout, or by finance
  *   DUE, FAILED → REPLACED             see {@link #balance}
  * </pre>
  *
@@ -57,15 +59,29 @@ final class RefundRules {
         failed += refund.getAmountMinor();
       }
     }
-    add(booking, timeMs, Math.min(failed, BookingMoney.surplus(booking)), State.STATE_FAILED);
-    add(booking, timeMs, BookingMoney.surplus(booking), State.STATE_DUE);
+    add(
+        booking,
+        timeMs,
+        byCard(Math.min(failed, BookingMoney.surplus(booking)), State.STATE_FAILED));
+    long due = Math.max(0, BookingMoney.surplus(booking));
+    if (booking.hasCounter()) {
+      CounterMoney.refunds(booking, due).forEach(refund -> add(booking, timeMs, refund));
+    } else {
+      add(booking, timeMs, byCard(due, State.STATE_DUE));
+    }
     var outstanding = BookingMoney.outstanding(booking);
     booking
-        .setRefundPending(!outstanding.isEmpty())
+        .setRefundPending(
+            outstanding.stream().anyMatch(r -> r.getState() != State.STATE_AT_COUNTER))
         .setRefundFailed(outstanding.stream().anyMatch(r -> r.getState() == State.STATE_FAILED));
   }
 
-  private static void add(BookingRecord.Builder booking, long timeMs, long minor, State state) {
+  private static RefundRecord.Builder byCard(long minor, State state) {
+    return RefundRecord.newBuilder().setAmountMinor(minor).setState(state);
+  }
+
+  private static void add(BookingRecord.Builder booking, long timeMs, RefundRecord.Builder refund) {
+    long minor = refund.getAmountMinor();
     if (minor <= 0) {
       return;
     }
@@ -75,12 +91,7 @@ final class RefundRules {
                 booking.getRefundsList().stream().mapToInt(RefundRecord::getNumber),
                 booking.getReversalsList().stream().mapToInt(ReversalRecord::getNumber))
             .reduce(FIRST_NUMBER - 1, Math::max);
-    booking.addRefunds(
-        RefundRecord.newBuilder()
-            .setNumber(last + 1)
-            .setAmountMinor(minor)
-            .setState(state)
-            .setCreateTimeMillis(timeMs));
+    booking.addRefunds(refund.setNumber(last + 1).setCreateTimeMillis(timeMs));
     // It pays what staff had tried to refund at the provider.
     long covered = minor;
     for (var reversal : booking.getReversalsBuilderList()) {

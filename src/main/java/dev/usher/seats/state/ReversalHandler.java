@@ -73,7 +73,9 @@ final class ReversalHandler {
         return malformed;
       }
     }
-    if (booking.getPaymentId().equals(command.getPaymentId()) && booking.getCapturedMinor() > 0) {
+    if (booking.getPaymentId().equals(command.getPaymentId())
+        && booking.getCapturedMinor() > 0
+        && !booking.hasCounter()) {
       return Optional.empty();
     }
     return Optional.of(

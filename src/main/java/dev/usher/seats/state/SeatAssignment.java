@@ -38,15 +38,19 @@ final class SeatAssignment {
    * @param openBlock as for {@link #named}
    */
   static Result select(
-      EventTable.LiveEvent event, CreateHold command, boolean keepsCompanions, String openBlock) {
+      EventTable.LiveEvent event,
+      CreateHold command,
+      boolean keepsCompanions,
+      String openBlock,
+      int seatLimit) {
     if (command.hasBest() && command.getSeatIdsCount() + command.getStandingCount() > 0) {
       return new Unavailable(
           SeatResults.malformed("best", "exactly one of seat_ids and best is needed"));
     }
     if (command.hasBest()) {
-      return best(event, command.getBest(), keepsCompanions, openBlock);
+      return best(event, command.getBest(), keepsCompanions, openBlock, seatLimit);
     }
-    return check(event, command.getSeatIdsList(), command.getStandingList())
+    return check(event, command.getSeatIdsList(), command.getStandingList(), seatLimit)
         .<Result>map(Unavailable::new)
         .orElseGet(
             () ->
@@ -66,12 +70,15 @@ final class SeatAssignment {
 
   /** Refuses duplicates, unknown seats and areas, and too many; the seats may be taken. */
   static Optional<Refusal> check(
-      EventTable.LiveEvent event, List<String> seatIds, List<StandingRequest> standing) {
+      EventTable.LiveEvent event,
+      List<String> seatIds,
+      List<StandingRequest> standing,
+      int seatLimit) {
     if (standing.isEmpty()) {
-      return event.checkSeats(seatIds);
+      return event.checkSeats(seatIds, seatLimit);
     }
-    if (count(seatIds, standing) > event.seatLimit()) {
-      return Optional.of(SeatResults.seatLimit(event.seatLimit()));
+    if (count(seatIds, standing) > seatLimit) {
+      return Optional.of(SeatResults.seatLimit(seatLimit));
     }
     if (standing.stream().map(StandingRequest::getAreaId).distinct().count() < standing.size()) {
       return SeatCommandChecks.malformed("standing", "an area is named twice");
@@ -79,7 +86,7 @@ final class SeatAssignment {
     return standing.stream()
         .flatMap(request -> check(event, request).stream())
         .findFirst()
-        .or(() -> seatIds.isEmpty() ? Optional.empty() : event.checkSeats(seatIds));
+        .or(() -> seatIds.isEmpty() ? Optional.empty() : event.checkSeats(seatIds, seatLimit));
   }
 
   static Optional<Refusal> check(EventTable.LiveEvent event, StandingRequest request) {
@@ -188,12 +195,16 @@ final class SeatAssignment {
   }
 
   private static Result best(
-      EventTable.LiveEvent event, BestSeats request, boolean keepsCompanions, String openBlock) {
+      EventTable.LiveEvent event,
+      BestSeats request,
+      boolean keepsCompanions,
+      String openBlock,
+      int seatLimit) {
     if (request.getCount() < 1) {
       return new Unavailable(SeatResults.malformed("best.count", "at least one seat is needed"));
     }
-    if (request.getCount() > event.seatLimit()) {
-      return new Unavailable(SeatResults.seatLimit(event.seatLimit()));
+    if (request.getCount() > seatLimit) {
+      return new Unavailable(SeatResults.seatLimit(seatLimit));
     }
     if (!openBlock.isEmpty()
         && event.seats().bestInBlock(request, openBlock) instanceof Chosen chosen) {

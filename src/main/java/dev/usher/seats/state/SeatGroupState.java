@@ -12,6 +12,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -87,6 +88,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final CreditHandler credits;
   private final TransferHandler transfers;
   private final MailTables mail;
+  private final CounterHandler counter;
   private final EventCancellationHandler cancellations;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
@@ -142,6 +144,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
     this.mail = new MailTables(tables, ledger);
+    this.counter = new CounterHandler(tables, events, holds, bookings, rejections, books);
+    updates.afterMove(counter::followStart);
     this.maxSettledBookings = maxSettledBookings;
   }
 
@@ -178,6 +182,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.timeMs = timeMs;
     unfinished.expire(index, timeMs);
     holds.expire(index, timeMs);
+    counter.lapse(index, timeMs);
     blocks.release(index, timeMs);
     cancellations.advance(index, timeMs);
     bookings.purgeDue(timeMs);
@@ -233,6 +238,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CREATE_EVENT -> events.create(index, command.getCreateEvent());
       case PUBLISH_EVENT -> events.publish(index, command.getPublishEvent());
       case UPDATE_EVENT -> updates.update(index, timeMs, command.getUpdateEvent());
+      case HOLD_AT_COUNTER, SELL_TICKETS, PAY_BOOKING, RECORD_PAYOUT, FENCE_SHIFT ->
+          counter.apply(index, timeMs, command);
       case SET_EVENT_PICTURE -> pictures.set(index, timeMs, command.getSetEventPicture());
       case DELETE_EVENT -> deletions.deleteEvent(index, command.getDeleteEvent());
       case UPDATE_VENUE -> venues.update(index, command.getUpdateVenue());
@@ -308,7 +315,10 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       return OptionalLong.of(timeMs);
     }
     return Stream.of(
-            holds.table().nextExpiryMs(), attempts.nextDeadlineMs(), blocks.nextReleaseMs())
+            holds.table().nextExpiryMs(),
+            attempts.nextDeadlineMs(),
+            counter.nextDeadlineMs(),
+            blocks.nextReleaseMs())
         .flatMapToLong(OptionalLong::stream)
         .min();
   }
@@ -428,7 +438,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   private void restoreSeats(BookingRecord booking) {
     switch (booking.getState()) {
-      case STATE_COMMITTED, STATE_CONFIRMED ->
+      case STATE_COMMITTED, STATE_CONFIRMED, STATE_RESERVED ->
           events
               .get(booking.getEventId())
               .seats()
@@ -594,7 +604,10 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public List<HoldStatus.Live> holdsOf(String userId) {
-      return holds.table().ofUser(userId).stream().map(unfinished::status).toList();
+      return holds.table().ofUser(userId).stream()
+          .filter(hold -> !hold.getAtCounter())
+          .map(unfinished::status)
+          .toList();
     }
 
     @Override
@@ -680,6 +693,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
       return bookings.settlementBacklog();
+    }
+
+    @Override
+    public CounterView counter() {
+      return counter;
     }
 
     @Override

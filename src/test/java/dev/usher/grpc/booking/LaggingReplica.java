@@ -9,6 +9,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
 import dev.usher.seats.plan.SeatPlan;
@@ -105,6 +106,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public long revision() {
       return empty ? 0 : now.revision();
+    }
+
+    @Override
+    public CounterView counter() {
+      return now.counter();
     }
 
     @Override

@@ -129,6 +129,7 @@ class SeatTicketProperties {
                   case STATE_FENCED,
                       STATE_REJECTED,
                       STATE_RELEASED,
+                      STATE_RESERVED,
                       STATE_UNSPECIFIED,
                       UNRECOGNIZED ->
                       "RESOURCE_NOT_FOUND";

@@ -1,0 +1,116 @@
+package dev.usher.seats.counter;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CounterItem;
+import dev.usher.seats.table.RowTable;
+import dev.usher.seats.table.Tables;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Lists the bookings that wait for the counter: reservations, and payouts that are due. */
+public final class CounterItems {
+  /** In a group. */
+  public static final int MAX_RESERVATIONS = 20_000;
+
+  /**
+   * In a group. A return is never refused for it, so there may be more; then no more is sold for
+   * cash or by terminal.
+   */
+  public static final int MAX_PAYOUTS_DUE = 100_000;
+
+  /** Limits the work for one log entry. */
+  public static final int MAX_LAPSED_PER_ENTRY = 32;
+
+  /** The latest deadline of a reservation, from the event's start. */
+  public static final Duration MAX_DEADLINE_AFTER_START = Duration.ofDays(1);
+
+  private static final Duration DEADLINE_BEFORE_START = Duration.ofMinutes(30);
+  private static final Duration MIN_DEFAULT_LIFE = Duration.ofMinutes(15);
+
+  private final RowTable<String, CounterItem> reservations;
+  private final RowTable<String, CounterItem>.Deadlines deadlines;
+  private final RowTable<String, CounterItem> payouts;
+
+  public CounterItems(Tables tables) {
+    reservations = declare(tables, "reservations", MAX_RESERVATIONS);
+    deadlines = reservations.deadlines(CounterItem::getPayByMillis);
+    payouts = declare(tables, "payouts_due", MAX_PAYOUTS_DUE);
+  }
+
+  private static RowTable<String, CounterItem> declare(Tables tables, String name, int limit) {
+    return tables.declare(
+        name,
+        CounterItem.parser(),
+        item -> position(item.getEventId(), item.getBookingId()),
+        Tables.Limit.ofRows(limit));
+  }
+
+  /** Orders bookings by event and id. */
+  public static String position(String eventId, String bookingId) {
+    return eventId + "/" + bookingId;
+  }
+
+  /** The default deadline of a reservation at log time {@code timeMs}. */
+  public static long defaultDeadlineMs(long startMs, long timeMs) {
+    return Math.max(
+        startMs - DEADLINE_BEFORE_START.toMillis(), timeMs + MIN_DEFAULT_LIFE.toMillis());
+  }
+
+  /** Takes each new state of a booking. */
+  public void update(BookingRecord booking) {
+    if (!booking.hasCounter()) {
+      return;
+    }
+    var key = position(booking.getEventId(), booking.getBookingId());
+    var item =
+        CounterItem.newBuilder()
+            .setEventId(booking.getEventId())
+            .setBookingId(booking.getBookingId());
+    if (CounterMoney.payoutDue(booking) > 0) {
+      payouts.put(item.build());
+    } else {
+      payouts.remove(key);
+    }
+    if (booking.getState() == BookingRecord.State.STATE_RESERVED) {
+      reservations.put(item.setPayByMillis(booking.getCounter().getPayByMillis()).build());
+    } else {
+      reservations.remove(key);
+    }
+  }
+
+  public boolean hasRoomForReservation() {
+    return reservations.size() < MAX_RESERVATIONS;
+  }
+
+  public boolean hasRoomForPayout() {
+    return payouts.size() < MAX_PAYOUTS_DUE;
+  }
+
+  /** The reservation with the earliest deadline, if that has come. */
+  public Optional<CounterItem> firstOverdue(long timeMs) {
+    return deadlines.firstDue(timeMs);
+  }
+
+  public OptionalLong nextDeadlineMs() {
+    return deadlines.nextMs();
+  }
+
+  public List<CounterItem> reservations(CounterView.Page page) {
+    return read(reservations, page);
+  }
+
+  public List<CounterItem> payouts(CounterView.Page page) {
+    return read(payouts, page);
+  }
+
+  private static List<CounterItem> read(
+      RowTable<String, CounterItem> table, CounterView.Page page) {
+    var eventId = page.eventId();
+    var after = page.after().isEmpty() && !eventId.isEmpty() ? position(eventId, "") : page.after();
+    return table.pageAfter(after, page.size()).stream()
+        .takeWhile(item -> eventId.isEmpty() || item.getEventId().equals(eventId))
+        .toList();
+  }
+}

@@ -1,0 +1,96 @@
+package dev.usher.seats.state;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EUR;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+
+import com.google.protobuf.ByteString;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SellTickets;
+import dev.usher.seats.proto.ShiftRef;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Commands of the counter: the clerk "clara" at the till "main", in its first shift. */
+final class TestCounter {
+  static final String CLERK = "clara";
+  static final String TILL = "main";
+
+  private TestCounter() {}
+
+  static ShiftRef shift(long number) {
+    return ShiftRef.newBuilder().setTillId(TILL).setNumber(number).setCurrency(EUR).build();
+  }
+
+  /** An amount of 0 pays the rest. */
+  static MoneyMovement money(Method method, long minor) {
+    return MoneyMovement.newBuilder().setMethod(method).setAmountMinor(minor).build();
+  }
+
+  static CreateHold.Builder seats(String... seatIds) {
+    return CreateHold.newBuilder()
+        .setEventId(EVENT)
+        .setUserId(CLERK)
+        .addAllSeatIds(List.of(seatIds));
+  }
+
+  static SeatCommand.Builder hold(String holdId, String... seatIds) {
+    return SeatCommand.newBuilder().setHoldAtCounter(seats(seatIds).setHoldId(holdId));
+  }
+
+  /** To the user "customer", without a payment. */
+  static SeatCommand.Builder sale(
+      String bookingId, Consumer<SellTickets.Builder> rest, String... seatIds) {
+    var sale =
+        SellTickets.newBuilder()
+            .setSeats(seats(seatIds))
+            .setBookingId(bookingId)
+            .setUserId("customer")
+            .setOrderDigest(ByteString.copyFromUtf8(String.join("", seatIds)))
+            .setShift(shift(1));
+    rest.accept(sale);
+    return SeatCommand.newBuilder().setSellTickets(sale);
+  }
+
+  static SeatCommand.Builder cash(String bookingId, String... seatIds) {
+    return sale(bookingId, sale -> sale.addPayments(money(Method.METHOD_CASH, 0)), seatIds);
+  }
+
+  static SeatCommand.Builder reserve(String bookingId, long payByMs, String... seatIds) {
+    return sale(bookingId, sale -> sale.setPayByMillis(payByMs), seatIds);
+  }
+
+  static SeatCommand.Builder pay(String bookingId, String requestId, long shift) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getPayBookingBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setStaffUserId(CLERK)
+        .setRequestId(requestId)
+        .addPayments(money(Method.METHOD_CASH, 0))
+        .setShift(shift(shift));
+    return command;
+  }
+
+  static SeatCommand.Builder payOut(String bookingId, String requestId, long shift) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getRecordPayoutBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setStaffUserId(CLERK)
+        .setRequestId(requestId)
+        .setMoney(money(Method.METHOD_CASH, 0))
+        .setShift(shift(shift));
+    return command;
+  }
+
+  static SeatCommand.Builder fence(long shift) {
+    var command = SeatCommand.newBuilder();
+    command.getFenceShiftBuilder().setShift(shift(shift));
+    return command;
+  }
+}
