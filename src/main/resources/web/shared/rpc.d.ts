@@ -10,6 +10,7 @@ import type { HouseService } from '@api/house/v1/house_service_pb.js';
 import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { MailService } from '@api/mail/v1/mail_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
+import type { WaitlistService } from '@api/waitlist/v1/waitlist_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
 
 interface Services {
@@ -24,6 +25,7 @@ interface Services {
   'ledger.LedgerService': typeof LedgerService;
   'mail.MailService': typeof MailService;
   'payment.PaymentService': typeof PaymentService;
+  'waitlist.WaitlistService': typeof WaitlistService;
 }
 
 type Service = keyof Services;

@@ -69,6 +69,7 @@ class ArchitectureTest {
     allow(
         "seats",
         "seats.counter",
+        "seats.waitlist",
         "seats.mail",
         "raft",
         "replica..",
@@ -88,6 +89,7 @@ class ArchitectureTest {
     allow("seats.holder", "seats.proto");
     allow("seats.price", "seats.proto");
     allow("seats.promo", "seats", "seats.price", "seats.proto", "seats.table");
+    allow("seats.waitlist", "seats.proto", "seats.table");
     allow("seats.table", "replica.statemachine", "seats.proto");
     allow("seats.storage", "raft");
     allow(
@@ -95,6 +97,7 @@ class ArchitectureTest {
         "seats.promo",
         "seats.exchange",
         "seats.counter",
+        "seats.waitlist",
         "seats.holder",
         "seats.mail",
         "seats.event",
@@ -140,6 +143,7 @@ class ArchitectureTest {
     allow("document.pdf", "directory.proto", "document", "receipt", "seats.proto", "ticket");
     allow(
         "mail.outbox",
+        "seats.plan",
         "seats.holder",
         "auth.link",
         "directory",
@@ -182,6 +186,7 @@ class ArchitectureTest {
     allow(
         "booking.recovery",
         "directory",
+        "seats.waitlist",
         "raft..",
         "replica..",
         "sharding",
@@ -296,6 +301,17 @@ class ArchitectureTest {
         "grpc.booking");
     allow("grpc.exchange", "raft", "replica", "seats..", "booking..", "grpc", "grpc.booking");
     allow("grpc.integration", "auth", "directory..", "grpc", "raft", "replica..", "seats");
+    allow(
+        "grpc.waitlist",
+        "auth",
+        "booking",
+        "directory",
+        "grpc",
+        "grpc.account",
+        "replica",
+        "seats",
+        "seats.event",
+        "seats.waitlist");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -360,6 +376,7 @@ class ArchitectureTest {
         "seats.proto");
     allow("cli.exchange", "cli.client", "cli.command", "cli.term");
     allow("cli.integration", "cli.client", "cli.command", "cli.term");
+    allow("cli.waitlist", "cli.client", "cli.command", "cli.event", "cli.term");
     allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");

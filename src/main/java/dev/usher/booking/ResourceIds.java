@@ -22,6 +22,11 @@ public final class ResourceIds {
     return "h" + digest("hold", userId, requestId);
   }
 
+  /** {@code w} and 32 hex digits. The hold that is offered to the wish has the same id. */
+  public static String wishId(String userId, String requestId) {
+    return "w" + digest("wish", userId, requestId);
+  }
+
   /** {@code r} and 32 hex digits. */
   public static String redemptionId(String userId, String requestId) {
     return "r" + digest("redemption", userId, requestId);

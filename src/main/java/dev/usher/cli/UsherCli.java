@@ -23,6 +23,7 @@ import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.venue.ImportVenueCommand;
+import dev.usher.cli.waitlist.WaitlistCommands;
 import dev.usher.tls.TlsException;
 import dev.usher.upgrade.OldArguments;
 import java.io.PrintStream;
@@ -208,6 +209,7 @@ public final class UsherCli {
             new TicketCommands.ListTickets(cli),
             new BookingCommands.Cancel(cli),
             new TransferCommands.Transfer(cli),
+            WaitlistCommands.group(cli),
             new CreditCommands.ReturnTickets(cli),
             new ReceiptCommand(cli),
             new PaymentCommands.ListMethods(cli),

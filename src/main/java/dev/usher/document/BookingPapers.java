@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -131,36 +130,15 @@ public record BookingPapers(
   }
 
   public List<SeatPart> seatParts(String seatId) {
-    var seat = seat(seatId);
-    var parts = new ArrayList<SeatPart>();
-    parts.add(new SeatPart(words.say("seat.section"), seat.getSection()));
-    parts.add(part("seat.row", seat.getRow(), seat.getRowLabel()));
-    parts.add(part("seat.seat", seat.getNumber(), seat.getSeatLabel()));
-    if (seat.getRow().isEmpty() && seat.getNumber().isEmpty()) {
-      parts.add(new SeatPart("", words.say("seat.standing")));
-    }
-    return parts.stream().filter(part -> !part.value().isEmpty()).toList();
+    return new SeatWording(words, seat(seatId)).parts();
   }
 
-  private SeatPart part(String key, String value, String ownLabel) {
-    return ownLabel.isEmpty() ? new SeatPart(words.say(key), value) : new SeatPart("", ownLabel);
-  }
-
-  /** Such as "Stalls, Row F, Seat 12". */
   public String seatName(String seatId) {
-    var section = words.say("seat.section");
-    return seatParts(seatId).stream()
-        .map(part -> join(" ", part.label().equals(section) ? "" : part.label(), part.value()))
-        .collect(Collectors.joining(", "));
+    return new SeatWording(words, seat(seatId)).name();
   }
 
-  /** For a wheelchair space or a companion's seat. */
   public String access(String seatId) {
-    return switch (seat(seatId).getAccess()) {
-      case SEAT_ACCESS_WHEELCHAIR -> words.say("seat.wheelchair");
-      case SEAT_ACCESS_COMPANION -> words.say("seat.companion");
-      case SEAT_ACCESS_UNSPECIFIED, UNRECOGNIZED -> "";
-    };
+    return new SeatWording(words, seat(seatId)).access();
   }
 
   public String kind(String displayName) {

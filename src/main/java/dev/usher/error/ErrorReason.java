@@ -52,6 +52,14 @@ public enum ErrorReason {
   PROMO_CODE_LIMIT(Code.FAILED_PRECONDITION),
   /** There are as many API keys or webhook endpoints as there can be. */
   INTEGRATION_LIMIT(Code.FAILED_PRECONDITION),
+  /** Seats that fit a wish for the waiting list are free; name. */
+  SEATS_AVAILABLE(Code.FAILED_PRECONDITION),
+  /** A wish for the waiting list would not fit the empty hall; name. */
+  WISH_IMPOSSIBLE(Code.FAILED_PRECONDITION),
+  /** The account waits for this event already, or has its offer; name. */
+  WISH_EXISTS(Code.ALREADY_EXISTS),
+  /** The event or its seat group has as many wishes as it can have; name. */
+  WAITLIST_FULL(Code.RESOURCE_EXHAUSTED),
   /** The payment provider does not charge so little; total, minimum, currency. */
   TOTAL_BELOW_MINIMUM(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */
@@ -123,6 +131,8 @@ public enum ErrorReason {
   SHIFT_CURRENCY(Code.FAILED_PRECONDITION),
   /** A guest has to give an address before booking. */
   EMAIL_REQUIRED(Code.FAILED_PRECONDITION),
+  /** The account has to confirm its address first. */
+  EMAIL_UNCONFIRMED(Code.FAILED_PRECONDITION),
   /** The cluster has no mail relay, so there are no guests and no mailed links. */
   MAIL_UNAVAILABLE(Code.FAILED_PRECONDITION),
   TRANSFER_ABORTED(Code.FAILED_PRECONDITION),

@@ -60,6 +60,10 @@ public final class ResourceNames {
     return event(eventId) + "/holds/" + id;
   }
 
+  public static String wish(String eventId, String id) {
+    return event(eventId) + "/wishes/" + id;
+  }
+
   public static String booking(String eventId, String id) {
     return event(eventId) + "/bookings/" + id;
   }
@@ -196,6 +200,7 @@ public final class ResourceNames {
     return switch (collection) {
       case "paymentMethods" -> "payment_method";
       case "apiKeys" -> "api_key";
+      case "wishes" -> "wish";
       default -> collection.substring(0, collection.length() - 1);
     };
   }

@@ -23,6 +23,7 @@ import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.booking.recovery.SagaRecovery;
 import dev.usher.booking.recovery.SettlementRecovery;
+import dev.usher.booking.recovery.WishErasure;
 import dev.usher.chat.ActionExecutor;
 import dev.usher.chat.ChatClient;
 import dev.usher.chat.ChatbotActor;
@@ -164,6 +165,7 @@ final class ApplicationActors {
                     new SettlementRecovery(seats, settlements, settlementTiming()),
                     orphans,
                     reversals,
+                    new WishErasure(directory, seats),
                     new GuestErasure(directory, seats, System::currentTimeMillis)),
                 ApplicationActors::monotonicMs),
             "recovery");

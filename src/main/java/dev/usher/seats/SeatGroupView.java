@@ -24,6 +24,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VenueDetails;
+import dev.usher.seats.waitlist.WaitlistView;
 import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.List;
@@ -184,6 +185,8 @@ public interface SeatGroupView {
   MailView mail();
 
   CounterView counter();
+
+  WaitlistView waitlist();
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

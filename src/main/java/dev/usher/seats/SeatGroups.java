@@ -188,6 +188,8 @@ public final class SeatGroups {
           CANCEL_EVENT,
           BLOCK_SEATS,
           UNBLOCK_SEATS,
+          JOIN_WAITLIST,
+          LEAVE_WAITLIST,
           SET_PROMO_CODE,
           DELETE_PROMO_CODE,
           CREATE_HOLD,
@@ -220,6 +222,8 @@ public final class SeatGroups {
       case CANCEL_EVENT -> command.getCancelEvent().getEventId();
       case BLOCK_SEATS -> command.getBlockSeats().getEventId();
       case UNBLOCK_SEATS -> command.getUnblockSeats().getEventId();
+      case JOIN_WAITLIST -> command.getJoinWaitlist().getEventId();
+      case LEAVE_WAITLIST -> command.getLeaveWaitlist().getEventId();
       case SET_PROMO_CODE -> command.getSetPromoCode().getCode().getEventId();
       case DELETE_PROMO_CODE -> command.getDeletePromoCode().getEventId();
       case CREATE_HOLD -> command.getCreateHold().getEventId();

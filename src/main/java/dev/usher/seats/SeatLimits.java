@@ -83,7 +83,10 @@ public final class SeatLimits {
   public static final int MAX_BLOCKS_PER_GROUP = 50_000;
   public static final long MAX_BLOCKS_BYTES = 16L << 20;
 
-  /** Seats that one entry puts on sale when the release time of their block has come. */
+  /**
+   * Seats that one entry puts on sale when the release time of their block has come, and seats that
+   * it offers to waiting lists. Not below {@link #MAX_SEATS_PER_BOOKING}.
+   */
   public static final int MAX_RELEASED_PER_ENTRY = 100;
 
   /** Bytes of the digest of an order. */
@@ -94,6 +97,12 @@ public final class SeatLimits {
 
   /** The same for a guest, unless its payment needs longer. */
   public static final Duration MAX_GUEST_HOLD_TTL = Duration.ofMinutes(30);
+
+  /** An offer of the waiting list lasts this long, or half the time to the end of the sale. */
+  public static final Duration MAX_OFFER_TTL = Duration.ofHours(12);
+
+  /** How far beyond that an offer can be extended, so that a payment can finish. */
+  public static final Duration MAX_OFFER_EXTENSION = Duration.ofMinutes(30);
 
   /** Live holds of a group, from cluster version 5 on. Further ones are refused. */
   public static final int MAX_HOLDS = 500_000;

@@ -162,6 +162,7 @@ public final class BookingProtoMapper {
             .setRevision(hold.getRevision())
             .setState(Hold.State.STATE_ACTIVE)
             .setPromoCode(hold.getPromo().getSpelling())
+            .setOffer(hold.getOfferEndTimeMillis() > 0)
             .setAdjacent(hold.getAdjacent());
     for (var line : hold.getLinesList()) {
       message.addTicketPrices(TicketKinds.toProto(hold.getEventId(), hold.getCurrency(), line));

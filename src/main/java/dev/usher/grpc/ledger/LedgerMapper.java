@@ -53,6 +53,9 @@ final class LedgerMapper {
           .setBooking(ResourceNames.booking(event.getEventId(), record.getBookingId()))
           .setBookingNumber(BookingNumber.of(event.getEventId(), record.getBookingId()));
     }
+    if (!record.getHoldId().isEmpty()) {
+      message.setHold(ResourceNames.hold(event.getEventId(), record.getHoldId()));
+    }
     if (!record.getStaffUserId().isEmpty()) {
       message.setStaffUser(ResourceNames.user(record.getStaffUserId()));
     }

@@ -31,6 +31,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.FailedMail;
 import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.MailCursor;
+import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.SkipMail;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
@@ -184,8 +185,12 @@ public final class MailGrpcService implements MailServicePowerApi {
   }
 
   private static UndeliveredMail failure(FailedMail mail) {
+    var job = mail.getJob();
     return UndeliveredMail.newBuilder()
-        .setBooking(ResourceNames.booking(mail.getJob().getEventId(), mail.getJob().getBookingId()))
+        .setBooking(
+            job.getKind() == MailJob.Kind.KIND_OFFER
+                ? ResourceNames.hold(job.getEventId(), job.getBookingId())
+                : ResourceNames.booking(job.getEventId(), job.getBookingId()))
         .setStatus(mail.getStatus())
         .setFailTime(Timestamps.fromMillis(mail.getTimeMillis()))
         .build();

@@ -16,6 +16,7 @@ import dev.usher.api.mail.v1.MailProto;
 import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
+import dev.usher.api.waitlist.v1.WaitlistProto;
 import dev.usher.auth.Role;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -54,6 +55,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               HouseProto.getDescriptor(),
               LedgerProto.getDescriptor(),
               MailProto.getDescriptor(),
+              WaitlistProto.getDescriptor(),
               PaymentProto.getDescriptor(),
               Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())

@@ -32,6 +32,8 @@ import dev.usher.api.mail.v1.MailService;
 import dev.usher.api.mail.v1.MailServicePowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
+import dev.usher.api.waitlist.v1.WaitlistService;
+import dev.usher.api.waitlist.v1.WaitlistServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
@@ -76,6 +78,7 @@ import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
+import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
@@ -205,6 +208,7 @@ public final class EdgeServices {
           LedgerService.description,
           PaymentService.description,
           MailService.description,
+          WaitlistService.description,
           ChatbotService.description,
           ClusterService.description,
           Health.description);
@@ -329,6 +333,9 @@ public final class EdgeServices {
     handlers.put(
         ExchangeService.name,
         ExchangeServicePowerApiHandlerFactory.create(exchanges(), exceptionMapper, system)::apply);
+    handlers.put(
+        WaitlistService.name,
+        WaitlistServicePowerApiHandlerFactory.create(waitlist(), exceptionMapper, system)::apply);
     handlers.put(BookingService.name, bookings(watchSettings));
     handlers.put(
         PaymentService.name,
@@ -472,6 +479,16 @@ public final class EdgeServices {
         deps.mail().accounts(),
         deps.mail().local(),
         requestIds);
+  }
+
+  private WaitlistGrpcService waitlist() {
+    return new WaitlistGrpcService(
+        authorizer(),
+        deps.seats(),
+        deps.payments().directory(),
+        links,
+        requestIds,
+        deps.runtime().clock());
   }
 
   private ClusterGrpcService cluster() {

@@ -62,7 +62,7 @@ final class BookingLetters {
       case KIND_SEAT_MOVE -> newCodes("seat-move");
       case KIND_TRANSFER -> newCodes("transfer");
       case KIND_REISSUE -> newCodes("reissue");
-      case KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+      case KIND_OFFER, KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
   }
 

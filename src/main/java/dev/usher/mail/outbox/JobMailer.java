@@ -4,12 +4,14 @@ import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.document.Letterhead;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.text.EmailAddresses;
 import java.time.Duration;
@@ -43,17 +45,7 @@ public record JobMailer(
       return List.of();
     }
     var userIds =
-        await(
-            group.readStale(
-                view ->
-                    jobs.stream()
-                        .map(
-                            job ->
-                                view.booking(job.getEventId(), job.getBookingId())
-                                    .map(
-                                        booking ->
-                                            TicketHolders.holderOfIssue(booking, job.getIssue())))
-                        .toList()));
+        await(group.readStale(view -> jobs.stream().map(job -> readerOf(view, job)).toList()));
     return await(
         directory.read(
             view ->
@@ -63,12 +55,22 @@ public record JobMailer(
             TIMEOUT));
   }
 
+  private static Optional<String> readerOf(SeatGroupView view, MailJob job) {
+    return job.getKind() == MailJob.Kind.KIND_OFFER
+        ? view.hold(job.getEventId(), job.getBookingId()).map(HoldRecord::getUserId)
+        : view.booking(job.getEventId(), job.getBookingId())
+            .map(booking -> TicketHolders.holderOfIssue(booking, job.getIssue()));
+  }
+
   /**
    * Reads all that the mail needs.
    *
    * @return writes the mail, which is empty if there is nothing left to say
    */
   Supplier<Optional<Mail>> prepare(Replica<SeatGroupView> group, MailJob job, User to) {
+    if (job.getKind() == MailJob.Kind.KIND_OFFER) {
+      return prepareOffer(group, job, to);
+    }
     var stored =
         await(
             group.readStale(view -> PapersReader.find(view, job.getEventId(), job.getBookingId())));
@@ -86,11 +88,23 @@ public record JobMailer(
     return () ->
         new BookingLetters(booking, link.pathAndFragment(), printer)
             .write(job, notice)
-            .map(
-                letter ->
-                    letter.to(
-                        EmailAddresses.find(to.email()).orElse(to.email()),
-                        id(job, stored.get().series())));
+            .map(letter -> letter.to(addressOf(to), id(job, stored.get().series())));
+  }
+
+  private Supplier<Optional<Mail>> prepareOffer(
+      Replica<SeatGroupView> group, MailJob job, User to) {
+    var offer = await(group.readStale(view -> OfferLetter.find(view, job)));
+    var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
+    var house = await(directory.replica().readStale(AccountDirectoryView::house));
+    var letterhead = Letterhead.of(house, papers.defaults());
+    return () ->
+        offer
+            .map(found -> found.write(letterhead, to.language(), papers.clusterZone()))
+            .map(letter -> letter.to(addressOf(to), id(job, series)));
+  }
+
+  private static String addressOf(User user) {
+    return EmailAddresses.find(user.email()).orElse(user.email());
   }
 
   /** A restored cluster gives revisions again, but has a new series. */

@@ -23,6 +23,9 @@ public final class MailRules {
     return switch (record.getType()) {
       case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
       case TYPE_SEAT_MOVE -> Optional.of(job(Kind.KIND_SEAT_MOVE, record));
+      case TYPE_OFFER ->
+          Optional.of(
+              job(Kind.KIND_OFFER, record).toBuilder().setBookingId(record.getHoldId()).build());
       case TYPE_TRANSFER -> Optional.of(job(Kind.KIND_TRANSFER, record));
       case TYPE_REISSUE -> Optional.of(job(Kind.KIND_REISSUE, record));
       case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));

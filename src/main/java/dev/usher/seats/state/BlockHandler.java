@@ -21,6 +21,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -30,6 +31,9 @@ import java.util.stream.IntStream;
 final class BlockHandler {
   private static final int MAX_SEATS_LISTED = 100;
   private static final long NEVER = Long.MAX_VALUE;
+
+  /** The label of the block for {@link #withhold}. */
+  private static final String WITHHELD = "(waiting list)";
 
   private final EventTable events;
   private final RowTable<ResourceKey, BlockRecord> blocks;
@@ -73,6 +77,7 @@ final class BlockHandler {
     var problem =
         checkOpen(event, timeMs)
             .or(() -> checkLabel(event, command.getLabel(), isEmpty(selection)))
+            .or(() -> checkNotReserved(command.getLabel()))
             .or(() -> checkReleaseTime(command.getReleaseTimeMillis(), timeMs))
             .or(() -> check(event, selection))
             .or(() -> checkAvailable(index, event, command.getLabel(), selection));
@@ -90,7 +95,7 @@ final class BlockHandler {
     if (!blocks.hasRoomFor(row)) {
       return SeatResults.refused(SeatResults.groupFull("blocks of seats", blocks.size()));
     }
-    rowsOf(event).forEach(other -> put(index, withSeats(other, without(seatsOf(other), added))));
+    takeOut(index, event, added);
     put(index, row);
     return done(event, added, companions, skipped);
   }
@@ -136,19 +141,55 @@ final class BlockHandler {
     return done(event, both(removed, blocked), companions, without(removed, blocked).cardinality());
   }
 
-  /** Puts some seats of the first block that is due on sale. */
-  void release(long index, long timeMs) {
+  /**
+   * Puts some seats of the first block that is due on sale.
+   *
+   * @param serveWaitlist offers the event's seats; false while wishes that they fit are left
+   */
+  void release(long index, long timeMs, Predicate<LiveEvent> serveWaitlist) {
     releases
         .firstDue(timeMs)
+        .filter(row -> serveWaitlist.test(events.get(row.getEventId())))
+        // The offers may have taken seats out of the block.
+        .flatMap(row -> blocks.find(keyOf(row)))
         .ifPresent(
             row -> {
               var seats = seatsOf(row);
-              put(
-                  index,
-                  withSeats(
-                      row,
-                      without(seats, first(seats.stream(), SeatLimits.MAX_RELEASED_PER_ENTRY))));
+              var released =
+                  row.getLabel().equals(WITHHELD)
+                      ? seats
+                      : first(seats.stream(), SeatLimits.MAX_RELEASED_PER_ENTRY);
+              put(index, withSeats(row, without(seats, released)));
             });
+  }
+
+  /** The blocked seats whose release time has come. */
+  BitSet dueSeats(LiveEvent event, long timeMs) {
+    var seats = new BitSet();
+    rowsOf(event).stream()
+        .filter(row -> row.getReleaseTimeMillis() > 0 && row.getReleaseTimeMillis() <= timeMs)
+        .forEach(row -> seats.or(seatsOf(row)));
+    return both(seats, event.seats().blockedSeats());
+  }
+
+  /** Takes seats out of their blocks, if they are in any. */
+  void takeOut(long index, LiveEvent event, BitSet seats) {
+    rowsOf(event).stream()
+        .filter(row -> seatsOf(row).intersects(seats))
+        .forEach(row -> put(index, withSeats(row, without(seatsOf(row), seats))));
+  }
+
+  /** Keeps free seats off sale until the waiting list is served, in a block that is due at once. */
+  void withhold(long index, long timeMs, LiveEvent event, BitSet free) {
+    var seats = event.seats().seatsOfBlock(WITHHELD);
+    seats.or(free);
+    var row =
+        BlockRecord.newBuilder()
+            .setEventId(event.id())
+            .setLabel(WITHHELD)
+            .setReleaseTimeMillis(timeMs)
+            .setBlockTimeMillis(timeMs);
+    put(index, withSeats(row.build(), seats));
   }
 
   /** In the past while a release is under way. */
@@ -277,6 +318,17 @@ final class BlockHandler {
                 name,
                 "limit",
                 Integer.toString(limit)));
+  }
+
+  private static Optional<Refusal> checkNotReserved(String label) {
+    return label.equals(WITHHELD)
+        ? Optional.of(
+            SeatResults.refusal(
+                ErrorReason.FIELD_INVALID,
+                "Usher uses the label " + WITHHELD + " itself; choose another.",
+                "field",
+                "label"))
+        : Optional.empty();
   }
 
   private static Optional<Refusal> checkReleaseTime(long releaseMs, long timeMs) {

@@ -13,6 +13,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.UpdateHold;
+import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.table.Tables;
 import java.time.Duration;
@@ -357,6 +358,35 @@ final class HoldHandler {
     return SeatResults.done(record);
   }
 
+  /** Holds free seats for a wish of the waiting list, at the full price and under the wish's id. */
+  void offer(long index, long timeMs, WishRecord wish, List<String> seatIds, long endMs) {
+    var event = events.get(wish.getEventId());
+    var price =
+        OrderPrice.of(
+            event.plan(),
+            event.priceList(),
+            seatIds,
+            List.of(),
+            false,
+            PromoTerms.getDefaultInstance());
+    var record =
+        priced(HoldRecord.newBuilder(), (OrderPrice.Priced) price)
+            .setEventId(event.id())
+            .setHoldId(wish.getWishId())
+            .setUserId(wish.getUserId())
+            .addAllSeatIds(seatIds)
+            .setCurrency(event.currency())
+            .setExpireTimeMillis(endMs)
+            .setOfferEndTimeMillis(endMs)
+            .setCreateTimeMillis(timeMs)
+            .setRevision(index)
+            .setAdjacent(event.seats().adjacent(seatIds))
+            .build();
+    event.seats().hold(seatIds, record.getHoldId(), index);
+    holds.remove(new ResourceKey(event.id(), record.getHoldId()));
+    holds.put(record);
+  }
+
   /**
    * Moves the deadline to {@code ttl_millis} from now, but at most {@link SeatLimits#MAX_HOLD_TTL}
    * after the hold's creation. Never shortens a hold. Refused when it has expired.
@@ -372,10 +402,13 @@ final class HoldHandler {
         index,
         new ResourceKey(command.getEventId(), command.getHoldId()),
         command.getUserId(),
-        hold ->
-            Math.max(
-                hold.getExpireTimeMillis(),
-                Math.min(latestMs, hold.getCreateTimeMillis() + maxMs)));
+        hold -> Math.max(hold.getExpireTimeMillis(), Math.min(latestMs, latestEndMs(hold, maxMs))));
+  }
+
+  private static long latestEndMs(HoldRecord hold, long maxTtlMs) {
+    return hold.getOfferEndTimeMillis() == 0
+        ? hold.getCreateTimeMillis() + maxTtlMs
+        : hold.getOfferEndTimeMillis() + SeatLimits.MAX_OFFER_EXTENSION.toMillis();
   }
 
   /**
@@ -501,7 +534,7 @@ final class HoldHandler {
   }
 
   private void countUnused(HoldRecord hold, long timeMs) {
-    if (limitsAllSeats && !hold.getAtCounter()) {
+    if (limitsAllSeats && !hold.getAtCounter() && hold.getOfferEndTimeMillis() == 0) {
       unused.add(hold, timeMs);
     }
   }

@@ -40,6 +40,7 @@ import dev.usher.seats.state.EventTable.LiveEvent;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
+import dev.usher.seats.waitlist.WaitlistView;
 import dev.usher.upgrade.FirstReleaseLog;
 import dev.usher.upgrade.FirstReleaseSnapshots;
 import dev.usher.upgrade.Version4Tables;
@@ -90,6 +91,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final MailTables mail;
   private final CounterHandler counter;
   private final EventCancellationHandler cancellations;
+  private final WaitlistOffers offers;
+  private final WaitlistHandler waitlist;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
 
@@ -143,6 +146,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.transitions = new BookingTransitions(events, bookings, books);
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
+    this.offers = new WaitlistOffers(tables, events, holds, blocks, books);
+    this.waitlist = new WaitlistHandler(events, holds.table(), unfinished, books, offers);
     this.mail = new MailTables(tables, ledger);
     this.counter = new CounterHandler(tables, events, holds, bookings, rejections, books);
     updates.afterMove(counter::followStart);
@@ -183,7 +188,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     unfinished.expire(index, timeMs);
     holds.expire(index, timeMs);
     counter.lapse(index, timeMs);
-    blocks.release(index, timeMs);
+    blocks.release(index, timeMs, event -> offers.serve(index, timeMs, event));
     cancellations.advance(index, timeMs);
     bookings.purgeDue(timeMs);
     if (clusterVersion >= ClusterVersion.V5) {
@@ -196,6 +201,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           .ifPresent(
               event -> {
                 blocks.removeAll(index, event);
+                offers.removeAll(event.id());
                 holds.codes().removeAll(event.id());
                 bookings.archivePast(event, timeMs);
                 pictures.removeIfArchived(index, event);
@@ -204,6 +210,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (clusterVersion >= ClusterVersion.V4) {
       bookings.archiveAbove(maxSettledBookings);
     }
+    offers.advance(index, timeMs);
   }
 
   @Override
@@ -233,6 +240,12 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (clusterVersion == ClusterVersion.V1 && FirstReleaseLog.wrote(command)) {
       events.followFirstRelease(true);
     }
+    var result = execute(index, timeMs, command);
+    offers.follow(index, timeMs, command);
+    return result;
+  }
+
+  private SeatResult execute(long index, long timeMs, SeatCommand command) {
     return switch (command.getCommandCase()) {
       case CREATE_VENUE -> venues.create(index, command.getCreateVenue());
       case CREATE_EVENT -> events.create(index, command.getCreateEvent());
@@ -249,6 +262,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case CANCEL_EVENT -> cancellations.cancel(index, timeMs, command.getCancelEvent());
       case BLOCK_SEATS -> blocks.block(index, timeMs, command.getBlockSeats());
       case UNBLOCK_SEATS -> blocks.unblock(index, command.getUnblockSeats());
+      case JOIN_WAITLIST -> waitlist.join(index, timeMs, command.getJoinWaitlist());
+      case LEAVE_WAITLIST -> waitlist.leave(index, timeMs, command.getLeaveWaitlist());
       case SET_PROMO_CODE -> promos.set(index, timeMs, command.getSetPromoCode());
       case DELETE_PROMO_CODE ->
           holds
@@ -318,7 +333,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
             holds.table().nextExpiryMs(),
             attempts.nextDeadlineMs(),
             counter.nextDeadlineMs(),
-            blocks.nextReleaseMs())
+            blocks.nextReleaseMs(),
+            offers.nextOpeningMs())
         .flatMapToLong(OptionalLong::stream)
         .min();
   }
@@ -698,6 +714,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public CounterView counter() {
       return counter;
+    }
+
+    @Override
+    public WaitlistView waitlist() {
+      return offers.wishes();
     }
 
     @Override

@@ -68,6 +68,8 @@ final class SeatInventory {
   // By rank, see SeatPlanGeometry.
   private final BitSet free;
 
+  private Runnable onFreed = () -> {};
+
   /** Revision of the last change to any seat; 0 unless the inventory is compact. */
   private long compactRevision;
 
@@ -96,6 +98,11 @@ final class SeatInventory {
     Arrays.fill(holders, NO_HOLDER);
     Arrays.fill(changedRevisions, revision);
     compactRevision = 0;
+  }
+
+  /** Replaces the listener that is called whenever a seat goes on sale. */
+  void onFreed(Runnable listener) {
+    onFreed = listener;
   }
 
   int count() {
@@ -214,6 +221,11 @@ final class SeatInventory {
     var positions = new BitSet();
     free.stream().forEach(rank -> positions.set(plan.rows().position(rank)));
     return positions;
+  }
+
+  /** A copy, by rank. */
+  BitSet freeRanks() {
+    return (BitSet) free.clone();
   }
 
   /** The seats of all blocks that have no holder. A copy, by position. */
@@ -466,6 +478,9 @@ final class SeatInventory {
     boolean isInBlock = !blockOf(position).isEmpty();
     blocked.set(position, isInBlock);
     setFree(position, !isInBlock);
+    if (!isInBlock) {
+      onFreed.run();
+    }
   }
 
   private void setFree(int position, boolean isFree) {

@@ -64,6 +64,17 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
     return index;
   }
 
+  /**
+   * Declares queues in the order of the keys. Call it before the table has rows.
+   *
+   * @param groupOf the value that a row's queue shares with others, such as its event
+   */
+  public <G, Q> Queues<G, Q> queues(Function<R, G> groupOf, Function<R, Q> queueOf) {
+    var queues = new Queues<>(groupOf, queueOf);
+    derived.add(queues);
+    return queues;
+  }
+
   /** Declares sums over the rows that share a value. Call it before the table has rows. */
   public <I> Sums<I> sums(Function<R, I> valueOf, ToIntFunction<R> amountOf) {
     var sums = new Sums<>(valueOf, amountOf);
@@ -194,6 +205,12 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
       return found == null ? 0 : found.size();
     }
 
+    /** The number of rows with this value and a lower key. */
+    public int countBefore(I value, K key) {
+      var found = keys.get(value);
+      return found == null ? 0 : found.headSet(key).size();
+    }
+
     @Override
     public void add(K key, R row) {
       keys.computeIfAbsent(valueOf.apply(row), value -> new TreeSet<>()).add(key);
@@ -212,6 +229,62 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
     @Override
     public void clear() {
       keys.clear();
+    }
+  }
+
+  /** The first row of each queue of a group. */
+  public final class Queues<G, Q> implements Derived<K, R> {
+    private final Function<R, G> groupOf;
+    private final Function<R, Q> queueOf;
+    private final Index<List<?>> queues;
+    private final Map<G, TreeSet<K>> heads = new HashMap<>();
+
+    private Queues(Function<R, G> groupOf, Function<R, Q> queueOf) {
+      this.groupOf = groupOf;
+      this.queueOf = queueOf;
+      this.queues = new Index<>(this::nameOf);
+    }
+
+    private List<?> nameOf(R row) {
+      return List.of(groupOf.apply(row), queueOf.apply(row));
+    }
+
+    /** The head with the lowest key above this one, which need not exist. */
+    public Optional<R> headAfter(G group, K key) {
+      return Optional.ofNullable(heads.get(group))
+          .map(found -> found.higher(key))
+          .map(RowTable.this::get);
+    }
+
+    @Override
+    public void add(K key, R row) {
+      change(row, () -> queues.add(key, row));
+    }
+
+    @Override
+    public void remove(K key, R row) {
+      change(row, () -> queues.remove(key, row));
+    }
+
+    private void change(R row, Runnable change) {
+      var group = groupOf.apply(row);
+      var ofGroup = heads.computeIfAbsent(group, any -> new TreeSet<>());
+      headOf(row).ifPresent(ofGroup::remove);
+      change.run();
+      headOf(row).ifPresent(ofGroup::add);
+      if (ofGroup.isEmpty()) {
+        heads.remove(group);
+      }
+    }
+
+    private Optional<K> headOf(R row) {
+      return Optional.ofNullable(queues.keys.get(nameOf(row))).map(TreeSet::first);
+    }
+
+    @Override
+    public void clear() {
+      queues.clear();
+      heads.clear();
     }
   }
 

@@ -25,6 +25,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
+import dev.usher.seats.waitlist.WaitlistView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public CounterView counter() {
       return now.counter();
+    }
+
+    @Override
+    public WaitlistView waitlist() {
+      return now.waitlist();
     }
 
     @Override

@@ -52,6 +52,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     MAIL,
     BLOCK,
     UNBLOCK,
+    WISH,
     PROMO_CODE,
     WITH_PROMO_CODE,
     FENCE,
@@ -201,6 +202,10 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                     default -> TestPrices.updateHold(holdId, userId);
                   });
           case UNBLOCK -> TestSeats.unblock("", TestSeats.named(seats));
+          case WISH ->
+              amount < 10
+                  ? TestWishes.join(userId, TestWishes.seats(seats.length).setCategory("Stalls"))
+                  : TestWishes.leave(userId);
           case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);

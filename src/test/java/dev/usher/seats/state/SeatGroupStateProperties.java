@@ -157,9 +157,12 @@ class SeatGroupStateProperties {
       boolean isDeletion =
           step.command().hasDeleteEvent()
               || step.command().hasDeleteVenue()
+              || step.command().hasLeaveWaitlist()
               || step.command().hasDeletePromoCode();
       if (isDeletion && first.hasDone()) {
         assertThat(second.getRefusal().getReason()).isEqualTo("RESOURCE_NOT_FOUND");
+      } else if (step.command().hasJoinWaitlist() && first.hasDone()) {
+        assertThat(second.getRefusal().getReason()).isEqualTo("WISH_EXISTS");
       } else if (!isHold || first.hasDone()) {
         assertThat(second).isEqualTo(first);
       }
@@ -240,8 +243,8 @@ class SeatGroupStateProperties {
   }
 
   private static List<HoldRecord> holds(SeatGroupStateFixture group) {
-    return IntStream.range(0, 4)
-        .mapToObj(i -> group.view().hold(EVENT, "h" + i))
+    return Stream.of("h0", "h1", "h2", "h3", "w-user-0", "w-user-1", "w-user-2")
+        .map(id -> group.view().hold(EVENT, id))
         .flatMap(Optional::stream)
         .toList();
   }
