@@ -12,6 +12,7 @@ import dev.usher.tools.chateval.ChatEvalCommand;
 import dev.usher.tools.demo.DemoCommand;
 import dev.usher.tools.demo.DemoProgrammeCommand;
 import dev.usher.tools.load.LoadCommand;
+import dev.usher.tools.onsale.OnSaleBenchCommand;
 import dev.usher.tools.raftbench.RaftBenchCommand;
 import dev.usher.tools.raftbench.RaftBenchNode;
 import dev.usher.tools.simulate.SimulateCommand;
@@ -54,6 +55,7 @@ public final class Main {
                 DemoProgrammeCommand::new,
                 LoadCommand::new,
                 BenchCommand::new,
+                OnSaleBenchCommand::new,
                 FailoverBenchCommand::new,
                 RaftBenchCommand::new,
                 StateBenchCommand::new));

@@ -1,3 +1,4 @@
+import { onPlace } from './line.js';
 import { html, useEffect, useState } from './preact.js';
 import { onConnection } from './rpc.js';
 import { w } from './words.js';
@@ -6,7 +7,7 @@ import { w } from './words.js';
 const QUIET_MS = 700;
 const MOVED_MS = 8_000;
 
-/** One quiet line while the page looks for a node that answers, and when it has moved to another. */
+/** One quiet line while the page looks for a node that answers, and when it has moved to another; or its place in line. */
 export function Connection() {
   const [word, setWord] = useState(/** @type {'connectionLost' | 'connectionMoved' | ''} */ (''));
   useEffect(() => {
@@ -23,5 +24,7 @@ export function Connection() {
       timer = setTimeout(() => setWord(''), MOVED_MS);
     });
   }, []);
-  return html`<p class="connection" role="status">${word && w[word]}</p>`;
+  const [place, setPlace] = useState(0);
+  useEffect(() => onPlace(setPlace), []);
+  return html`<p class="connection" role="status">${place ? w.inLine(place) : word && w[word]}</p>`;
 }

@@ -70,6 +70,12 @@ export function call<S extends Service, M extends keyof Calls<S>>(
   },
 ): Promise<Output<Calls<S>[M]>>;
 
+export function callCached<S extends Service, M extends keyof Calls<S>>(
+  service: S,
+  method: M,
+  message: Input<Calls<S>[M]>,
+): Promise<Output<Calls<S>[M]>>;
+
 export function callNode<S extends Service, M extends keyof Calls<S>>(
   node: string,
   service: S,

@@ -10,10 +10,12 @@
  *
  * A node that cannot be reached, or answers "unavailable", is left for the next one, and the call is
  * repeated there. Give every change a requestId, so that its repetition is not a second change.
+ * In a rush a node answers with the call's place in its line. The call is repeated there, and line.js reports the place.
  * onConnection tells when the page is looking for a node and when it has moved to another.
  * Fields with default values are missing in answers, and 64-bit numbers are strings (proto3 JSON).
  */
 import { readDetails } from './error-details.js';
+import { inLine, placeOf } from './line.js';
 
 const ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 100;
@@ -119,7 +121,13 @@ const isTemporary = (error) => !(error instanceof CallError) || error.code === '
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
  */
 export async function call(service, method, message = {}, options = {}) {
-  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS, signal, onRetry, isOnce, link } = options;
+  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS } = options;
+  return inLine((moreMs) =>
+    callAnyNode(service, method, message, { ...options, timeoutMs: timeoutMs + moreMs, attemptMs: attemptMs + moreMs }),
+  );
+}
+
+async function callAnyNode(service, method, message, { timeoutMs, attemptMs, signal, onRetry, isOnce, link }) {
   const endMs = Date.now() + timeoutMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const node = nodes[current];
@@ -156,6 +164,19 @@ export async function call(service, method, message = {}, options = {}) {
   }
 }
 
+/** Calls a method whose response browsers and proxies may keep. There is no session in it. */
+export async function callCached(service, method, message) {
+  const query = new URLSearchParams({ encoding: 'json', message: JSON.stringify(message) });
+  try {
+    const address = `${nodes[current]}/usher.${service.replace('.', '.v1.')}/${method}?${query}`;
+    const response = await fetch(address, { credentials: 'omit', signal: AbortSignal.timeout(ATTEMPT_MS) });
+    if (response.ok) return await response.json();
+  } catch {
+    // The ordinary call finds another node, and has the reason of a refusal.
+  }
+  return call(service, method, message);
+}
+
 /** Calls a method of one node, and no other. */
 export async function callNode(node, service, method, message = {}) {
   const body = JSON.stringify(message);
@@ -185,7 +206,7 @@ export function stream(service, method, request, { onMessage, onError = () => fa
       } catch (error) {
         if (closed.signal.aborted) return;
         if (isTemporary(error)) failed(node);
-        else if (!onError(error)) return;
+        else if (!placeOf(error) && !onError(error)) return;
       }
       await pause(pauseMs, closed.signal);
       pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);

@@ -8,16 +8,11 @@
  */
 import { lastPart } from './ids.js';
 import { FREE, HELD, Plan, changeStates, seatStates } from './plan.js';
-import { call, stream } from './rpc.js';
+import { call, callCached, stream } from './rpc.js';
 import { nanos } from './words.js';
 
-/** Storing a large plan would delay the first frame. */
-const KEEP_PLAN_AFTER_MS = 1_000;
-/**
- * Name of the cache, and of the note in localStorage that opening it is worth the time. Change it when
- * GetSeatingPlan says more about the same plan.
- */
-const PLAN_CACHE = 'usher-plans-2';
+/** How often a page reads the map while the node has no room for its stream. */
+const POLL_MS = 5_000;
 
 export class Sale {
   event = null;
@@ -37,7 +32,7 @@ export class Sale {
     this.name = name;
     const event = call('catalog.CatalogService', 'GetEvent', { name });
     const snapshot = new Promise((resolve, reject) => this.#watch(resolve, reject));
-    const plan = snapshot.then((map) => loadPlan(map.seatingPlan));
+    const plan = snapshot.then((map) => callCached('catalog.CatalogService', 'GetSeatingPlan', { name: map.seatingPlan }));
     this.ready = Promise.all([event, snapshot, plan]).then(([found, map, seats]) => {
       this.event = found;
       this.event.prices = [...(found.prices ?? [])].sort((a, b) => nanos(b.price) - nanos(a.price));
@@ -54,23 +49,37 @@ export class Sale {
   }
 
   #watch(onSnapshot, onFailure) {
+    const onMessage = (message) => {
+      this.#revision = message.revision ?? this.#revision;
+      if (this.plan) this.#apply(message);
+      else if (message.map && !hasSnapshot) onSnapshot(message.map);
+      else this.#early.push(message);
+      hasSnapshot ||= Boolean(message.map);
+    };
+    let hasSnapshot = false;
+    let polledMs = 0;
+    const poll = async () => {
+      if (Date.now() - polledMs < POLL_MS) return;
+      polledMs = Date.now();
+      const request = { parent: this.name, mapOnly: true, allowStale: true };
+      const { map } = await callCached('booking.BookingService', 'ListSeats', request);
+      // The stream may have opened meanwhile.
+      if (this.#revision === '0') onMessage({ map });
+    };
     this.#closeStream = stream(
       'booking.BookingService',
       'WatchSeats',
       () => ({ parent: this.name, startRevision: this.#revision, mapOnly: true }),
       {
-        onMessage: (message) => {
-          this.#revision = message.revision ?? this.#revision;
-          if (this.plan) this.#apply(message);
-          else if (message.map) onSnapshot(message.map);
-          else this.#early.push(message);
-        },
+        onMessage,
         onError: (error) => {
           // The changes since then are gone from the log: start with a new snapshot.
           const isCompacted = error.reason === 'REVISION_COMPACTED';
+          const isFull = error.code === 'resource_exhausted';
           this.#revision = '0';
-          if (!isCompacted) onFailure(error);
-          return isCompacted;
+          if (isFull) poll().catch(onFailure);
+          else if (!isCompacted) onFailure(error);
+          return isCompacted || isFull;
         },
       },
     );
@@ -152,20 +161,4 @@ function groupPrices(prices, seats) {
     groups.set(nanos(price), { amount: price, categories, isForAll: categories.some((name) => forAll.has(name)) });
   }
   return [...groups.values()];
-}
-
-/** A plan never changes, so this device keeps it. */
-async function loadPlan(name) {
-  const kept = localStorage.getItem(PLAN_CACHE) && (await caches.match(`/${name}`, { cacheName: PLAN_CACHE }).catch(() => undefined));
-  if (kept) return kept.json();
-  const plan = await call('catalog.CatalogService', 'GetSeatingPlan', { name });
-  setTimeout(() => keepPlan(name, plan).catch(() => {}), KEEP_PLAN_AFTER_MS);
-  return plan;
-}
-
-/** Fails on pages without TLS, which have no caches. */
-async function keepPlan(name, plan) {
-  const cache = await caches.open(PLAN_CACHE);
-  await cache.put(`/${name}`, Response.json(plan));
-  localStorage.setItem(PLAN_CACHE, '1');
 }

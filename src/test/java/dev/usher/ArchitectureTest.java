@@ -239,6 +239,7 @@ class ArchitectureTest {
     // Server
     allow("grpc.policy", "auth");
     allow("grpc.limit", "grpc.policy");
+    allow("grpc.admission", "grpc.limit");
     allow(
         "grpc",
         "raft",
@@ -247,6 +248,7 @@ class ArchitectureTest {
         "directory",
         "auth..",
         "payment",
+        "grpc.admission",
         "grpc.limit",
         "grpc.policy");
     allow(
@@ -385,7 +387,8 @@ class ArchitectureTest {
     allow("tools.load", "cli..", "tools.scenario");
     allow("tools.simulate", "cli..");
     allow("tools.chateval", "cli..", "chat..", "seats");
-    allow("tools.bench", "cli..", "tools.scenario", "node", "payment.sandbox");
+    allow("tools.onsale", "cli..", "tools.scenario");
+    allow("tools.bench", "cli..", "tools.scenario", "tools.onsale", "node", "payment.sandbox");
     allow("tools.raftbench", "cli..", "tools.scenario", "node", "raft..", "replica..", "tls");
     allow("tools.statebench", "cli..", "seats..", "raft", "replica..");
     allow("", "cli", "cli.command", "cli.local", "node", "tools..");

@@ -23,11 +23,16 @@ import org.jspecify.annotations.Nullable;
  * their own with a bounded queue. Safe for any thread.
  */
 public final class PasswordHasher {
+  /** Half of the processors. At most four, because each hash takes 19 MiB. */
+  public static final int THREADS =
+      Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 4);
+
   private final Executor executor;
   private final Semaphore permits;
   private final SecureRandom random;
   private final int memoryKib;
   private final String dummyHash;
+  private final FreshHashes fresh;
 
   /** The queue is full. */
   static final class BusyException extends RuntimeException {
@@ -54,12 +59,18 @@ public final class PasswordHasher {
     this.permits = new Semaphore(maxPending);
     this.random = random;
     this.memoryKib = memoryKib;
+    this.fresh = new FreshHashes(random);
     this.dummyHash = Argon2.dummyHash(random, memoryKib);
   }
 
   /** Hashes the normalized password with a new salt. Fails with {@link BusyException}. */
   CompletableFuture<String> hash(Secret password) {
-    return run(() -> Argon2.encode(CredentialFormat.normalize(password), random, memoryKib));
+    return run(
+        () -> {
+          var hash = Argon2.encode(CredentialFormat.normalize(password), random, memoryKib);
+          fresh.add(password, hash);
+          return hash;
+        });
   }
 
   /**
@@ -68,6 +79,9 @@ public final class PasswordHasher {
    */
   CompletableFuture<Boolean> matches(Secret password, @Nullable String encoded) {
     var hash = encoded == null ? dummyHash : encoded;
+    if (fresh.take(password, hash)) {
+      return CompletableFuture.completedFuture(true);
+    }
     return run(
         () -> forms(password).anyMatch(form -> Argon2.matches(form, hash)) && encoded != null);
   }

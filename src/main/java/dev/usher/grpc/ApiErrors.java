@@ -154,6 +154,16 @@ public final class ApiErrors {
         ErrorReason.OVERLOADED, "Too many requests are pending. This call did nothing; try again.");
   }
 
+  /** The call has waited as long as it could, and others are still ahead of it. */
+  static CallException inLine(int place) {
+    return of(
+        ErrorReason.OVERLOADED,
+        "You are number "
+            + place
+            + " in line at this node. This call did nothing; repeat it here to keep your place.",
+        Map.of("place", Integer.toString(place)));
+  }
+
   static CallException unavailable(GroupUnavailableException failure) {
     return failure.isOverload() ? overloaded() : noLeader(Optional.empty());
   }

@@ -313,6 +313,9 @@ public final class CallAuthorizer {
   }
 
   private CallContext count(CallContext call, String method) {
+    if (call.principal().roles().stream().anyMatch(role -> role != Role.CUSTOMER)) {
+      limits.visits().staffCalled(call.client());
+    }
     limits
         .countCall(method, call.client(), call.userId())
         .ifPresent(

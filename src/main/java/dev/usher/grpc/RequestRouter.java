@@ -34,7 +34,8 @@ import org.apache.pekko.util.ByteString;
 /**
  * Entry point of all calls: passes each gRPC request to its service. Rejects unknown methods (those
  * without a {@link MethodPolicy}), compressed or large messages, callers above their {@linkplain
- * CallLimiter limits}, and new calls while the node drains.
+ * CallLimiter limits}, and new calls while the node drains. In a rush, calls {@linkplain
+ * WaitingCalls wait}.
  */
 public final class RequestRouter {
   /** Pekko serves this version of the reflection protocol. */
@@ -52,6 +53,7 @@ public final class RequestRouter {
   private final Map<String, Handler> services;
   private final DrainControl drainControl;
   private final CallLimiter limits;
+  private final WaitingCalls lines;
   private final ExceptionMapper exceptionMapper;
   private final RequestMetrics metrics;
   private final ActorSystem<?> system;
@@ -62,7 +64,7 @@ public final class RequestRouter {
   public RequestRouter(
       Map<String, Handler> services,
       DrainControl drainControl,
-      CallLimiter limits,
+      WaitingCalls lines,
       ExceptionMapper exceptionMapper,
       RequestMetrics metrics,
       ActorSystem<?> system) {
@@ -76,7 +78,8 @@ public final class RequestRouter {
             });
     this.services = Map.copyOf(services);
     this.drainControl = drainControl;
-    this.limits = limits;
+    this.limits = lines.limits();
+    this.lines = lines;
     this.exceptionMapper = exceptionMapper;
     this.metrics = metrics;
     this.system = system;
@@ -96,7 +99,10 @@ public final class RequestRouter {
 
   /** Counts a request that is not a call, such as one for a page. Empty if it may be served. */
   public Optional<CallLimiter.Refusal> countRequest(HttpRequest request) {
-    return limits.countCall("", limits.clientOf(request));
+    var client = limits.clientOf(request);
+    // A visit begins with its page.
+    limits.visits().numberOf(client);
+    return limits.countCall("", client);
   }
 
   private static String methodOf(HttpRequest request) {
@@ -134,8 +140,16 @@ public final class RequestRouter {
     if (!MethodPolicy.declaredFor(method).getLargeResponse()) {
       limited = limited.removeHeader("grpc-accept-encoding");
     }
-    return drainControl.admit(
-        service, limited, client.isLimited() ? counted(client, handler) : handler, this::reject);
+    var admitted =
+        lines.inLine(
+            MethodPolicy.declaredFor(method),
+            client,
+            started -> drainControl.admit(service, started, handler, this::reject),
+            (waited, error) -> {
+              limits.uncountCost(method, client);
+              return reject(waited, error);
+            });
+    return (client.isLimited() ? counted(client, admitted) : admitted).apply(limited);
   }
 
   /** Counts calls while they are in progress. */

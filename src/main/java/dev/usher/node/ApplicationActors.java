@@ -87,6 +87,7 @@ final class ApplicationActors {
   private final ReplicatedGroups replication;
   private final ActorRef<AuthActorMessages.Request> auth;
   private final PaymentClient payments;
+  private final int providerRate;
   private final DeclineLimiter declines = new DeclineLimiter(ApplicationActors::monotonicMs);
   private final AtomicLong sagaCount = new AtomicLong();
   private final ReversalRecovery reversals;
@@ -119,6 +120,7 @@ final class ApplicationActors {
             settings.booking().orphanAuthorizationAge(),
             replication::leadersAndLostLinks,
             ApplicationActors::monotonicMs);
+    this.providerRate = provider.requestsPerSecond();
     this.payments =
         new PaymentClient(
             spawn(provider.actor(), "payment"),
@@ -212,6 +214,7 @@ final class ApplicationActors {
             directory,
             declines,
             settings.payment().acceptsCardNumbers(),
+            providerRate,
             webhook,
             setupCheck,
             reconciliation),

@@ -1,7 +1,9 @@
 package dev.usher.node;
 
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.audit.AuditLogs;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.EdgeServer;
@@ -193,6 +195,9 @@ public final class Node {
         Behaviors.empty(),
         "usher",
         ConfigFactory.parseResources("usher-node.conf")
+            .withValue(
+                "usher.password-dispatcher.thread-pool-executor.fixed-pool-size",
+                ConfigValueFactory.fromAnyRef(PasswordHasher.THREADS))
             .withFallback(ConfigFactory.defaultReferenceUnresolved())
             .resolve());
   }

@@ -56,6 +56,11 @@ final class ProviderConnection implements AutoCloseable {
     return PaymentActor.create(stripe, PaymentActor.Limits.ofRate(rates.perEndpoint()), budget);
   }
 
+  /** Of this node, to all endpoints; 0 for no limit. */
+  int requestsPerSecond() {
+    return rates.total();
+  }
+
   StripeSetupCheck check() {
     return check;
   }

@@ -61,6 +61,12 @@ public final class SandboxClient implements AutoCloseable {
     return send(request("/usher/faults"));
   }
 
+  /** How many requests the fault {@code rate-limit} has answered with 429. */
+  public long tooManyRequests() throws IOException, InterruptedException {
+    return required(MAPPER.readTree(send(request("/usher/rate-limited")).body()), "/count")
+        .asLong();
+  }
+
   /**
    * Turns a fault on.
    *

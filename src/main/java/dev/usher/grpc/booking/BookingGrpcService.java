@@ -81,6 +81,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.grpc.javadsl.Metadata;
@@ -106,6 +107,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   private final TicketCodeService ticketCodes;
   private final RequestIds requestIds;
   private final SeatWatch.WatchSettings watchSettings;
+  private final BooleanSupplier isRush;
   private final DrainControl drainControl;
   private final Semaphore watchPermits;
 
@@ -119,6 +121,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       TicketCodeService ticketCodes,
       RequestIds requestIds,
       SeatWatch.WatchSettings watchSettings,
+      BooleanSupplier isRush,
       DrainControl drainControl) {
     this.authorizer = authorizer;
     this.seats = seats;
@@ -134,6 +137,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
     this.watchSettings = watchSettings;
+    this.isRush = isRush;
     this.drainControl = drainControl;
     this.watchPermits = new Semaphore(watchSettings.maxWatches());
   }
@@ -233,7 +237,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
         in.getMapOnly()
             ? start::open
             : consumer -> authorizer.inTurn(call, () -> start.open(consumer));
-    return Source.fromGraph(new SeatWatch(start, opener, watchSettings, watchPermits))
+    return Source.fromGraph(new SeatWatch(start, opener, watchSettings, watchPermits, isRush))
         .via(drainControl.untilDraining());
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Outlet;
@@ -76,16 +77,26 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
   /** Shorter pauses are not worth a timer. */
   private static final Duration MIN_PAUSE = Duration.ofMillis(20);
 
+  /** While buyers wait in line, the streams get this part of their responses a second. */
+  private static final int RUSH_DIVISOR = 10;
+
   private final Outlet<WatchSeatsResponse> out = Outlet.create("SeatWatch.out");
   private final WatchStart watchStart;
   private final Opener opener;
   private final WatchSettings settings;
   private final Semaphore permits;
+  private final BooleanSupplier isRush;
 
   /**
    * @param permits the stream holds one while it is open
    */
-  SeatWatch(WatchStart watchStart, Opener opener, WatchSettings settings, Semaphore permits) {
+  SeatWatch(
+      WatchStart watchStart,
+      Opener opener,
+      WatchSettings settings,
+      Semaphore permits,
+      BooleanSupplier isRush) {
+    this.isRush = isRush;
     this.watchStart = watchStart;
     this.opener = opener;
     this.settings = settings;
@@ -242,7 +253,8 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       idle = false;
       push(out, response);
       int watches = settings.maxWatches() - permits.availablePermits();
-      var pause = Duration.ofSeconds(watches).dividedBy(settings.responsesPerSecond());
+      long weight = isRush.getAsBoolean() ? RUSH_DIVISOR : 1;
+      var pause = Duration.ofSeconds(weight * watches).dividedBy(settings.responsesPerSecond());
       if (pause.compareTo(MIN_PAUSE) >= 0) {
         scheduleOnce(END_OF_PAUSE, pause);
       }

@@ -53,6 +53,7 @@ public final class CallLimiter {
   private final RateLimiter wrongCodesByAddress;
   private final RateLimiter wrongCodesByAccount;
   private final GuestLimiter guests;
+  private final Visits visits;
   private final Cache<String, Boolean> knownConversations;
   private final Cache<String, Boolean> unfinishedOrders;
   private final ConnectionLimiter connections;
@@ -78,6 +79,7 @@ public final class CallLimiter {
     this.wrongCodesByAddress = new RateLimiter(settings.wrongCodesPerAddress(), nanoTime);
     this.wrongCodesByAccount = new RateLimiter(settings.wrongCodesPerAccount(), nanoTime);
     this.guests = new GuestLimiter(settings.guests(), nanoTime);
+    this.visits = new Visits(nanoTime);
     this.connections =
         new ConnectionLimiter(trusted, settings.connectionsPerAddress(), this::countConnection);
     this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
@@ -100,6 +102,10 @@ public final class CallLimiter {
 
   public GuestLimiter guests() {
     return guests;
+  }
+
+  public Visits visits() {
+    return visits;
   }
 
   /** Where a request comes from. */
@@ -153,6 +159,16 @@ public final class CallLimiter {
       return refusal(network, guests.countMail(network), "requests for mail");
     }
     return refusal(network, wait, "requests");
+  }
+
+  /** Takes back what {@link #countCall} counted for a call's cost: it did nothing. */
+  public void uncountCost(String method, ClientAddress client) {
+    if (client.isLimited() && costs(method, Policy.Cost.COST_PASSWORD_HASH)) {
+      logins.giveBack(client.network(), 1);
+    }
+    if (client.isLimited() && costs(method, Policy.Cost.COST_GUEST)) {
+      guests.uncountSession(client.network());
+    }
   }
 
   /** Empty if a limited client may start a call. It is in progress until {@link #endCall}. */

@@ -42,6 +42,10 @@ public final class GuestLimiter {
     return sessions.count(network);
   }
 
+  void uncountSession(String network) {
+    sessions.giveBack(network, 1);
+  }
+
   Duration countMail(String network) {
     return mails.count(network);
   }

@@ -35,6 +35,7 @@ import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.api.waitlist.v1.WaitlistService;
 import dev.usher.api.waitlist.v1.WaitlistServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.audit.PaymentReconciliation;
@@ -53,9 +54,11 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.UnaryFastPath;
+import dev.usher.grpc.WaitingCalls;
 import dev.usher.grpc.account.AuthClient;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.CreditRpcHandler;
@@ -139,12 +142,14 @@ public final class EdgeServices {
    * For PaymentService and the provider's webhook.
    *
    * @param acceptsCardNumbers if not, cards have to be entered at the provider
+   * @param requestsPerSecond this node's share of the provider's limit; 0 if there is none
    */
   public record PaymentBackend(
       PaymentClient client,
       AccountDirectoryClient directory,
       DeclineLimiter declines,
       boolean acceptsCardNumbers,
+      int requestsPerSecond,
       PaymentWebhookHandler webhook,
       PaymentSetupCheck setupCheck,
       PaymentReconciliation reconciliation) {}
@@ -220,6 +225,7 @@ public final class EdgeServices {
   private final ExceptionMapper exceptionMapper;
   private final DrainControl drainControl = new DrainControl();
   private final CallLimiter limits;
+  private final Admission admission;
   private final LinkSigners signers;
   private final LinkMailer links;
 
@@ -230,6 +236,16 @@ public final class EdgeServices {
     this.metrics = new RequestMetrics(deps.runtime().metrics());
     this.exceptionMapper = new ExceptionMapper(deps.runtime().random(), metrics);
     this.limits = new CallLimiter(deps.runtime().limits(), deps.runtime().nanoTime());
+    this.admission =
+        new Admission(
+            PasswordHasher.THREADS,
+            deps.payments().requestsPerSecond(),
+            limits.visits(),
+            (delay, task) ->
+                system.scheduler().scheduleOnce(delay, task, system.executionContext())::cancel,
+            system.executionContext(),
+            deps.runtime().nanoTime());
+    admission.observe(deps.runtime().metrics());
     var directory = deps.payments().directory();
     this.signers = new LinkSigners(directory, deps.runtime().random());
     this.links =
@@ -270,7 +286,7 @@ public final class EdgeServices {
             new RequestRouter(
                 edge.handlers(watchSettings),
                 edge.drainControl,
-                edge.limits,
+                new WaitingCalls(edge.admission, edge.limits, deps.runtime().nanoTime()),
                 edge.exceptionMapper,
                 edge.metrics,
                 system),
@@ -442,6 +458,7 @@ public final class EdgeServices {
             ticketCodes,
             requestIds,
             watchSettings,
+            admission::isRush,
             drainControl);
     var generated = BookingServicePowerApiHandlerFactory.create(service, exceptionMapper, system);
     return new UnaryFastPath(generated::apply, exceptionMapper, system)

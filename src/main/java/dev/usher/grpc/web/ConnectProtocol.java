@@ -14,10 +14,12 @@ import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
+import dev.usher.api.policy.v1.Policy;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.text.TextFiles;
 import grpc.reflection.v1alpha.reflection.ServerReflection;
 import java.nio.charset.StandardCharsets;
@@ -127,6 +129,7 @@ final class ConnectProtocol {
 
   private final RequestRouter router;
   private final SessionCookie session;
+  private final SharedResponses shared = new SharedResponses();
   private final ExceptionMapper exceptionMapper;
   private final ActorSystem<?> system;
 
@@ -161,6 +164,12 @@ final class ConnectProtocol {
           ApiErrors.of(
               ErrorReason.METHOD_UNKNOWN, "There is no method " + path.substring(1) + "."));
     }
+    var policy = MethodPolicy.declaredFor(path.substring(1));
+    if (policy.getCacheSeconds() > 0
+        && WebRouter.isRead(request)
+        && request.getUri().rawQueryString().isPresent()) {
+      return get(request, method, policy);
+    }
     if (!request.method().equals(HttpMethods.POST)) {
       return reject(
               request,
@@ -179,7 +188,51 @@ final class ConnectProtocol {
                   ? "Call " + path.substring(1) + " with gRPC or as application/connect+proto."
                   : "Send JSON with the header 'Content-Type: application/json'."));
     }
+    if (policy.getCacheSeconds() > 0
+        && policy.getSession() == Policy.Session.SESSION_IGNORED
+        && encoding.get() == Encoding.JSON) {
+      return router
+          .readBody(request)
+          .thenCompose(message -> share(request, method, policy, message))
+          .exceptionally(failure -> errorResponse(exceptionMapper.toStatus(failure)));
+    }
     return call(request, method, encoding.get());
+  }
+
+  /** The protocol's "Unary-Get-Request", in JSON. */
+  private CompletionStage<HttpResponse> get(
+      HttpRequest request, MethodDescriptor method, Policy policy) {
+    var query = request.getUri().query();
+    if (!query.getOrElse("encoding", "").equals("json")
+        || !query.getOrElse("base64", "0").equals("0")
+        || !query.getOrElse("compression", "identity").equals("identity")) {
+      return reject(
+          request,
+          StatusCodes.UNSUPPORTED_MEDIA_TYPE,
+          ApiErrors.of(
+              ErrorReason.ENCODING_UNSUPPORTED,
+              "Call with POST, or add ?encoding=json&message= and the percent-encoded JSON."));
+    }
+    request.discardEntityBytes(system);
+    var anonymous =
+        request
+            .withMethod(HttpMethods.GET)
+            .removeHeader("authorization")
+            .removeHeader(SessionCookie.PAGE_HEADER);
+    return share(anonymous, method, policy, ByteString.fromString(query.getOrElse("message", "")));
+  }
+
+  private CompletionStage<HttpResponse> share(
+      HttpRequest request, MethodDescriptor method, Policy policy, ByteString message) {
+    return shared.get(
+        new SharedResponses.Call(method.getFullName(), message.compact(), policy.getCacheSeconds()),
+        request,
+        () ->
+            call(request.withEntity(ContentTypes.APPLICATION_JSON, message), method, Encoding.JSON),
+        () ->
+            router
+                .countRequest(request)
+                .map(over -> errorResponse(exceptionMapper.toStatus(ApiErrors.rateLimited(over)))));
   }
 
   private CompletionStage<HttpResponse> reject(

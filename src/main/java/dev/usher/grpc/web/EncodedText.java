@@ -10,25 +10,34 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.util.ByteString;
 
-/**
- * A text that is compressed once and sent many times. Browsers and proxies may keep it, and ask
- * each time whether it has changed.
- */
+/** A text that is compressed once and sent many times. */
 record EncodedText(ContentType type, ByteString plain, ByteString gzipped, String tag) {
   static EncodedText of(ContentType type, String text) {
-    var plain = ByteString.fromString(text);
+    return of(type, ByteString.fromString(text));
+  }
+
+  static EncodedText of(ContentType type, ByteString plain) {
     return new EncodedText(
         type,
         plain,
         ByteString.fromArray(WebFiles.gzip(plain)),
-        '"' + HexFormat.of().formatHex(RequestIds.sha256(text), 0, 12) + '"');
+        '"' + HexFormat.of().formatHex(RequestIds.sha256(plain.utf8String()), 0, 12) + '"');
   }
 
+  int bytes() {
+    return plain.size() + gzipped.size();
+  }
+
+  /** Browsers and proxies may keep the response, and ask each time whether it has changed. */
   HttpResponse respond(HttpRequest request, StatusCode status) {
+    return respond(request, status, "no-cache");
+  }
+
+  HttpResponse respond(HttpRequest request, StatusCode status, String cacheControl) {
     var response =
         HttpResponse.create()
             .withStatus(status)
-            .addHeader(RawHeader.create("Cache-Control", "no-cache"))
+            .addHeader(RawHeader.create("Cache-Control", cacheControl))
             .addHeader(RawHeader.create("Vary", "Accept-Encoding"));
     if (status.isSuccess()) {
       // Weak, because both encodings have it.

@@ -109,11 +109,16 @@ public final class WebRouter {
     return response.thenApply(r -> cors.share(request, compress(request, r)));
   }
 
-  /** Proxies must neither serve one caller's responses to another nor buffer streams. */
+  /**
+   * Proxies must not buffer streams, nor serve one caller's response to another unless it says that
+   * they may. Then its CORS headers must fit the caller.
+   */
   private static HttpResponse withCallHeaders(HttpResponse response) {
     return response.addHeaders(
         List.of(
-            RawHeader.create("Cache-Control", "no-store"),
+            response.getHeader("cache-control").isPresent()
+                ? RawHeader.create("Vary", "Origin")
+                : RawHeader.create("Cache-Control", "no-store"),
             RawHeader.create("X-Accel-Buffering", "no"),
             RawHeader.create("X-Content-Type-Options", "nosniff")));
   }
@@ -150,7 +155,7 @@ public final class WebRouter {
         .orElseGet(() -> text(StatusCodes.NOT_FOUND, "There is no file " + path + ".\n"));
   }
 
-  private static boolean isRead(HttpRequest request) {
+  static boolean isRead(HttpRequest request) {
     return request.method().equals(HttpMethods.GET) || request.method().equals(HttpMethods.HEAD);
   }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -71,6 +72,7 @@ final class FaultInjector {
   private final ActiveFaults faults;
   private final Function<Duration, CompletionStage<Boolean>> delay;
   private final RequestRate rate;
+  private final AtomicLong tooManyRequests = new AtomicLong();
 
   /**
    * @param delay completes after the given time
@@ -115,7 +117,9 @@ final class FaultInjector {
             active.fault() == SandboxFault.RATE_LIMIT
                 ? LIVE_TOTAL_FACTOR * perEndpoint
                 : perEndpoint;
-        yield rate.exceeded(operation, perEndpoint, total)
+        var exceeded = rate.exceeded(operation, perEndpoint, total);
+        exceeded.ifPresent(limit -> tooManyRequests.incrementAndGet());
+        yield exceeded
             .map(
                 limit ->
                     Response.of(StripeApiError.tooManyRequests())
@@ -182,6 +186,11 @@ final class FaultInjector {
       counts.merge(operation, 1, Integer::sum);
       return Optional.empty();
     }
+  }
+
+  /** How many requests were above a rate limit since the start. */
+  Response rateLimited() {
+    return Response.json(200, "{\"count\":" + tooManyRequests.get() + "}");
   }
 
   Response list() {

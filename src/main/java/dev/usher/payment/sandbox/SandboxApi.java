@@ -220,6 +220,7 @@ final class SandboxApi {
       case "GET /usher/summary" ->
           Response.json(200, StripeJsonWriter.toText(ledger.read(LedgerState::summary)));
       case "GET /usher/faults" -> faults.list();
+      case "GET /usher/rate-limited" -> faults.rateLimited();
       case "POST /usher/faults" -> faults.configure(params);
       case "POST /usher/refunds" ->
           write(request, params, (state, now) -> reversals.setRefundStatus(state, params));

@@ -16,6 +16,7 @@ import dev.usher.cli.term.Terminal;
 import dev.usher.node.Node;
 import dev.usher.node.NodeSettings;
 import dev.usher.node.SandboxProcess;
+import dev.usher.tools.onsale.Rush;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.SeatSupply;
@@ -33,9 +34,9 @@ import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 
 /**
- * Runs a whole cluster and a short benchmark in this JVM. The build does this with {@code
- * -XX:AOTCacheOutput}; with the resulting cache a node needs much less CPU time to start (JEP 483,
- * 514, 515).
+ * Runs a whole cluster and a short on-sale and benchmark in this JVM. The build does this with
+ * {@code -XX:AOTCacheOutput}; with the resulting cache a node needs much less CPU time to start
+ * (JEP 483, 514, 515).
  */
 public final class AotTrainingRun {
   /** Avoids elections while three nodes share one cold JVM. */
@@ -44,6 +45,8 @@ public final class AotTrainingRun {
   private static final BookingBench.BenchSettings BENCH =
       new BookingBench.BenchSettings(
           8, OptionalInt.empty(), Duration.ofSeconds(4), Duration.ZERO, 0, 8, 0, 0);
+
+  private static final Rush.RushPlan RUSH = new Rush.RushPlan(60, 3, 2, Duration.ofSeconds(3), 0.1);
 
   private static final Duration MAX_DURATION = Duration.ofMinutes(5);
 
@@ -61,6 +64,7 @@ public final class AotTrainingRun {
   public static void run() {
     try {
       var layout = ClusterLayoutWriter.write(Files.createTempDirectory("usher-train-"), TIME_SCALE);
+      ClusterLayoutWriter.withMailDirectory(layout);
       layout.ensureSecrets();
       var run = new AotTrainingRun(layout);
       try {
@@ -101,7 +105,7 @@ public final class AotTrainingRun {
     }
   }
 
-  /** Makes the calls that a browser makes before it books, and one call that is refused. */
+  /** Plays a small on-sale, a chat and one call that is refused. */
   private void visitPage(UsherClient anonymous, OrganizerClient organizer) throws IOException {
     try (var seats = SeatSupply.open(organizer, Amounts.parse("10", "EUR"), 1);
         var http = HttpClients.createMinimal()) {
@@ -117,6 +121,7 @@ public final class AotTrainingRun {
                   .setText("What is on?")
                   .setRequestId("training")
                   .build());
+      playRush(target.event());
       var node = "http://" + layout.clientAddresses().getFirst() + "/";
       var event = "{\"parent\":\"" + target.event() + "\"}";
       for (var request :
@@ -127,6 +132,15 @@ public final class AotTrainingRun {
               jsonCall(node + BookingService.name + "/CreateHold", event))) {
         http.execute(request.build(), HttpResponse::getCode);
       }
+    }
+  }
+
+  private void playRush(String event) {
+    try (var rush = Rush.start(RUSH, layout, event)) {
+      rush.awaitEnd(CALL_TIMEOUT);
+      System.out.println(rush.tally().counts());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 

@@ -204,7 +204,8 @@ class WatchSeatsTest {
       var oneASecond =
           new SeatWatch.WatchSettings(Duration.ofDays(1), EdgeFixture.TIMEOUT, 64, 1, 1);
       var responses =
-          Source.fromGraph(new SeatWatch(start, start::open, oneASecond, new Semaphore(1)))
+          Source.fromGraph(
+                  new SeatWatch(start, start::open, oneASecond, new Semaphore(1), () -> false))
               .runWith(Sink.queue(), kit.system());
       assertThat(next(responses).getSnapshot()).isTrue();
 

@@ -256,6 +256,7 @@ public final class EdgeFixture implements AutoCloseable {
                 directory,
                 new DeclineLimiter(() -> 0),
                 acceptsCardNumbers,
+                0,
                 webhook,
                 (user, amount, currency) ->
                     CompletableFuture.failedFuture(

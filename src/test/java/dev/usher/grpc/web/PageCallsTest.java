@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.rpc.ErrorInfo;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.testing.EdgeFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -98,12 +100,34 @@ class PageCallsTest {
     assertThat(answer.get("seats")).hasSize(4);
   }
 
+  @Test
+  void aCallThatGetsAPlaceInLineShowsItAndAsksAgainWithMoreTime() throws Exception {
+    var place = ErrorInfo.newBuilder().setReason("OVERLOADED").putMetadata("place", "100").build();
+    var seen =
+        run(
+            """
+            const seen = [];
+            (await import('./line.js')).onPlace((place) => seen.push(place));
+            const toNode = fetch;
+            const details = [{ type: 'google.rpc.ErrorInfo', value: '%s' }];
+            globalThis.fetch = async (url, options) =>
+              seen.push(Number(options.headers['connect-timeout-ms'])) === 1
+                ? Response.json({ code: 'resource_exhausted', details }, { status: 429 })
+                : toNode(url, options);
+            const { seats } = await call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' });
+            console.log(JSON.stringify([...seen, seats.length]));
+            """
+                .formatted(Base64.getEncoder().encodeToString(place.toByteArray())));
+
+    assertThat(seen).hasToString("[8000,100,10000,0,4]");
+  }
+
   private JsonNode run(String script) throws Exception {
     return run(edge.server, script);
   }
 
   private JsonNode run(EdgeServer server, String script) throws Exception {
-    for (var module : List.of("rpc.js", "error-details.js")) {
+    for (var module : List.of("rpc.js", "error-details.js", "line.js")) {
       Files.copy(Path.of("src/main/resources/web/shared", module), directory.resolve(module));
     }
     Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");

@@ -1,0 +1,97 @@
+package dev.usher.grpc;
+
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.CallContext.CallDeadline;
+import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.grpc.limit.ClientAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+
+/**
+ * Holds a request until {@link Admission} lets it start. A call waits for half of the timeout that
+ * it names, so that what starts can also finish while its caller listens. Then it is answered with
+ * its place.
+ */
+public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier nanoTime) {
+  /** For a call that names no timeout; below the minute after which proxies give up. */
+  static final Duration MAX_WAIT = Duration.ofSeconds(40);
+
+  RequestRouter.Handler inLine(
+      Policy policy,
+      ClientAddress client,
+      RequestRouter.Handler handler,
+      DrainControl.RejectionHandler rejections) {
+    if (policy.getLine() == Policy.Line.LINE_UNSPECIFIED) {
+      return handler;
+    }
+    return request ->
+        // One response to a GET is shared by all who ask, so it is nobody's turn.
+        policy.getCacheSeconds() > 0 && request.method().equals(HttpMethods.GET)
+            ? handler.apply(request)
+            : await(policy.getLine(), client, request, handler, rejections);
+  }
+
+  private CompletionStage<HttpResponse> await(
+      Policy.Line line,
+      ClientAddress client,
+      HttpRequest request,
+      RequestRouter.Handler handler,
+      DrainControl.RejectionHandler rejections) {
+    var header = request.getHeader(CallDeadline.HEADER).map(HttpHeader::value);
+    Optional<Duration> timeout;
+    try {
+      timeout = header.map(text -> CallDeadline.parseTimeout(header, Duration.ZERO));
+    } catch (ApiErrors.CallException malformed) {
+      return rejections.reject(request, malformed);
+    }
+    long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
+    if (!limits.holdBytes(client, bytes)) {
+      return rejections.reject(request, ApiErrors.overloaded());
+    }
+    long startNanos = nanoTime.getAsLong();
+    return admission
+        .enter(line, client, timeout.map(all -> all.dividedBy(2)).orElse(MAX_WAIT))
+        .thenCompose(
+            answer -> {
+              limits.releaseBytes(client, bytes);
+              return switch (answer) {
+                case Admission.StillWaiting waiting ->
+                    rejections.reject(request, ApiErrors.inLine(waiting.place()));
+                case Admission.Admitted admitted ->
+                    call(handler, withTimeLeft(request, timeout, startNanos))
+                        .whenComplete((response, failure) -> admitted.end().run());
+              };
+            });
+  }
+
+  private HttpRequest withTimeLeft(
+      HttpRequest request, Optional<Duration> timeout, long startNanos) {
+    long waitedMs = Duration.ofNanos(nanoTime.getAsLong() - startNanos).toMillis();
+    if (timeout.isEmpty() || waitedMs == 0) {
+      return request;
+    }
+    long leftMs = Math.max(0, timeout.get().toMillis() - waitedMs);
+    return request
+        .removeHeader(CallDeadline.HEADER)
+        .addHeader(RawHeader.create(CallDeadline.HEADER, leftMs + "m"));
+  }
+
+  private static CompletionStage<HttpResponse> call(
+      RequestRouter.Handler handler, HttpRequest request) {
+    try {
+      return handler.apply(request);
+    } catch (Exception e) {
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+}

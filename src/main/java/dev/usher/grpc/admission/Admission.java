@@ -1,0 +1,200 @@
+package dev.usher.grpc.admission;
+
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.limit.Visits;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+
+/**
+ * A node's three lines: for the processors, for password hashes and for the payment provider. Calls
+ * start in the order of their callers' {@link Visits}, so a buyer who has begun is ahead of all who
+ * came later, at every step. Payments take their room from the calls of newcomers. Thread-safe.
+ */
+public final class Admission {
+  /** Enough calls at once to fill the log's batches. More would only make each of them slower. */
+  static final int ENTRY_CALLS = 32;
+
+  /** What payments leave to newcomers, so that a slow provider does not hide the shop. */
+  static final int MIN_ENTRY_CALLS = 4;
+
+  /** A hash takes a tenth of a second. The spare calls read and write the log meanwhile. */
+  static final int PASSWORD_CALLS_PER_THREAD = 4;
+
+  static final int MAX_PAYMENT_CALLS = 128;
+  static final int MIN_PAYMENT_CALLS = 8;
+
+  /** Nobody has waited for this long: the rush is over. */
+  static final Duration CALM_AFTER = Duration.ofSeconds(2);
+
+  /** What became of a call that asked to start. */
+  public sealed interface Answer {}
+
+  /** The call may start. Run {@code end} when it has its response. */
+  public record Admitted(Runnable end) implements Answer {}
+
+  /**
+   * The call has left the line without starting. Its repetition gets the same place or a better
+   * one.
+   *
+   * @param place from 1
+   */
+  public record StillWaiting(int place) implements Answer {}
+
+  /** Runs a task later, unless the returned action is run first. */
+  @FunctionalInterface
+  public interface Alarm {
+    Runnable after(Duration delay, Runnable task);
+  }
+
+  private final Map<Policy.Line, Line> lines = new EnumMap<>(Policy.Line.class);
+  private final Visits visits;
+  private final Alarm alarm;
+  private final Executor executor;
+  private final LongSupplier nanoTime;
+  private long calls;
+  private volatile long rushUntilNanos;
+
+  /**
+   * @param providerRate the requests a second that this node may make; 0 for no limit
+   * @param executor continues the calls that have waited
+   */
+  public Admission(
+      int hashThreads,
+      int providerRate,
+      Visits visits,
+      Alarm alarm,
+      Executor executor,
+      LongSupplier nanoTime) {
+    // A payment makes two to five requests, so those in progress end within a few seconds.
+    int paymentCalls =
+        providerRate == 0
+            ? MAX_PAYMENT_CALLS
+            : Math.clamp(providerRate, MIN_PAYMENT_CALLS, MAX_PAYMENT_CALLS);
+    var payments = new Line(() -> paymentCalls, Duration.ofSeconds(10));
+    lines.put(Policy.Line.LINE_PAYMENT, payments);
+    lines.put(
+        Policy.Line.LINE_PASSWORD,
+        new Line(() -> hashThreads * PASSWORD_CALLS_PER_THREAD, Duration.ofSeconds(10)));
+    lines.put(
+        Policy.Line.LINE_ENTRY,
+        new Line(
+            () -> Math.max(MIN_ENTRY_CALLS, ENTRY_CALLS - payments.active()),
+            Duration.ofSeconds(2)));
+    this.visits = visits;
+    this.alarm = alarm;
+    this.executor = executor;
+    this.nanoTime = nanoTime;
+    this.rushUntilNanos = nanoTime.getAsLong();
+  }
+
+  public void observe(MeterRegistry registry) {
+    lines.forEach(
+        (name, line) ->
+            Gauge.builder("usher.line.waiting", () -> length(line))
+                .description("Calls that wait to be admitted.")
+                .tag("line", name.name().substring("LINE_".length()).toLowerCase(Locale.ROOT))
+                .register(registry));
+  }
+
+  private synchronized int length(Line line) {
+    return line.length();
+  }
+
+  /** Whether calls have to wait, so that work which can be put off should be. */
+  public boolean isRush() {
+    return rushUntilNanos - nanoTime.getAsLong() > 0;
+  }
+
+  /**
+   * @param patience how long the call may wait; after that its caller may be gone
+   */
+  public CompletionStage<Answer> enter(Policy.Line name, ClientAddress client, Duration patience) {
+    var line = lines.get(name);
+    if (line == null) {
+      throw new IllegalArgumentException("there is no line " + name);
+    }
+    long visit = visits.numberOf(client);
+    Line.Waiter waiter;
+    Line.Waiter surplus;
+    synchronized (this) {
+      if (line.tryStart()) {
+        return CompletableFuture.completedStage(turn(line));
+      }
+      waiter = new Line.Waiter(visit, calls++, new CompletableFuture<>());
+      line.add(waiter);
+      surplus = line.length() > Line.MAX_WAITING ? line.last() : null;
+    }
+    noteRush();
+    if (surplus != null) {
+      leave(line, surplus);
+    }
+    var cancel = alarm.after(patience, () -> leave(line, waiter));
+    return waiter
+        .answer()
+        .whenCompleteAsync(
+            (answer, failure) -> {
+              cancel.run();
+              if (answer instanceof Admitted) {
+                visits.served(client);
+              }
+            },
+            executor);
+  }
+
+  private void noteRush() {
+    rushUntilNanos = nanoTime.getAsLong() + CALM_AFTER.toNanos();
+  }
+
+  private void leave(Line line, Line.Waiter waiter) {
+    int place;
+    synchronized (this) {
+      place = line.remove(waiter);
+    }
+    if (place > 0) {
+      waiter.answer().complete(new StillWaiting(place));
+    }
+  }
+
+  private Admitted turn(Line line) {
+    var ended = new AtomicBoolean();
+    Runnable end =
+        () -> {
+          if (ended.compareAndSet(false, true)) {
+            end(line);
+          }
+        };
+    var cancel = alarm.after(line.longestTurn(), end);
+    return new Admitted(
+        () -> {
+          cancel.run();
+          end.run();
+        });
+  }
+
+  private void end(Line ended) {
+    var starts = new ArrayList<Runnable>();
+    synchronized (this) {
+      ended.end();
+      for (var line : lines.values()) {
+        for (var waiter : line.startNext()) {
+          starts.add(() -> waiter.answer().complete(turn(line)));
+        }
+      }
+    }
+    if (!starts.isEmpty()) {
+      noteRush();
+      starts.forEach(Runnable::run);
+    }
+  }
+}

@@ -1,0 +1,227 @@
+package dev.usher.tools.onsale;
+
+import dev.usher.api.cluster.v1.ClusterServiceGrpc;
+import dev.usher.api.cluster.v1.GetClusterStatusRequest;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
+import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.DurationOption;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ProgressDisplay;
+import dev.usher.tools.scenario.LeaderLookup;
+import dev.usher.tools.scenario.LocalClusterOptions;
+import dev.usher.tools.scenario.SaleClusterFixture;
+import dev.usher.tools.scenario.SeatSupply;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "bench-onsale",
+    header = "Measure an on-sale: a crowd of strangers at nodes that were idle.",
+    description = {
+      "",
+      "Starts a temporary cluster. Each visitor has an address and connections of their own, opens"
+          + " the event's page and watches the map. Buyers hold the best seats as guests, pay with"
+          + " a new card and get their tickets by mail. Afterwards the money is reconciled.",
+      "",
+      "Needs up to two open files for each visitor (ulimit -Hn)."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  usher bench-onsale",
+      "  usher bench-onsale --buyers 2000 --lookers 0 -o json",
+      "  usher bench-onsale --stripe-limits --kill-leader"
+    })
+public final class OnSaleBenchCommand implements Callable<Integer> {
+  private static final int SEATS_PER_ROW = 50;
+  private static final int MAX_SEATS = 20_000;
+  private static final int MAX_SEATS_EACH = 10;
+  private static final Duration TICK = Duration.ofMillis(500);
+  private static final Duration RECONCILE_TIMEOUT = Duration.ofMinutes(5);
+
+  /** What each of three nodes takes by default with a live key. */
+  private static final String STRIPE_RATES = "usher.payment.requests-per-second = 6";
+
+  @Mixin final CommonOptions common = new CommonOptions();
+  @Mixin final LocalClusterOptions clusterOptions = new LocalClusterOptions();
+
+  @Option(
+      names = "--buyers",
+      paramLabel = "N",
+      description = "People who want tickets (default: ${DEFAULT-VALUE}).")
+  int buyers = 600;
+
+  @Option(
+      names = "--lookers",
+      paramLabel = "N",
+      description = "For each buyer, those who only look (default: ${DEFAULT-VALUE}).")
+  int lookers = 10;
+
+  @Option(
+      names = "--seats-each",
+      paramLabel = "N",
+      description = "Seats that a buyer wants (default: ${DEFAULT-VALUE}).")
+  int seatsEach = 2;
+
+  @Option(
+      names = "--seats",
+      paramLabel = "N",
+      description = "Size of the hall, rounded up to rows of 50 (default: enough for all).")
+  Optional<Integer> seats = Optional.empty();
+
+  @Option(
+      names = "--arrival",
+      converter = DurationOption.Seconds.class,
+      paramLabel = "N",
+      description = "Seconds within which everybody arrives (default: ${DEFAULT-VALUE}).")
+  int arrivalSeconds = 10;
+
+  @Option(
+      names = "--three-d-secure",
+      paramLabel = "F",
+      description = "Share of buyers whose bank asks them, 0 to 1 (default: ${DEFAULT-VALUE}).")
+  double threeDSecure = 0.1;
+
+  @Option(
+      names = "--idle",
+      converter = DurationOption.Seconds.class,
+      paramLabel = "N",
+      description = "Seconds that the nodes are idle before the sale (default: ${DEFAULT-VALUE}).")
+  int idleSeconds = 20;
+
+  @Option(
+      names = "--stripe-limits",
+      description = "Give sandbox and nodes the rate limits of a live Stripe account.")
+  boolean stripeLimits;
+
+  @Option(
+      names = "--kill-leader",
+      description = "Kill and restart the event's leader when a third of the sale is done.")
+  boolean killLeader;
+
+  @Option(
+      names = "--time-limit",
+      converter = DurationOption.Seconds.class,
+      paramLabel = "N",
+      description = "Seconds after which everybody gives up (default: ${DEFAULT-VALUE}).")
+  int timeLimitSeconds = 900;
+
+  private final CliContext cli;
+
+  public OnSaleBenchCommand(CliContext cli) {
+    this.cli = cli;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    var plan = plan();
+    var hall = SeatSupply.ArenaPlan.of(Math.ceilDiv(hallSize(), SEATS_PER_ROW), SEATS_PER_ROW);
+    var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
+    try (var temporary = clusterOptions.open("onsale", progress)) {
+      var layout = ClusterLayoutWriter.withMailDirectory(temporary.cluster().layout());
+      if (stripeLimits) {
+        ClusterLayoutWriter.withSettings(layout, STRIPE_RATES);
+      }
+      temporary.start();
+      try (var sale =
+          SaleClusterFixture.open(temporary.cluster(), "arena", hall, Amounts.parse("45", "EUR"))) {
+        var report = measure(plan, sale, progress);
+        cli.terminal().out().println(common.json() ? report.json() : report.text().stripTrailing());
+        if (report.counts().gaveUp() > 0 || report.differences() > 0) {
+          return ExitCode.FAILED;
+        }
+        temporary.markSucceeded();
+        return ExitCode.OK;
+      }
+    }
+  }
+
+  private Rush.RushPlan plan() {
+    if (seatsEach < 1 || seatsEach > MAX_SEATS_EACH) {
+      throw CliException.usage("--seats-each must be 1 to " + MAX_SEATS_EACH);
+    }
+    if (seats.filter(count -> count < 1 || count > MAX_SEATS).isPresent()) {
+      throw CliException.usage("--seats must be 1 to " + MAX_SEATS);
+    }
+    try {
+      return new Rush.RushPlan(
+          buyers, lookers, seatsEach, Duration.ofSeconds(arrivalSeconds), threeDSecure);
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage(String.valueOf(e.getMessage()));
+    }
+  }
+
+  /** A quarter more than all want: guests may not hold the whole hall at once. */
+  private int hallSize() {
+    return seats.orElse(Math.clamp(5L * buyers * seatsEach / 4, SEATS_PER_ROW, MAX_SEATS));
+  }
+
+  private RushReport measure(Rush.RushPlan plan, SaleClusterFixture sale, ProgressDisplay progress)
+      throws IOException, InterruptedException {
+    if (stripeLimits) {
+      sale.sandbox().enableFault("rate-limit", Map.of());
+    }
+    progress.begin("Leaving the nodes idle for " + idleSeconds + " s");
+    Thread.sleep(Duration.ofSeconds(idleSeconds));
+    progress.begin("Selling");
+    var rush = Rush.start(plan, sale.cluster().layout(), sale.event().getName());
+    try (rush) {
+      follow(rush, sale, progress);
+    }
+    progress.done("Sold to " + rush.tally().counts().bought() + " buyers");
+    long tooManyRequests = sale.sandbox().tooManyRequests();
+    sale.sandbox().enableFault("none", Map.of());
+    var reconciled =
+        sale.operator()
+            .withDeadline(RECONCILE_TIMEOUT)
+            .withAttemptTimeout(RECONCILE_TIMEOUT)
+            .call(
+                PaymentServiceGrpc.getReconcilePaymentsMethod(),
+                ReconcilePaymentsRequest.getDefaultInstance());
+    return RushReport.of(rush.tally(), tooManyRequests, reconciled.getDifferencesCount());
+  }
+
+  private void follow(Rush rush, SaleClusterFixture sale, ProgressDisplay progress)
+      throws InterruptedException {
+    int killAt = killLeader ? Math.min(buyers, hallSize() / seatsEach) / 3 : Integer.MAX_VALUE;
+    while (!rush.awaitEnd(TICK) && rush.tally().now().toSeconds() < timeLimitSeconds) {
+      var counts = rush.tally().counts();
+      progress.update(
+          "%d arrived, %d saw the map, %d bought, %d errors"
+              .formatted(counts.arrived(), counts.sawMap(), counts.bought(), counts.errors()));
+      if (counts.bought() >= killAt && killLeader(sale, progress)) {
+        killAt = Integer.MAX_VALUE;
+      }
+    }
+  }
+
+  /** False during an election. */
+  private static boolean killLeader(SaleClusterFixture sale, ProgressDisplay progress) {
+    var status =
+        sale.operator()
+            .call(
+                ClusterServiceGrpc.getGetClusterStatusMethod(),
+                GetClusterStatusRequest.getDefaultInstance());
+    var leader =
+        LeaderLookup.find(status, "seats-0")
+            .flatMap(found -> sale.cluster().layout().node(found.id()));
+    leader.ifPresent(
+        node -> {
+          sale.cluster().kill(node);
+          sale.cluster().restartWithoutWaiting(node);
+          progress.println("Killed " + node.name() + ", the leader, and started it again");
+        });
+    return leader.isPresent();
+  }
+}

@@ -1,0 +1,47 @@
+package dev.usher.tools.onsale;
+
+import dev.usher.cli.client.NodeAddress;
+import dev.usher.cli.client.TestCard;
+import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import java.io.IOException;
+import java.net.URI;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+
+/** What a buyer does at the payment sandbox: its card form, and the bank's page. */
+record ProviderForms(NodeAddress sandbox, String key) {
+  /** Returns the id of the new card. */
+  String enterCard(TestCard test) throws ShownError {
+    var card = test.card();
+    var form =
+        "type=card&card[number]=%s&card[exp_month]=%d&card[exp_year]=%d&card[cvc]=%s"
+            .formatted(card.getNumber(), card.getExpMonth(), card.getExpYear(), card.getCvc());
+    try {
+      return StrangerBrowser.MAPPER.readTree(post("/v1/payment_methods", form)).path("id").asText();
+    } catch (IOException e) {
+      throw new ShownError("card form: " + e.getMessage());
+    }
+  }
+
+  void approve(String nextActionUri) throws ShownError {
+    try {
+      post(URI.create(nextActionUri).getRawPath(), "answer=approve");
+    } catch (IOException e) {
+      throw new ShownError("bank: " + e.getMessage());
+    }
+  }
+
+  private byte[] post(String path, String form) throws IOException {
+    try (var connection = new BrowserConnection(sandbox)) {
+      var response =
+          connection.send(
+              ClassicRequestBuilder.post(path)
+                  .addHeader("Authorization", "Bearer " + key)
+                  .setEntity(form, ContentType.APPLICATION_FORM_URLENCODED));
+      if (response.getCode() >= 400) {
+        throw new IOException("HTTP " + response.getCode());
+      }
+      return BrowserConnection.body(response);
+    }
+  }
+}

@@ -1,0 +1,127 @@
+package dev.usher.tools.onsale;
+
+import dev.usher.cli.client.NodeAddress;
+import dev.usher.cli.client.TestCard;
+import dev.usher.cli.local.ClusterLayout;
+import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A crowd of strangers who arrive at one event of a local cluster, each on a virtual thread. Buyers
+ * take the best seats as guests and pay with a new card, without time to think.
+ */
+public final class Rush implements AutoCloseable {
+  static final int MAX_VISITORS = 100_000;
+
+  /** How long somebody who does not buy looks at the map. */
+  private static final Duration LOOK = Duration.ofSeconds(5);
+
+  /**
+   * @param lookers for each buyer, those who only look
+   * @param arrival within which all arrive, evenly
+   * @param threeDSecure the share of buyers whose bank asks them
+   */
+  public record RushPlan(
+      int buyers, int lookers, int seatsEach, Duration arrival, double threeDSecure) {
+    public RushPlan {
+      if (buyers < 1 || lookers < 0 || buyers * (1L + lookers) > MAX_VISITORS) {
+        throw new IllegalArgumentException(
+            "there must be a buyer, and at most " + MAX_VISITORS + " people with those who look");
+      }
+      if (!(threeDSecure >= 0 && threeDSecure <= 1)) {
+        throw new IllegalArgumentException("the share with 3-D Secure must be 0 to 1");
+      }
+    }
+
+    int visitors() {
+      return buyers * (1 + lookers);
+    }
+
+    /** Spreads the share evenly over the buyers. */
+    TestCard cardOf(int buyer) {
+      boolean isAsked = (int) ((buyer + 1) * threeDSecure) > (int) (buyer * threeDSecure);
+      return isAsked ? TestCard.THREE_D_SECURE : TestCard.OK;
+    }
+  }
+
+  private final RushPlan plan;
+  private final String event;
+  private final List<NodeAddress> nodes;
+  private final ProviderForms provider;
+  private final RushTally tally = new RushTally();
+  private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
+
+  private Rush(RushPlan plan, ClusterLayout layout, String event) {
+    this.plan = plan;
+    this.event = event;
+    this.nodes = layout.clientAddresses();
+    this.provider = new ProviderForms(layout.sandbox().clientAddress(), layout.paymentKey());
+  }
+
+  /**
+   * @param layout of a cluster that sends mail, without which there are no guests
+   * @param event its name, {@code events/…}
+   */
+  public static Rush start(RushPlan plan, ClusterLayout layout, String event) {
+    var rush = new Rush(plan, layout, event);
+    for (int number = 0; number < plan.visitors(); number++) {
+      int visitor = number;
+      rush.visitors.execute(() -> rush.visit(visitor));
+    }
+    rush.visitors.shutdown();
+    return rush;
+  }
+
+  public RushTally tally() {
+    return tally;
+  }
+
+  /** Whether everybody has left within this time. */
+  public boolean awaitEnd(Duration time) throws InterruptedException {
+    return visitors.awaitTermination(time.toNanos(), TimeUnit.NANOSECONDS);
+  }
+
+  private void visit(int number) {
+    int buyer = number / (1 + plan.lookers());
+    int position = number % (1 + plan.lookers());
+    try (var browser = new StrangerBrowser(nodes, buyer + position, number, tally::placeShown)) {
+      var due = plan.arrival().multipliedBy(number).dividedBy(plan.visitors());
+      Thread.sleep(due.minus(tally.now()));
+      var arrival = tally.arrive();
+      var stranger = new Stranger(browser, event, provider, tally);
+      stranger.look();
+      tally.sawMap(arrival);
+      if (position == 0) {
+        buy(stranger, buyer, arrival);
+      } else {
+        Thread.sleep(LOOK);
+      }
+    } catch (ShownError | InterruptedException e) {
+      tally.gaveUp();
+    }
+  }
+
+  private void buy(Stranger stranger, int buyer, Duration arrival)
+      throws ShownError, InterruptedException {
+    stranger.becomeGuest();
+    var hold = stranger.hold(plan.seatsEach());
+    if (hold.isEmpty()) {
+      tally.soldOut();
+      return;
+    }
+    stranger.giveAddress("buyer-" + buyer + "@example.org");
+    stranger.pay(hold.get(), plan.cardOf(buyer));
+    tally.bought(buyer, hold.get().path("revision").asLong(), arrival);
+  }
+
+  /** Sends away those who are still there. */
+  @Override
+  public void close() {
+    visitors.shutdownNow();
+    visitors.close();
+  }
+}

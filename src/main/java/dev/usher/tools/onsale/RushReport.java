@@ -1,0 +1,144 @@
+package dev.usher.tools.onsale;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.usher.cli.term.Table;
+import dev.usher.tools.onsale.RushTally.Reached;
+import dev.usher.tools.onsale.RushTally.Served;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * The result of a rush. Times are in seconds.
+ *
+ * @param places how often a page would have shown a place in line
+ * @param tooManyRequests the provider's answers with status 429
+ * @param differences that {@code reconcile} finds afterwards
+ */
+record RushReport(
+    RushTally.Counts counts,
+    List<Reached> maps,
+    List<Served> served,
+    Map<String, Integer> errors,
+    int places,
+    long tooManyRequests,
+    int differences) {
+  private static final int MAX_CHART_ROWS = 12;
+  private static final int CHART_WIDTH = 40;
+
+  static RushReport of(RushTally tally, long tooManyRequests, int differences) {
+    return new RushReport(
+        tally.counts(),
+        tally.maps(),
+        tally.served(),
+        tally.errors(),
+        tally.placesShown(),
+        tooManyRequests,
+        differences);
+  }
+
+  private List<Reached> tickets() {
+    return served.stream().map(Served::tickets).toList();
+  }
+
+  /** Until the last buyer had tickets. */
+  double seconds() {
+    return tickets().stream().mapToDouble(step -> seconds(step.at())).max().orElse(0);
+  }
+
+  double buyersPerSecond() {
+    return served.isEmpty() ? 0 : served.size() / seconds();
+  }
+
+  /** Of all pairs of buyers, the share in which the later one got seats first. */
+  double outOfOrder() {
+    long[] revisions =
+        served.stream()
+            .sorted(Comparator.comparingInt(Served::turn))
+            .mapToLong(Served::revision)
+            .toArray();
+    long overtaken = 0;
+    for (int later = 1; later < revisions.length; later++) {
+      for (int earlier = 0; earlier < later; earlier++) {
+        overtaken += revisions[later] < revisions[earlier] ? 1 : 0;
+      }
+    }
+    return overtaken == 0 ? 0 : 2.0 * overtaken / revisions.length / (revisions.length - 1);
+  }
+
+  private static double quantile(List<Reached> steps, double share) {
+    double[] times = steps.stream().mapToDouble(step -> seconds(step.took())).sorted().toArray();
+    return times.length == 0 ? 0 : times[(int) Math.ceil(share * times.length) - 1];
+  }
+
+  private static double seconds(Duration time) {
+    return time.toMillis() / 1e3;
+  }
+
+  /** How many buyers got their tickets in each period of so many seconds. */
+  int[] ticketsBy(int period) {
+    var buyers = new int[(int) seconds() / period + 1];
+    tickets().forEach(step -> buyers[(int) step.at().toSeconds() / period]++);
+    return buyers;
+  }
+
+  String text() {
+    var sale =
+        Table.of("VISITORS", "BOUGHT", "TOO LATE", "GAVE UP", "SECONDS", "BUYERS/S", "OUT OF ORDER")
+            .row(
+                counts.arrived(),
+                counts.bought(),
+                counts.soldOut(),
+                counts.gaveUp(),
+                number(seconds()),
+                number(buyersPerSecond()),
+                number(100 * outOfOrder()) + " %");
+    var waits =
+        Table.of("SECONDS UNTIL", "P50", "P99")
+            .row("the map", number(quantile(maps, 0.5)), number(quantile(maps, 0.99)))
+            .row("tickets", number(quantile(tickets(), 0.5)), number(quantile(tickets(), 0.99)));
+    var trouble =
+        Table.of("ERRORS SHOWN", "PLACES SHOWN", "PROVIDER'S 429", "DIFFERENCES")
+            .row(counts.errors(), places, tooManyRequests, differences);
+    var text =
+        new StringBuilder(String.join("\n", sale.render(), waits.render(), trouble.render()));
+    errors.forEach((reason, count) -> text.append("  %d × %s\n".formatted(count, reason)));
+    return text.append('\n').append(chart()).toString();
+  }
+
+  private String chart() {
+    int period = (int) seconds() / MAX_CHART_ROWS + 1;
+    int[] buyers = ticketsBy(period);
+    int most = Math.max(1, Arrays.stream(buyers).max().orElse(0));
+    var chart = Table.of("FROM SECOND", "BUYERS/S", "");
+    for (int row = 0; row < buyers.length; row++) {
+      var bar = "█".repeat(Math.ceilDiv(buyers[row] * CHART_WIDTH, most));
+      chart.row(row * period, number(buyers[row] / (double) period), bar);
+    }
+    return chart.render();
+  }
+
+  private static String number(double value) {
+    return String.format(Locale.ROOT, "%.1f", value);
+  }
+
+  String json() {
+    ObjectNode json = StrangerBrowser.MAPPER.valueToTree(counts);
+    json.put("seconds", seconds())
+        .put("buyersPerSecond", buyersPerSecond())
+        .put("outOfOrderShare", outOfOrder())
+        .put("placesShown", places)
+        .put("provider429", tooManyRequests)
+        .put("differences", differences);
+    json.putObject("secondsToMap").put("p50", quantile(maps, 0.5)).put("p99", quantile(maps, 0.99));
+    json.putObject("secondsToTickets")
+        .put("p50", quantile(tickets(), 0.5))
+        .put("p99", quantile(tickets(), 0.99));
+    json.set("errorsByReason", StrangerBrowser.MAPPER.valueToTree(errors));
+    json.set("buyersBySecond", StrangerBrowser.MAPPER.valueToTree(ticketsBy(1)));
+    return json.toString();
+  }
+}

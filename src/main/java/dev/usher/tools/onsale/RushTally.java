@@ -1,0 +1,93 @@
+package dev.usher.tools.onsale;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** What the visitors of a rush have met so far. Times count from its start. Thread-safe. */
+public final class RushTally {
+  /** A step that a visitor has reached. */
+  record Reached(Duration arrival, Duration at) {
+    Duration took() {
+      return at.minus(arrival);
+    }
+  }
+
+  /**
+   * @param turn the buyer's place in the fair order
+   * @param revision the hold's place in the log
+   */
+  record Served(int turn, long revision, Reached tickets) {}
+
+  /** Numbers of people, but for {@code errors}. */
+  public record Counts(int arrived, int sawMap, int bought, int soldOut, int gaveUp, int errors) {}
+
+  private final long startNanos = System.nanoTime();
+  private final AtomicInteger arrived = new AtomicInteger();
+  private final AtomicInteger soldOut = new AtomicInteger();
+  private final AtomicInteger gaveUp = new AtomicInteger();
+  private final AtomicInteger places = new AtomicInteger();
+  private final Queue<Reached> maps = new ConcurrentLinkedQueue<>();
+  private final Queue<Served> served = new ConcurrentLinkedQueue<>();
+  private final Map<String, Integer> errors = new ConcurrentHashMap<>();
+
+  Duration now() {
+    return Duration.ofNanos(System.nanoTime() - startNanos);
+  }
+
+  Duration arrive() {
+    arrived.incrementAndGet();
+    return now();
+  }
+
+  void sawMap(Duration arrival) {
+    maps.add(new Reached(arrival, now()));
+  }
+
+  void bought(int turn, long revision, Duration arrival) {
+    served.add(new Served(turn, revision, new Reached(arrival, now())));
+  }
+
+  void soldOut() {
+    soldOut.incrementAndGet();
+  }
+
+  void gaveUp() {
+    gaveUp.incrementAndGet();
+  }
+
+  void placeShown() {
+    places.incrementAndGet();
+  }
+
+  void errorShown(String reason) {
+    errors.merge(reason, 1, Integer::sum);
+  }
+
+  public Counts counts() {
+    int shown = errors.values().stream().mapToInt(Integer::intValue).sum();
+    return new Counts(
+        arrived.get(), maps.size(), served.size(), soldOut.get(), gaveUp.get(), shown);
+  }
+
+  int placesShown() {
+    return places.get();
+  }
+
+  List<Reached> maps() {
+    return List.copyOf(maps);
+  }
+
+  List<Served> served() {
+    return List.copyOf(served);
+  }
+
+  Map<String, Integer> errors() {
+    return new TreeMap<>(errors);
+  }
+}

@@ -1,0 +1,126 @@
+package dev.usher.tools.onsale;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.cli.client.TestCard;
+import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/** The steps of one visitor, with the calls that the shop's pages make for them. */
+record Stranger(StrangerBrowser browser, String event, ProviderForms provider, RushTally tally) {
+  private static final String AUTH = "auth.AuthService/";
+  private static final String BOOKING = "booking.BookingService/";
+  private static final String CATALOG = "catalog.CatalogService/";
+
+  /** After an error, as long as a person needs to press the button again. */
+  private static final Duration AFTER_ERROR = Duration.ofSeconds(2);
+
+  private static final int MAX_ERRORS_PER_STEP = 10;
+
+  /** As often as the checkout asks about an unfinished payment. */
+  private static final Duration POLL = Duration.ofMillis(1_500);
+
+  private static final Set<String> SOLD_OUT = Set.of("SOLD_OUT", "NOT_ENOUGH_ADJACENT_SEATS");
+
+  @FunctionalInterface
+  interface Step<T> {
+    T take() throws ShownError, InterruptedException;
+  }
+
+  /** Counts each error, and tries again as a patient person would. */
+  <T> T patiently(Step<T> step) throws ShownError, InterruptedException {
+    for (int errors = 1; ; errors++) {
+      try {
+        return step.take();
+      } catch (ShownError e) {
+        tally.errorShown(e.reason());
+        if (errors == MAX_ERRORS_PER_STEP) {
+          throw e;
+        }
+        Thread.sleep(AFTER_ERROR);
+      }
+    }
+  }
+
+  /** Opens the event's page, and returns when it can draw the map. */
+  void look() throws ShownError, InterruptedException {
+    patiently(
+        () -> {
+          browser.download("/" + event);
+          browser.call(CATALOG + "GetEvent", Map.of("name", event));
+          var seats =
+              browser.watch(BOOKING + "WatchSeats", Map.of("parent", event, "mapOnly", true));
+          var plan = Map.of("name", seats.at("/map/seatingPlan").asText());
+          browser.download(StrangerBrowser.cached(CATALOG + "GetSeatingPlan", plan));
+          return seats;
+        });
+  }
+
+  void becomeGuest() throws ShownError, InterruptedException {
+    patiently(() -> browser.call(AUTH + "CreateGuestSession", Map.of("language", "en")));
+  }
+
+  /** Takes the best seats and leaves the map. Empty if none are left. */
+  Optional<JsonNode> hold(int seats) throws ShownError, InterruptedException {
+    var request =
+        Map.of("parent", event, "bestAvailable", Map.of("count", seats), "requestId", newId());
+    return patiently(
+        () -> {
+          try {
+            return Optional.of(browser.call(BOOKING + "CreateHold", request));
+          } catch (ShownError e) {
+            if (SOLD_OUT.contains(e.reason())) {
+              return Optional.empty();
+            }
+            throw e;
+          } finally {
+            browser.closeStream();
+          }
+        });
+  }
+
+  void giveAddress(String email) throws ShownError, InterruptedException {
+    patiently(
+        () -> browser.call(AUTH + "UpdateContact", Map.of("name", "users/me", "email", email)));
+  }
+
+  /** Pays with a new card, and returns when the tickets are on the screen. */
+  void pay(JsonNode hold, TestCard card) throws ShownError, InterruptedException {
+    var order =
+        Map.of(
+            "parent", event,
+            "hold", hold.path("name").asText(),
+            "providerPaymentMethod", patiently(() -> provider.enterCard(card)),
+            "interactive", true,
+            "requestId", newId());
+    var booking = patiently(() -> confirm(order));
+    var tickets = Map.of("name", booking, "includeQrCodes", true, "includeSeats", true);
+    patiently(() -> browser.call(BOOKING + "GetBooking", tickets));
+  }
+
+  private String confirm(Map<String, ?> order) throws ShownError, InterruptedException {
+    boolean approved = false;
+    while (true) {
+      var booking = browser.call(BOOKING + "CreateBooking", order);
+      var state = booking.path("state").asText();
+      if (state.equals("STATE_CONFIRMED")) {
+        return booking.path("name").asText();
+      }
+      if (state.equals("STATE_PAYMENT_FAILED") || state.equals("STATE_CANCELLED")) {
+        throw new ShownError(state);
+      }
+      if (booking.has("nextActionUri") && !approved) {
+        provider.approve(booking.path("nextActionUri").asText());
+        approved = true;
+      }
+      Thread.sleep(POLL);
+    }
+  }
+
+  private static String newId() {
+    return UUID.randomUUID().toString();
+  }
+}

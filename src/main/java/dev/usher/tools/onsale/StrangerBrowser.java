@@ -1,0 +1,225 @@
+package dev.usher.tools.onsale;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.cli.client.NodeAddress;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+
+/**
+ * The browser of one visitor, with an address, a cookie and connections of its own. As the pages
+ * do, it waits in line, and goes to the next node when one does not answer. For one thread.
+ */
+final class StrangerBrowser implements AutoCloseable {
+  static final ObjectMapper MAPPER = new ObjectMapper();
+
+  // These are the times of rpc.js and line.js.
+  private static final long ATTEMPT_MS = 8_000;
+  private static final long MS_PER_PLACE = 20;
+  private static final long MAX_MORE_MS = 40_000;
+  private static final long GIVE_UP_MS = 30_000;
+  private static final long PAUSE_MS = 200;
+
+  private static final ContentType STREAM = ContentType.create("application/connect+json");
+  private static final int END_OF_STREAM = 2;
+
+  /** An error that the page would show. */
+  static final class ShownError extends Exception {
+    private static final long serialVersionUID = 1;
+
+    private final boolean isUnavailable;
+    private final int place;
+
+    ShownError(String reason) {
+      this(reason, false, 0);
+    }
+
+    private ShownError(String reason, boolean isUnavailable, int place) {
+      super(reason, null, false, false);
+      this.isUnavailable = isUnavailable;
+      this.place = place;
+    }
+
+    static ShownError of(JsonNode error) {
+      var info = error.at("/details/0/debug");
+      return new ShownError(
+          info.path("reason").asText(error.path("code").asText()),
+          error.path("code").asText().equals("unavailable"),
+          info.at("/metadata/place").asInt());
+    }
+
+    String reason() {
+      return String.valueOf(getMessage());
+    }
+  }
+
+  @FunctionalInterface
+  private interface Attempt<T> {
+    T make(long timeoutMs) throws IOException, ShownError;
+  }
+
+  private final List<NodeAddress> nodes;
+  private final String address;
+  private final Runnable onPlace;
+  private int node;
+  private BrowserConnection calls;
+  private BrowserConnection stream;
+  private String cookie = "";
+
+  /**
+   * @param number gives it an address in the range for benchmarks (RFC 2544), which it names as a
+   *     proxy would
+   * @param onPlace runs each time the page would show a place in line
+   */
+  StrangerBrowser(List<NodeAddress> nodes, int firstNode, int number, Runnable onPlace) {
+    this.nodes = nodes;
+    this.node = firstNode % nodes.size();
+    this.address = "198.%d.%d.%d".formatted(18 + (number >> 16), (number >> 8) & 255, number & 255);
+    this.onPlace = onPlace;
+    this.calls = new BrowserConnection(nodes.get(node));
+    this.stream = new BrowserConnection(nodes.get(node));
+  }
+
+  /** Reads a page or a file. */
+  byte[] get(String path) throws ShownError, InterruptedException {
+    return retry(timeoutMs -> BrowserConnection.body(sendGet(path)));
+  }
+
+  /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */
+  void download(String path) throws ShownError, InterruptedException {
+    retry(timeoutMs -> EntityUtils.toByteArray(sendGet(path).getEntity()));
+  }
+
+  private ClassicHttpResponse sendGet(String path) throws IOException, ShownError {
+    var response = calls.send(withHeaders(ClassicRequestBuilder.get(path)));
+    if (response.getCode() != 200) {
+      EntityUtils.consume(response.getEntity());
+      throw new ShownError("HTTP " + response.getCode(), response.getCode() == 503, 0);
+    }
+    return response;
+  }
+
+  /** The address of a call whose response may be cached. */
+  static String cached(String method, Map<String, ?> message) {
+    var json = MAPPER.valueToTree(message).toString();
+    return path(method)
+        + "?encoding=json&message="
+        + URLEncoder.encode(json, StandardCharsets.UTF_8);
+  }
+
+  /**
+   * @param method such as {@code booking.BookingService/CreateHold}
+   */
+  JsonNode call(String method, Map<String, ?> message) throws ShownError, InterruptedException {
+    return retry(
+        timeoutMs -> {
+          var request =
+              withHeaders(ClassicRequestBuilder.post(path(method)))
+                  .addHeader("connect-timeout-ms", Long.toString(timeoutMs))
+                  .setEntity(MAPPER.writeValueAsBytes(message), ContentType.APPLICATION_JSON);
+          var response = calls.send(request);
+          var setCookie = response.getFirstHeader("Set-Cookie");
+          if (setCookie != null) {
+            cookie = setCookie.getValue().substring(0, setCookie.getValue().indexOf(';'));
+          }
+          return json(response);
+        });
+  }
+
+  private static JsonNode json(ClassicHttpResponse response) throws IOException, ShownError {
+    var json = MAPPER.readTree(BrowserConnection.body(response));
+    if (response.getCode() != 200) {
+      throw ShownError.of(json);
+    }
+    return json;
+  }
+
+  /** Returns a stream's first message. The node goes on sending until {@link #closeStream}. */
+  JsonNode watch(String method, Map<String, ?> message) throws ShownError, InterruptedException {
+    return retry(
+        timeoutMs -> {
+          closeStream();
+          var json = MAPPER.writeValueAsBytes(message);
+          var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
+          var request =
+              withHeaders(ClassicRequestBuilder.post(path(method)))
+                  .setEntity(frame.put(json).array(), STREAM);
+          var response = stream.send(request);
+          if (response.getCode() != 200) {
+            return json(response);
+          }
+          var frames = new DataInputStream(response.getEntity().getContent());
+          int flags = frames.readByte();
+          var first = MAPPER.readTree(frames.readNBytes(frames.readInt()));
+          if (flags == END_OF_STREAM) {
+            throw ShownError.of(first.path("error"));
+          }
+          return first;
+        });
+  }
+
+  void closeStream() {
+    stream.close();
+    stream = new BrowserConnection(nodes.get(node));
+  }
+
+  private static String path(String method) {
+    int dot = method.indexOf('.');
+    return "/usher." + method.substring(0, dot) + ".v1" + method.substring(dot);
+  }
+
+  private ClassicRequestBuilder withHeaders(ClassicRequestBuilder request) {
+    request
+        .addHeader("X-Forwarded-For", address)
+        .addHeader("Accept-Encoding", "gzip")
+        .addHeader("usher-page", "1");
+    return cookie.isEmpty() ? request : request.addHeader("Cookie", cookie);
+  }
+
+  private <T> T retry(Attempt<T> attempt) throws ShownError, InterruptedException {
+    long moreMs = 0;
+    long startNanos = System.nanoTime();
+    while (true) {
+      ShownError error;
+      try {
+        return attempt.make(ATTEMPT_MS + moreMs);
+      } catch (IOException e) {
+        error = new ShownError("no node answers", true, 0);
+      } catch (ShownError e) {
+        error = e;
+      }
+      if (error.place > 0) {
+        onPlace.run();
+        moreMs = Math.min(MAX_MORE_MS, error.place * MS_PER_PLACE);
+        startNanos = System.nanoTime();
+        continue;
+      }
+      if (!error.isUnavailable) {
+        throw error;
+      }
+      node = (node + 1) % nodes.size();
+      calls.close();
+      calls = new BrowserConnection(nodes.get(node));
+      if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
+        throw error;
+      }
+      Thread.sleep(PAUSE_MS);
+    }
+  }
+
+  @Override
+  public void close() {
+    calls.close();
+    stream.close();
+  }
+}

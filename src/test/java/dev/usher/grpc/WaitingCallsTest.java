@@ -1,0 +1,118 @@
+package dev.usher.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.rpc.ErrorInfo;
+import com.typesafe.config.ConfigFactory;
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.limit.LimitSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class WaitingCallsTest {
+  private static final Policy LOGIN =
+      Policy.newBuilder().setLine(Policy.Line.LINE_PASSWORD).build();
+  private static final String TIMEOUT = "grpc-timeout";
+
+  private long nanos;
+  private final Map<Duration, Runnable> lastAlarms = new HashMap<>();
+  private final List<HttpRequest> started = new ArrayList<>();
+  private final List<CompletableFuture<HttpResponse>> responses = new ArrayList<>();
+  private final List<ApiErrors.CallException> errors = new ArrayList<>();
+  private final CallLimiter limits =
+      new CallLimiter(
+          LimitSettings.from(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits")),
+          () -> nanos);
+  private final WaitingCalls calls =
+      new WaitingCalls(
+          new Admission(1, 0, limits.visits(), this::setAlarm, Runnable::run, () -> nanos),
+          limits,
+          () -> nanos);
+
+  @BeforeEach
+  void fillTheLine() throws Exception {
+    for (int call = 0; call < 4; call++) {
+      send(HttpRequest.POST("/"));
+    }
+    assertThat(started).hasSize(4);
+    started.clear();
+  }
+
+  @Test
+  void aCallStartsWithTheTimeThatItsCallerHasLeft() throws Exception {
+    send(withTimeout("8S"));
+    nanos += Duration.ofSeconds(3).toNanos();
+
+    responses.getFirst().complete(HttpResponse.create());
+
+    assertThat(started.getFirst().getHeader(TIMEOUT).orElseThrow().value()).isEqualTo("5000m");
+  }
+
+  @Test
+  void afterHalfOfItsTimeACallGetsItsPlaceAndIsDropped() throws Exception {
+    send(HttpRequest.POST("/"));
+    send(withTimeout("8S"));
+
+    Objects.requireNonNull(lastAlarms.get(Duration.ofSeconds(4))).run();
+    List.copyOf(responses).forEach(response -> response.completeExceptionally(new Exception()));
+
+    var info = errors.getFirst().status().getDetails(0).unpack(ErrorInfo.class);
+    assertThat(info.getReason()).isEqualTo("OVERLOADED");
+    assertThat(info.getMetadataMap()).containsEntry("place", "2");
+    assertThat(started).singleElement().matches(call -> call.getHeader(TIMEOUT).isEmpty());
+    assertThat(lastAlarms).containsKey(WaitingCalls.MAX_WAIT);
+  }
+
+  @Test
+  void theBodiesOfWaitingCallsCountAgainstTheAddress() throws Exception {
+    var large = HttpRequest.POST("/").withEntity(new byte[9 << 20]);
+
+    send(large);
+    assertThat(errors).isEmpty();
+    send(large);
+    assertThat(errors).hasSize(1);
+
+    responses.getFirst().complete(HttpResponse.create());
+    send(large);
+    assertThat(errors).hasSize(1);
+  }
+
+  private static HttpRequest withTimeout(String timeout) {
+    return HttpRequest.POST("/").addHeader(RawHeader.create(TIMEOUT, timeout));
+  }
+
+  private void send(HttpRequest request) throws Exception {
+    calls
+        .inLine(
+            LOGIN,
+            new ClientAddress("192.0.2.1", true),
+            call -> {
+              started.add(call);
+              responses.add(new CompletableFuture<>());
+              return responses.getLast();
+            },
+            (call, error) -> {
+              errors.add(error);
+              return CompletableFuture.completedFuture(HttpResponse.create());
+            })
+        .apply(request);
+  }
+
+  private Runnable setAlarm(Duration delay, Runnable task) {
+    lastAlarms.put(delay, task);
+    return () -> {};
+  }
+}

@@ -1,0 +1,88 @@
+package dev.usher.grpc.web;
+
+import static dev.usher.grpc.web.Browser.json;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.TestAuthActor;
+import io.micrometer.core.instrument.Timer;
+import java.net.URLEncoder;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class SharedResponsesTest {
+  private static final String PLAN = CatalogService.name + "/GetSeatingPlan";
+  private static final String EVENT = CatalogService.name + "/GetEvent";
+
+  @AutoClose private static final EdgeFixture edge = EdgeFixture.withEvent("hamlet");
+  @AutoClose private final Browser browser = new Browser(edge.server);
+
+  @Test
+  void aPlanIsMadeOnceAndMayBeKept() throws Exception {
+    var map =
+        browser.get(
+            address(
+                BookingService.name + "/ListSeats",
+                "{\"parent\":\"events/hamlet\",\"mapOnly\":true}"));
+    var request = "{\"name\":\"" + json(map).at("/map/seatingPlan").asText() + "\"}";
+
+    var plan = browser.get(address(PLAN, request));
+    var posted = browser.call(PLAN, request);
+    var tag = plan.headers().firstValue("etag").orElseThrow();
+    var again = browser.get(address(PLAN, request), "if-none-match", tag);
+
+    assertThat(map.headers().allValues("cache-control")).containsExactly("public, max-age=1");
+    assertThat(json(plan).get("seats")).hasSize(4);
+    assertThat(plan.headers().allValues("cache-control")).containsExactly("public, max-age=86400");
+    assertThat(plan.headers().allValues("vary")).contains("Origin", "Accept-Encoding");
+    assertThat(posted.body()).isEqualTo(plan.body());
+    assertThat(posted.headers().allValues("cache-control")).containsExactly("no-store");
+    assertThat(again.statusCode()).isEqualTo(304);
+    assertThat(edge.metrics.get("usher.grpc.requests").tag("method", PLAN).timers())
+        .extracting(Timer::count)
+        .containsExactly(1L);
+  }
+
+  @Test
+  void aSessionShowsNoMoreAndAnErrorIsNotKept() throws Exception {
+    edge.draft("secret");
+    var request = "{\"name\":\"events/secret\"}";
+    var token = TestAuthActor.ORGANIZER;
+    assertThat(browser.call(EVENT, request, "authorization", "Bearer " + token).statusCode())
+        .isEqualTo(200);
+
+    var hidden =
+        browser.get(
+            address(EVENT, request),
+            "authorization",
+            "Bearer " + token,
+            "cookie",
+            SessionCookie.NAME + "=" + token,
+            SessionCookie.PAGE_HEADER,
+            "1");
+
+    assertThat(hidden.statusCode()).isEqualTo(404);
+    assertThat(hidden.headers().allValues("cache-control")).containsExactly("no-store");
+    var later = address(EVENT, "{\"name\":\"events/later\"}");
+    assertThat(browser.get(later).statusCode()).isEqualTo(404);
+    edge.publish("later");
+    assertThat(browser.get(later).statusCode()).isEqualTo(200);
+  }
+
+  @Test
+  void otherMethodsAndEncodingsNeedPost() throws Exception {
+    assertThat(browser.get(address(BookingService.name + "/CreateHold", "{}")).statusCode())
+        .isEqualTo(405);
+    assertThat(json(browser.get("/" + EVENT + "?encoding=proto")).get("message").asText())
+        .contains("encoding=json");
+    assertThat(json(browser.get(address(EVENT, "{\"name\":"))).get("message").asText())
+        .contains("malformed JSON");
+  }
+
+  private static String address(String method, String json) {
+    return "/" + method + "?encoding=json&message=" + URLEncoder.encode(json, UTF_8);
+  }
+}
