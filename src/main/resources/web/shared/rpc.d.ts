@@ -6,6 +6,7 @@ import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
 import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
 import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
 import type { ExchangeService } from '@api/exchange/v1/exchange_service_pb.js';
+import type { GateService } from '@api/gate/v1/gate_service_pb.js';
 import type { HouseService } from '@api/house/v1/house_service_pb.js';
 import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { MailService } from '@api/mail/v1/mail_service_pb.js';
@@ -21,6 +22,7 @@ interface Services {
   'chatbot.ChatbotService': typeof ChatbotService;
   'cluster.ClusterService': typeof ClusterService;
   'exchange.ExchangeService': typeof ExchangeService;
+  'gate.GateService': typeof GateService;
   'house.HouseService': typeof HouseService;
   'ledger.LedgerService': typeof LedgerService;
   'mail.MailService': typeof MailService;

@@ -68,6 +68,7 @@ class ArchitectureTest {
     allow("seats.plan", "raft", "replica.statemachine", "seats.proto");
     allow(
         "seats",
+        "seats.gate",
         "seats.counter",
         "seats.waitlist",
         "seats.mail",
@@ -87,6 +88,7 @@ class ArchitectureTest {
     allow("seats.event", "seats.proto");
     allow("seats.exchange", "seats", "seats.holder", "seats.ledger", "seats.table");
     allow("seats.holder", "seats.proto");
+    allow("seats.gate", "seats.proto", "seats.table");
     allow("seats.price", "seats.proto");
     allow("seats.promo", "seats", "seats.price", "seats.proto", "seats.table");
     allow("seats.waitlist", "seats.proto", "seats.table");
@@ -98,6 +100,7 @@ class ArchitectureTest {
         "seats.exchange",
         "seats.counter",
         "seats.waitlist",
+        "seats.gate",
         "seats.holder",
         "seats.mail",
         "seats.event",
@@ -196,6 +199,7 @@ class ArchitectureTest {
     allow(
         "booking.audit",
         "seats.holder",
+        "seats.gate",
         "seats.mail",
         "raft",
         "replica..",
@@ -314,6 +318,8 @@ class ArchitectureTest {
         "seats",
         "seats.event",
         "seats.waitlist");
+    allow(
+        "grpc.gate", "raft", "replica", "seats..", "ticket", "grpc", "grpc.booking", "grpc.ledger");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -379,6 +385,7 @@ class ArchitectureTest {
     allow("cli.exchange", "cli.client", "cli.command", "cli.term");
     allow("cli.integration", "cli.client", "cli.command", "cli.term");
     allow("cli.waitlist", "cli.client", "cli.command", "cli.event", "cli.term");
+    allow("cli.gate", "cli.client", "cli.command", "cli.term");
     allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "cli..", "ticket", "tls");

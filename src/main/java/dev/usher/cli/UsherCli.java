@@ -12,6 +12,7 @@ import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.event.CatalogCommands;
+import dev.usher.cli.gate.GateCommands;
 import dev.usher.cli.integration.ApiKeyCommands;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
@@ -226,6 +227,7 @@ public final class UsherCli {
             CatalogCommands.unblock(cli),
             CatalogCommands.codeGroup(cli),
             new TicketCommands.Redeem(cli),
+            GateCommands.group(cli),
             TicketCommands.group(cli),
             new PaymentCommands.ListPayments(cli),
             PaymentCommands.paymentGroup(cli),

@@ -3,6 +3,7 @@ package dev.usher.seats;
 import com.google.protobuf.ByteString;
 import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
 import dev.usher.seats.plan.SeatPlan;
@@ -181,6 +182,8 @@ public interface SeatGroupView {
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 
   LedgerView ledger();
+
+  ScanView scans();
 
   MailView mail();
 

@@ -171,6 +171,7 @@ public final class SeatGroups {
           REFUSE_BOOKING,
           RELEASE_UNPAID,
           ADOPT_HOLDS,
+          APPLY_SCANS,
           TRANSFER_TICKETS,
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
@@ -197,6 +198,7 @@ public final class SeatGroups {
           UPDATE_HOLD,
           EXTEND_HOLD,
           DELETE_HOLD,
+          UNDO_REDEMPTION,
           REDEEM_TICKET,
           REISSUE_TICKETS,
           MOVE_TICKETS,
@@ -253,6 +255,8 @@ public final class SeatGroups {
       case MOVE_TICKETS -> command.getMoveTickets().getEventId();
       case TRANSFER_TICKETS -> command.getTransferTickets().getEventId();
       case REISSUE_TICKETS -> command.getReissueTickets().getEventId();
+      case APPLY_SCANS -> command.getApplyScans().getEventId();
+      case UNDO_REDEMPTION -> command.getUndoRedemption().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
       case RECORD_CAPTURES, FENCE_SHIFT, MAIL, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
           throw new IllegalArgumentException("no command for one group: " + command);

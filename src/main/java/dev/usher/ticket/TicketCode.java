@@ -83,7 +83,8 @@ public record TicketCode(String eventId, String bookingId, String seatId, int is
   }
 
   /**
-   * Verifies a scanned or typed code; case and spaces do not matter.
+   * Verifies a scanned or typed code; case and spaces do not matter. Nor does it matter if Y and Z
+   * are swapped, as when a hand scanner types for a US keyboard into a German one.
    *
    * @param publicKeys of the cluster
    */
@@ -92,6 +93,15 @@ public record TicketCode(String eventId, String bookingId, String seatId, int is
     if (!TEXT.matcher(characters).matches()) {
       return new Unreadable();
     }
+    var asTyped = verifyExactly(characters, publicKeys);
+    if (asTyped instanceof Genuine) {
+      return asTyped;
+    }
+    var swapped = characters.replace('Y', 'y').replace('Z', 'Y').replace('y', 'Z');
+    return verifyExactly(swapped, publicKeys) instanceof Genuine genuine ? genuine : asTyped;
+  }
+
+  private static Verification verifyExactly(String characters, List<byte[]> publicKeys) {
     byte[] code = new BigInteger(characters, RADIX).toByteArray();
     int length = code.length - TicketSigner.SIGNATURE_BYTES;
     if ((code[0] != FORMAT && code[0] != FORMAT_WITH_ISSUE) || length <= seatOffset(code[0])) {

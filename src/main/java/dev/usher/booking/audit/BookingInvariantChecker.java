@@ -39,6 +39,7 @@ public final class BookingInvariantChecker {
     MONEY_ADDS_UP("G9", "captured, refunded and kept money do not add up"),
     REDEEMED_MEANS_KEPT("G11", "a ticket was redeemed whose booking is not confirmed and paid"),
     NEWEST_CODE_ADMITS("G11", "a ticket was let in by an old code, or a new code has no record"),
+    EVERY_SCAN_ENDS_ONCE("G21", "a scan is neither a redemption nor a listed conflict, or is both"),
     REFUNDS_MATCH("G12", "the refunds in the log are not those at the provider"),
     LEDGER_ADDS_UP("G13", "a booking is not the sum of its records, or a number is missing"),
     SEATS_AND_PRICES_STAY("G14", "the count of an event's seats or a booking's price has changed"),

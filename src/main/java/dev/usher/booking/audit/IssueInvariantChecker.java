@@ -49,6 +49,7 @@ final class IssueInvariantChecker {
       int admitted =
           records.stream()
               .filter(each -> each.getType() == Type.TYPE_REDEMPTION)
+              .filter(each -> each.getRevision() == redemption.getRevision())
               .filter(each -> each.getLines(0).getSeatId().equals(seatId))
               .mapToInt(LedgerRecord::getIssue)
               .findFirst()

@@ -110,6 +110,7 @@ final class LedgerInvariantChecker {
         check.checkSums(own);
         differences.addAll(check.differences);
         differences.addAll(IssueInvariantChecker.check(booking, own));
+        differences.addAll(ScanInvariantChecker.check(booking, own));
       }
     }
     // A refused booking is purged, although a late payment has left records.

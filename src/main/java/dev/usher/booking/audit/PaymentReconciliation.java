@@ -21,6 +21,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.KeptScan;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.ReceiptNumber;
@@ -368,6 +369,9 @@ public final class PaymentReconciliation {
           new LedgerInvariantChecker.Numbering(
               "groups/" + group.group(), gap -> addDifferences(List.of(gap)));
       var mails = new MailInvariantChecker(end.mail(), end.waitingMails());
+      var scans =
+          new ScanInvariantChecker(
+              end.conflicts(), end.timeMs(), each -> addDifferences(List.of(each)));
       for (long next = 1; next <= end.number(); next += RECORDS_PER_READ) {
         requireWaiting(isExpired);
         long first = next;
@@ -377,14 +381,17 @@ public final class PaymentReconciliation {
         for (var record : page) {
           numbering.add(record);
           mails.add(record);
+          scans.add(record);
           if (!record.getBookingId().isEmpty()
               && (record.getType() != LedgerRecord.Type.TYPE_REDEMPTION
+                  || record.hasScan()
                   || IssueInvariantChecker.hasLaterIssue(record))) {
             file.add(record);
           }
         }
       }
       numbering.end(end.number(), end.receipt());
+      scans.end();
       addDifferences(mails.end("groups/" + group.group(), end.number()));
       return end.revision();
     }
@@ -471,10 +478,18 @@ public final class PaymentReconciliation {
 
   /** The counters of a ledger at a revision. */
   private record LedgerCounters(
-      long revision, long number, ReceiptNumber receipt, MailCursor mail, int waitingMails) {
+      long revision,
+      long timeMs,
+      List<KeptScan> conflicts,
+      long number,
+      ReceiptNumber receipt,
+      MailCursor mail,
+      int waitingMails) {
     static LedgerCounters of(SeatGroupView view) {
       return new LedgerCounters(
           view.revision(),
+          view.timeMs(),
+          view.scans().conflicts(),
           view.ledger().lastNumber(),
           view.ledger().lastReceipt(),
           view.mail().cursor().orElse(MailCursor.getDefaultInstance()),

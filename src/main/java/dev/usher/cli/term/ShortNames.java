@@ -27,7 +27,7 @@ public final class ShortNames {
   public static String label(ProtocolMessageEnum value) {
     return value
         .toString()
-        .replaceFirst("^(STATE|ROLE|KIND)_", "")
+        .replaceFirst("^(STATE|ROLE|KIND|OUTCOME)_", "")
         .replace('_', ' ')
         .toLowerCase(Locale.ROOT);
   }

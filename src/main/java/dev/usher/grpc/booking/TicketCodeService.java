@@ -157,7 +157,7 @@ public final class TicketCodeService {
     return drawn.build();
   }
 
-  CompletionStage<ListTicketKeysResponse> list(Duration timeout) {
+  public CompletionStage<ListTicketKeysResponse> list(Duration timeout) {
     return keys(timeout).thenApply(TicketCodeService::response);
   }
 
@@ -263,15 +263,20 @@ public final class TicketCodeService {
             latest -> latest.isEmpty() ? 0L : latest.getFirst() + MAX_EVENT_DURATION.toMillis());
   }
 
+  public CompletionStage<TicketCode.Verification> verify(String code, Duration timeout) {
+    return keys(timeout)
+        .thenApply(keys -> verify(code, keys))
+        .thenCompose(
+            verification ->
+                verification instanceof TicketCode.Forged
+                    // Or signed with a key that has not arrived at this node yet.
+                    ? newestKeys(timeout).thenApply(newest -> verify(code, newest))
+                    : CompletableFuture.completedStage(verification));
+  }
+
   /** The ticket whose code is redeemed; fails if the code is not genuine. */
   CompletionStage<TicketCode> read(RedeemTicketRequest in, Duration timeout) {
-    return keys(timeout)
-        .thenCompose(
-            keys ->
-                verify(in, keys) instanceof TicketCode.Forged
-                    // Or signed with a key that has not arrived at this node yet.
-                    ? newestKeys(timeout).thenApply(newest -> verify(in, newest))
-                    : CompletableFuture.completedStage(verify(in, keys)))
+    return verify(in.getCode(), timeout)
         .thenApply(
             verification ->
                 switch (verification) {
@@ -289,9 +294,9 @@ public final class TicketCodeService {
                 });
   }
 
-  private static TicketCode.Verification verify(RedeemTicketRequest in, Optional<Keys> keys) {
-    return keys.map(found -> found.verify(in.getCode()))
-        .orElseGet(() -> TicketCode.verify(in.getCode(), List.of()));
+  private static TicketCode.Verification verify(String code, Optional<Keys> keys) {
+    return keys.map(found -> found.verify(code))
+        .orElseGet(() -> TicketCode.verify(code, List.of()));
   }
 
   /** The keys in this node's replica. Creates the first key if there is none. */

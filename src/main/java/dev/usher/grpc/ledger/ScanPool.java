@@ -12,14 +12,22 @@ import java.util.function.Supplier;
  * Runs scans of the ledger and the archive, so that they take no time from the state machines. A
  * scan may block. It is never interrupted, since that would close the file that it reads.
  */
-final class ScanPool {
+public final class ScanPool {
   static final int MAX_RUNNING = 2;
   static final int MAX_WAITING = 16;
 
-  private final BoundedPool threads = new BoundedPool("scan", MAX_RUNNING, MAX_WAITING);
+  private final BoundedPool threads;
+
+  ScanPool() {
+    this("scan", MAX_WAITING);
+  }
+
+  public ScanPool(String name, int maxWaiting) {
+    threads = new BoundedPool(name, MAX_RUNNING, maxWaiting);
+  }
 
   /** Fails with OVERLOADED if too many scans wait. */
-  <T> CompletionStage<T> run(Supplier<T> scan) {
+  public <T> CompletionStage<T> run(Supplier<T> scan) {
     return threads.run(() -> retriable(scan));
   }
 
@@ -33,13 +41,13 @@ final class ScanPool {
   }
 
   /** Ends a scan whose caller has given up. */
-  static void requireWanted(CallContext call) {
+  public static void requireWanted(CallContext call) {
     if (call.isExpired()) {
       throw ApiErrors.deadlineExceeded();
     }
   }
 
-  static <T> T await(CompletionStage<T> read) {
+  public static <T> T await(CompletionStage<T> read) {
     return read.toCompletableFuture().join();
   }
 }

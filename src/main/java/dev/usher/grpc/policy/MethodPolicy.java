@@ -9,6 +9,7 @@ import dev.usher.api.catalog.v1.CatalogProto;
 import dev.usher.api.chatbot.v1.ChatbotProto;
 import dev.usher.api.cluster.v1.ClusterProto;
 import dev.usher.api.exchange.v1.ExchangeProto;
+import dev.usher.api.gate.v1.GateProto;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.house.v1.HouseProto;
 import dev.usher.api.ledger.v1.LedgerProto;
@@ -53,6 +54,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               ClusterProto.getDescriptor(),
               ExchangeProto.getDescriptor(),
               HouseProto.getDescriptor(),
+              GateProto.getDescriptor(),
               LedgerProto.getDescriptor(),
               MailProto.getDescriptor(),
               WaitlistProto.getDescriptor(),

@@ -22,6 +22,8 @@ import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.cluster.v1.ClusterServicePowerApiHandlerFactory;
 import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.exchange.v1.ExchangeServicePowerApiHandlerFactory;
+import dev.usher.api.gate.v1.GateService;
+import dev.usher.api.gate.v1.GateServicePowerApiHandlerFactory;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthPowerApiHandlerFactory;
 import dev.usher.api.house.v1.HouseService;
@@ -71,6 +73,7 @@ import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.exchange.ExchangeGrpcService;
+import dev.usher.grpc.gate.GateGrpcService;
 import dev.usher.grpc.integration.ApiKeyGrpcService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.limit.CallLimiter;
@@ -210,6 +213,7 @@ public final class EdgeServices {
           HouseService.description,
           BookingService.description,
           ExchangeService.description,
+          GateService.description,
           LedgerService.description,
           PaymentService.description,
           MailService.description,
@@ -353,6 +357,10 @@ public final class EdgeServices {
         WaitlistService.name,
         WaitlistServicePowerApiHandlerFactory.create(waitlist(), exceptionMapper, system)::apply);
     handlers.put(BookingService.name, bookings(watchSettings));
+    var gate = new GateGrpcService(authorizer(), deps.seats(), ticketCodes(), requestIds);
+    handlers.put(
+        GateService.name,
+        GateServicePowerApiHandlerFactory.create(gate, exceptionMapper, system)::apply);
     handlers.put(
         PaymentService.name,
         PaymentServicePowerApiHandlerFactory.create(payments(cards), exceptionMapper, system)

@@ -131,6 +131,12 @@ public final class SeatPlan {
     return true;
   }
 
+  /** The id of the space to which the companion seat at this position belongs. */
+  public Optional<String> wheelchairSpace(int position) {
+    return Optional.ofNullable(companionSpaces().get(position))
+        .map(space -> seat(space).getSeatId());
+  }
+
   public PlanSeat seat(int position) {
     return definition.getSeats(position);
   }

@@ -69,7 +69,7 @@ final class BookingArchive {
      */
     Sold trimmed() {
       var trimmed = booking.toBuilder().clearOrderDigest().clearHoldId().clearRefundFailed();
-      trimmed.getRedemptionsBuilderList().forEach(TicketRedemption.Builder::clearRedemptionId);
+      trimmed.getRedemptionsBuilderList().forEach(each -> each.clearRedemptionId().clearOrigin());
       return new Sold(trimmed.build(), soldRevision);
     }
   }
@@ -447,6 +447,8 @@ final class BookingArchive {
     private static void encodeRedemptions(BookingRecord booking, ArchivedBooking.Builder archived) {
       boolean hasIds =
           booking.getRedemptionsList().stream().anyMatch(each -> !each.getRedemptionId().isEmpty());
+      boolean hasOrigins =
+          booking.getRedemptionsList().stream().anyMatch(TicketRedemption::hasOrigin);
       for (var seatId : soldSeats(booking)) {
         var redemption =
             booking.getRedemptionsList().stream()
@@ -457,6 +459,9 @@ final class BookingArchive {
         archived.addRedeemRevisions(redemption.getRevision());
         if (hasIds) {
           archived.addRedemptionIds(encodeId(redemption.getRedemptionId()));
+        }
+        if (hasOrigins) {
+          archived.addRedeemOrigins(redemption.getOrigin());
         }
       }
     }
@@ -507,20 +512,27 @@ final class BookingArchive {
       var soldSeats = soldSeats(booking);
       IntStream.range(0, archived.getRedeemTimesMillisCount())
           .filter(i -> archived.getRedeemRevisions(i) > 0)
-          .mapToObj(
-              i ->
-                  TicketRedemption.newBuilder()
-                      .setSeatId(soldSeats.get(i))
-                      .setRedemptionId(
-                          archived.getRedemptionIdsCount() == 0
-                              ? ""
-                              : decodeId(archived.getRedemptionIds(i)))
-                      .setTimeMillis(archived.getRedeemTimesMillis(i))
-                      .setRevision(archived.getRedeemRevisions(i))
-                      .build())
+          .mapToObj(i -> decodeRedemption(archived, i, soldSeats.get(i)))
           .sorted(Comparator.comparingLong(TicketRedemption::getRevision))
           .forEach(booking::addRedemptions);
       return new Sold(booking.build(), archived.getSoldRevision());
+    }
+
+    private static TicketRedemption decodeRedemption(
+        ArchivedBooking archived, int i, String seatId) {
+      var redemption =
+          TicketRedemption.newBuilder()
+              .setSeatId(seatId)
+              .setTimeMillis(archived.getRedeemTimesMillis(i))
+              .setRevision(archived.getRedeemRevisions(i));
+      if (archived.getRedemptionIdsCount() > 0) {
+        redemption.setRedemptionId(decodeId(archived.getRedemptionIds(i)));
+      }
+      if (archived.getRedeemOriginsCount() > 0
+          && archived.getRedeemOrigins(i).getSerializedSize() > 0) {
+        redemption.setOrigin(archived.getRedeemOrigins(i));
+      }
+      return redemption.build();
     }
 
     static ByteString encodeId(String id) {

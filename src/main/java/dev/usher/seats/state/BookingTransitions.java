@@ -2,6 +2,7 @@ package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
+import dev.usher.seats.gate.ScannedTickets;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -28,7 +29,6 @@ import dev.usher.seats.proto.WriteOffSettlement;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -391,7 +391,7 @@ final class BookingTransitions {
     };
   }
 
-  private static boolean hasLine(BookingRecord booking, String seatId) {
+  static boolean hasLine(BookingRecord booking, String seatId) {
     return booking.getLinesList().stream().anyMatch(line -> line.getSeatId().equals(seatId));
   }
 
@@ -405,7 +405,7 @@ final class BookingTransitions {
           ticket,
           "This code is not valid: " + ticket + " was sent on or reissued, and has a new one.");
     }
-    var earlier = findRedemption(booking, command.getSeatId());
+    var earlier = ScannedTickets.redemption(booking, command.getSeatId());
     if (earlier.isPresent()) {
       // A repeated request may arrive after the request table has forgotten the first one.
       return earlier.get().getRedemptionId().equals(command.getRedemptionId())
@@ -429,22 +429,22 @@ final class BookingTransitions {
             .setSeatId(command.getSeatId())
             .setRedemptionId(command.getRedemptionId())
             .setTimeMillis(timeMs)
-            .setRevision(index)
-            .build();
+            .setRevision(index);
     var record =
         Bookkeeper.record(Type.TYPE_REDEMPTION)
             .setIssue(issue)
             .setActor(LedgerRecord.Actor.ACTOR_STAFF)
             .addLines(LedgerLine.newBuilder().setSeatId(command.getSeatId()));
+    if (command.hasOrigin()) {
+      record.getScanBuilder().setScanId(command.getRedemptionId()).setOrigin(command.getOrigin());
+    }
+    // The archive cannot tell an empty origin from none.
+    if (command.getOrigin().getSerializedSize() > 0) {
+      redemption.setOrigin(command.getOrigin());
+    }
     books.put(
         index, timeMs, booking, booking.toBuilder().addRedemptions(redemption), List.of(record));
-    return SeatResults.done(redemption);
-  }
-
-  private static Optional<TicketRedemption> findRedemption(BookingRecord booking, String seatId) {
-    return booking.getRedemptionsList().stream()
-        .filter(redemption -> redemption.getSeatId().equals(seatId))
-        .findFirst();
+    return SeatResults.done(redemption.build());
   }
 
   private SeatResult change(ResourceKey key, Function<BookingRecord, SeatResult> change) {

@@ -13,6 +13,8 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.gate.ScanTable;
+import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -85,6 +87,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final GuestHolds guests;
   private final PromoCodeHandler promos;
   private final BookingTransitions transitions;
+  private final ScanHandler scans;
   private final Bookkeeper books;
   private final CreditHandler credits;
   private final TransferHandler transfers;
@@ -144,6 +147,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.guests = new GuestHolds(events, holds, attempts);
     this.promos = new PromoCodeHandler(events, holds.codes());
     this.transitions = new BookingTransitions(events, bookings, books);
+    this.scans =
+        new ScanHandler(new ScanTable(tables), events, bookings, books, transitions, ledger);
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
     this.offers = new WaitlistOffers(tables, events, holds, blocks, books);
@@ -191,6 +196,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     blocks.release(index, timeMs, event -> offers.serve(index, timeMs, event));
     cancellations.advance(index, timeMs);
     bookings.purgeDue(timeMs);
+    scans.table().expire(timeMs);
     if (clusterVersion >= ClusterVersion.V5) {
       bookings.purgeAbove(SeatLimits.MAX_REFUSED_BOOKINGS);
     }
@@ -308,6 +314,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case MOVE_TICKETS -> transfers.move(index, timeMs, command.getMoveTickets());
       case TRANSFER_TICKETS -> transfers.transfer(index, timeMs, command.getTransferTickets());
       case REISSUE_TICKETS -> transfers.reissue(index, timeMs, command.getReissueTickets());
+      case APPLY_SCANS, UNDO_REDEMPTION -> scans.apply(index, timeMs, command);
       case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("command", "missing"));
     };
@@ -564,13 +571,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
     @Override
     public Optional<String> wheelchairSpace(String eventId, int position) {
-      return events
-          .find(eventId)
-          .map(EventTable.LiveEvent::plan)
-          .flatMap(
-              plan ->
-                  Optional.ofNullable(plan.companionSpaces().get(position))
-                      .map(space -> plan.seat(space).getSeatId()));
+      return planOfEvent(eventId).flatMap(plan -> plan.wheelchairSpace(position));
     }
 
     @Override
@@ -719,6 +720,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public WaitlistView waitlist() {
       return offers.wishes();
+    }
+
+    @Override
+    public ScanView scans() {
+      return scans.table();
     }
 
     @Override

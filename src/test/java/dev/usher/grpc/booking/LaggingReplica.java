@@ -10,6 +10,7 @@ import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
 import dev.usher.seats.plan.SeatPlan;
@@ -117,6 +118,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public WaitlistView waitlist() {
       return now.waitlist();
+    }
+
+    @Override
+    public ScanView scans() {
+      return now.scans();
     }
 
     @Override

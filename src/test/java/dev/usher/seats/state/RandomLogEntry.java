@@ -58,6 +58,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     FENCE,
     RELEASE,
     MOVE,
+    SCAN,
+    UNDO_SCAN,
     TRANSFER,
     REISSUE,
     REDEEM
@@ -208,6 +210,11 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   : TestWishes.leave(userId);
           case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
+          case SCAN ->
+              TestScans.apply(
+                  TestScans.scan(
+                      "s" + hold + bookingId + seats[0], bookingId, seats[0], amount < 6));
+          case UNDO_SCAN -> TestScans.undo(bookingId, seats[0]);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
           case MOVE -> TestTransfers.move(bookingId, seats[0], "a-" + (1 + amount % 5));
           case TRANSFER ->

@@ -1,0 +1,205 @@
+package dev.usher.grpc.gate;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.gate.v1.GateTicket;
+import dev.usher.api.gate.v1.RecordScansResponse;
+import dev.usher.api.gate.v1.Scan;
+import dev.usher.api.gate.v1.ScanResult;
+import dev.usher.api.gate.v1.UndoScanRequest;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.gate.ScanRules;
+import dev.usher.seats.gate.ScannedTickets;
+import dev.usher.seats.proto.ApplyScans;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.ScanOrigin;
+import dev.usher.seats.proto.ScanRecord;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.UndoRedemption;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
+import dev.usher.ticket.TicketCode;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Reads the codes of scans and proposes them, and undoes scans. */
+final class ScanRpcHandler {
+  static final int MAX_SCANS_PER_UPLOAD = 500;
+  private static final String UNREADABLE = "CODE_UNREADABLE";
+
+  private record ReadScan(String deviceId, ScanRecord record) {}
+
+  private final SeatGroups seats;
+  private final TicketCodeService codes;
+  private final RequestIds requestIds;
+  private final ScanPool pool;
+
+  ScanRpcHandler(SeatGroups seats, TicketCodeService codes, RequestIds requestIds, ScanPool pool) {
+    this.seats = seats;
+    this.codes = codes;
+    this.requestIds = requestIds;
+    this.pool = pool;
+  }
+
+  CompletionStage<ScanResult> scan(String eventId, Scan scan, CallContext call) {
+    var violations = new Violations();
+    check("scan", scan, violations);
+    violations.check();
+    return read(eventId, scan, false, call)
+        .thenCompose(read -> propose(eventId, List.of(read), call))
+        .thenApply(List::getFirst);
+  }
+
+  CompletionStage<RecordScansResponse> record(String eventId, List<Scan> scans, CallContext call) {
+    var violations = new Violations();
+    if (scans.size() > MAX_SCANS_PER_UPLOAD) {
+      violations.add("scans", "has more than " + MAX_SCANS_PER_UPLOAD + "; send them in parts");
+    }
+    for (int i = 0; i < scans.size(); i++) {
+      check("scans[" + i + "]", scans.get(i), violations);
+    }
+    violations.check();
+    CompletionStage<RecordScansResponse.Builder> response =
+        CompletableFuture.completedStage(RecordScansResponse.newBuilder());
+    for (int i = 0; i < scans.size(); i += ScanRules.MAX_SCANS_PER_ENTRY) {
+      var part = scans.subList(i, Math.min(scans.size(), i + ScanRules.MAX_SCANS_PER_ENTRY));
+      response =
+          response.thenCompose(
+              sofar ->
+                  pool.run(() -> readAll(eventId, part, call))
+                      .thenCompose(read -> propose(eventId, read, call))
+                      .thenApply(sofar::addAllResults));
+    }
+    return response.thenApply(RecordScansResponse.Builder::build);
+  }
+
+  private static void check(String field, Scan scan, Violations violations) {
+    violations.required(field + ".scan_id", scan.getScanId(), RequestIds.MAX_ID_LENGTH);
+  }
+
+  private List<ReadScan> readAll(String eventId, List<Scan> scans, CallContext call) {
+    return scans.stream().map(scan -> ScanPool.await(read(eventId, scan, true, call))).toList();
+  }
+
+  private CompletionStage<ReadScan> read(
+      String eventId, Scan scan, boolean isOffline, CallContext call) {
+    var verified =
+        scan.hasTicket()
+            ? CompletableFuture.completedStage(named(scan.getTicket()))
+            : codes.verify(scan.getCode(), call.timeout());
+    return verified.thenApply(verification -> read(eventId, scan, isOffline, verification));
+  }
+
+  private static TicketCode.Verification named(String ticket) {
+    return ResourceNames.match(ticket, "events", "bookings", "tickets")
+        .filter(ids -> ids.stream().allMatch(id -> id.length() <= SeatLimits.MAX_ID_LENGTH))
+        .<TicketCode.Verification>map(
+            ids -> new TicketCode.Genuine(new TicketCode(ids.get(0), ids.get(1), ids.get(2))))
+        .orElseGet(TicketCode.Unreadable::new);
+  }
+
+  private static ReadScan read(
+      String eventId, Scan scan, boolean isOffline, TicketCode.Verification verification) {
+    var record = ScanRecord.newBuilder().setOrigin(origin(scan, isOffline));
+    var scanned = scan.getCode();
+    switch (verification) {
+      case TicketCode.Genuine(var code) -> {
+        scanned = ResourceNames.ticket(code.eventId(), code.bookingId(), code.seatId());
+        if (code.eventId().equals(eventId)) {
+          record
+              .setBookingId(code.bookingId())
+              .setSeatId(code.seatId())
+              .setIssue(code.issue())
+              .setByName(scan.hasTicket());
+        } else {
+          record.setCodeProblem(ErrorReason.TICKET_OF_OTHER_EVENT.name());
+        }
+      }
+      case TicketCode.Forged forged -> record.setCodeProblem(ErrorReason.TICKET_FORGED.name());
+      case TicketCode.Unreadable unreadable -> record.setCodeProblem(UNREADABLE);
+    }
+    // Not derived from the caller: a device may get a new key before it uploads.
+    var id = "s" + HexFormat.of().formatHex(RequestIds.sha256(scan.getScanId(), scanned), 0, 16);
+    return new ReadScan(scan.getScanId(), record.setScanId(id).build());
+  }
+
+  /** Drops what cannot be stored, since no scan may fail over it. */
+  private static ScanOrigin origin(Scan scan, boolean isOffline) {
+    var origin = ScanOrigin.newBuilder().setGate(gateName(scan.getGate())).setOffline(isOffline);
+    if (isOffline && Timestamps.isValid(scan.getScanTime())) {
+      origin.setDeviceTimeMillis(Timestamps.toMillis(scan.getScanTime()));
+    }
+    return origin.build();
+  }
+
+  private static String gateName(String typed) {
+    try {
+      var name = Names.readOptional(typed);
+      int end = Math.min(name.length(), ScanRules.MAX_GATE_LENGTH);
+      boolean splitsPair = end < name.length() && Character.isLowSurrogate(name.charAt(end));
+      return name.substring(0, splitsPair ? end - 1 : end);
+    } catch (InvalidTextException e) {
+      return "";
+    }
+  }
+
+  private CompletionStage<List<ScanResult>> propose(
+      String eventId, List<ReadScan> scans, CallContext call) {
+    var command = ApplyScans.newBuilder().setEventId(eventId);
+    scans.forEach(scan -> command.addScans(scan.record()));
+    return propose(eventId, "", SeatCommand.newBuilder().setApplyScans(command), call)
+        .thenCompose(done -> mapper(eventId).thenApply(mapper -> results(scans, done, mapper)));
+  }
+
+  private static List<ScanResult> results(List<ReadScan> scans, Done done, GateMapper mapper) {
+    var results = new ArrayList<ScanResult>();
+    for (var scan : scans) {
+      results.add(
+          mapper.result(done.getScanEnds(results.size())).setScanId(scan.deviceId()).build());
+    }
+    return results;
+  }
+
+  CompletionStage<GateTicket> undo(
+      ResourceNames.TicketResource ticket, UndoScanRequest in, CallContext call) {
+    var violations = new Violations();
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var command =
+        UndoRedemption.newBuilder()
+            .setEventId(ticket.eventId())
+            .setBookingId(ticket.bookingId())
+            .setSeatId(ticket.seatId())
+            .setRevision(in.getRevision())
+            .setStaffUserId(call.userId());
+    var key = RequestIds.idempotencyKey(call.userId(), "UndoScan", requestId);
+    return propose(ticket.eventId(), key, SeatCommand.newBuilder().setUndoRedemption(command), call)
+        .thenApply(done -> ScannedTickets.of(done.getBooking(), ticket.seatId()))
+        .thenCompose(
+            undone -> mapper(ticket.eventId()).thenApply(mapper -> mapper.ticket(undone).build()));
+  }
+
+  private CompletionStage<Done> propose(
+      String eventId, String requestKey, SeatCommand.Builder command, CallContext call) {
+    return seats
+        .propose(requestKey, command.build(), call.timeout())
+        .thenApply(
+            outcome -> ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader()).done());
+  }
+
+  private CompletionStage<GateMapper> mapper(String eventId) {
+    return ApiErrors.readBack(
+        seats.groupOf(eventId).readStale(view -> GateMapper.of(eventId, view)));
+  }
+}

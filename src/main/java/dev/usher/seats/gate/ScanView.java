@@ -1,0 +1,18 @@
+package dev.usher.seats.gate;
+
+import dev.usher.seats.proto.KeptScan;
+import java.util.List;
+
+/** Read access to a {@link ScanTable}. Use it only inside a query of a {@code Replica}. */
+public interface ScanView {
+  /** In no particular order. */
+  List<KeptScan> conflicts(String eventId);
+
+  /** Of all events, in no particular order. */
+  List<KeptScan> conflicts();
+
+  int conflictCount(String eventId);
+
+  /** Whether the event can get no further conflict or undone scan. */
+  boolean isFull(String eventId);
+}
