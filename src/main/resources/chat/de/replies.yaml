@@ -203,6 +203,7 @@ replies:
   fee_kept: "Gebühren von {fee} werden nicht erstattet."
   cancelled: "Ihre Buchung für {event}, {seats}, ist storniert. {refund}"
   refund_under_way: "{total} sind auf dem Weg zurück auf Ihre Karte."
+  refund_at_counter: "{total} können Sie an der Theaterkasse abholen."
   refund_made: "{total} wurden auf Ihre Karte zurückgegeben."
   refund_failed: "Die Erstattung ist fehlgeschlagen; bitte fragen Sie die Theaterkasse."
   refund_disputed: "Die Zahlung wurde bei Ihrer Bank angefochten, deshalb kann ich sie nicht erstatten. Bitte fragen Sie die Theaterkasse."

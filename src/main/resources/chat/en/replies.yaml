@@ -203,6 +203,7 @@ replies:
   fee_kept: "Fees of {fee} are not refunded."
   cancelled: "Your booking for {event}, {seats}, is cancelled. {refund}"
   refund_under_way: "{total} is on its way back to your card."
+  refund_at_counter: "You can collect {total} at the box office."
   refund_made: "{total} was given back to your card."
   refund_failed: "The refund has failed; please ask the people at the box office."
   refund_disputed: "The payment is disputed at your bank, so I can't refund it. Please ask the people at the box office."

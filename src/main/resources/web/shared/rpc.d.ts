@@ -5,6 +5,7 @@ import type { BookingService } from '@api/booking/v1/booking_service_pb.js';
 import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
 import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
 import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
+import type { CounterService } from '@api/counter/v1/counter_service_pb.js';
 import type { ExchangeService } from '@api/exchange/v1/exchange_service_pb.js';
 import type { GateService } from '@api/gate/v1/gate_service_pb.js';
 import type { HouseService } from '@api/house/v1/house_service_pb.js';
@@ -24,6 +25,7 @@ interface Services {
   'exchange.ExchangeService': typeof ExchangeService;
   'gate.GateService': typeof GateService;
   'house.HouseService': typeof HouseService;
+  'counter.CounterService': typeof CounterService;
   'ledger.LedgerService': typeof LedgerService;
   'mail.MailService': typeof MailService;
   'payment.PaymentService': typeof PaymentService;

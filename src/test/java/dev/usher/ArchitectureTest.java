@@ -112,7 +112,8 @@ class ArchitectureTest {
         "seats",
         "seats.plan",
         "seats.storage");
-    allow("directory", "directory.integration", "raft", "replica..");
+    allow("directory.till", "directory.proto");
+    allow("directory", "directory.till", "directory.integration", "raft", "replica..");
     allow("directory.integration", "directory.proto", "raft", "replica.statemachine");
     allow("journal", "raft", "replica..", "directory");
     allow(
@@ -198,6 +199,8 @@ class ArchitectureTest {
         "booking");
     allow(
         "booking.audit",
+        "directory..",
+        "seats.counter",
         "seats.holder",
         "seats.gate",
         "seats.mail",
@@ -217,6 +220,7 @@ class ArchitectureTest {
     allow("chat.aftersale", "chat.language", "chat.understanding", "seats");
     allow(
         "chat.dialogue",
+        "seats.counter",
         "chat.aftersale",
         "chat.facts",
         "chat.programme",
@@ -294,6 +298,7 @@ class ArchitectureTest {
         "grpc.limit");
     allow(
         "grpc.ledger",
+        "directory.till",
         "raft",
         "replica",
         "seats",
@@ -320,6 +325,17 @@ class ArchitectureTest {
         "seats.waitlist");
     allow(
         "grpc.gate", "raft", "replica", "seats..", "ticket", "grpc", "grpc.booking", "grpc.ledger");
+    allow(
+        "grpc.counter",
+        "raft",
+        "replica",
+        "seats",
+        "seats.counter",
+        "directory..",
+        "booking",
+        "grpc",
+        "grpc.account",
+        "grpc.booking");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",

@@ -212,6 +212,7 @@ public record SavedSnapshot(
     switch (piece.getPieceCase()) {
       case CLOCK, JOURNAL_PENDING, LINK_SECRET -> {}
       case HOUSE -> add("house settings", 1, counts);
+      case SHIFT -> add("shifts", 1, counts);
       case SELLER -> add("seller versions", 1, counts);
       case API_KEY -> add("API keys", 1, counts);
       case USER -> add("users", 1, counts);

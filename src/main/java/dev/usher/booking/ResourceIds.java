@@ -17,6 +17,16 @@ public final class ResourceIds {
     return "b" + digest("booking", userId, requestId);
   }
 
+  /** Of a sale or reservation at the counter. Never the id of a booking made online. */
+  public static String counterBookingId(String staffUserId, String eventId, String requestId) {
+    return "b" + digest("counter booking", staffUserId, eventId, requestId);
+  }
+
+  /** Of a payment, a payout or a shift: {@code c} and 32 hex digits. */
+  public static String counterRequestId(String staffUserId, String requestId) {
+    return "c" + digest("counter request", staffUserId, requestId);
+  }
+
   /** {@code h} and 32 hex digits. */
   public static String holdId(String userId, String requestId) {
     return "h" + digest("hold", userId, requestId);

@@ -37,11 +37,17 @@ final class BookingText {
   /** Refunds that are not complete, disputes, and tickets that do not admit. */
   static List<String> remarks(Booking booking) {
     var parts = new ArrayList<String>();
-    if (booking.hasRefundPending()) {
+    if (!booking.getRefundPending().equals(booking.getCounter().getPayoutDue())) {
       parts.add(
           "refund of "
               + Amounts.text(booking.getRefundPending())
               + (booking.getRefundFailed() ? " failed" : " pending"));
+    }
+    if (booking.getCounter().hasPayoutDue()) {
+      parts.add(Amounts.text(booking.getCounter().getPayoutDue()) + " owed at the counter");
+    }
+    if (booking.getCounter().getLapsed()) {
+      parts.add("reservation lapsed");
     }
     switch (booking.getDispute()) {
       case DISPUTE_OPEN -> parts.add("disputed");

@@ -205,6 +205,9 @@ final class CreditCommands {
     lines.add(
         "%s %s of %s".formatted(verb, seats.of(credit.getSeatsList(), ", "), booking.getName()));
     lines.add("Refund: " + Amounts.text(credit.getRefund()) + whyLess(credit, booking));
+    if (credit.hasPayout()) {
+      lines.add("Owed at the counter: " + Amounts.text(credit.getPayout()));
+    }
     if (!BookingCommands.isFree(credit.getKeptFee())) {
       lines.add("Fee kept: " + Amounts.text(credit.getKeptFee()));
     }

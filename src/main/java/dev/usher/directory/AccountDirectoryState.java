@@ -12,6 +12,8 @@ import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
+import dev.usher.directory.till.ShiftTable;
+import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.ClusterVersion;
@@ -39,6 +41,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
+  private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final AccountDirectoryView view = new View();
 
@@ -114,6 +117,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case EXTEND_TICKET_KEYS -> ticketKeys.extend(command.getExtendTicketKeys());
       case ROTATE_TICKET_KEY -> ticketKeys.rotate(timeMs, command.getRotateTicketKey());
       case API_KEY -> DirectoryResults.of(apiKeys.apply(timeMs, command.getApiKey()));
+      case START_SHIFT -> DirectoryResults.of(shifts.start(timeMs, command.getStartShift()));
+      case END_SHIFT -> DirectoryResults.of(shifts.end(timeMs, command.getEndShift()));
       case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
@@ -210,6 +215,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             journal.snapshot(),
             ticketKeys.snapshot(),
             house.snapshot(),
+            shifts.all().stream()
+                .map(shift -> DirectorySnapshotPiece.newBuilder().setShift(shift).build()),
             apiKeys.all().stream()
                 .map(key -> DirectorySnapshotPiece.newBuilder().setApiKey(key).build()),
             linkSecret.stream()
@@ -229,6 +236,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret = Optional.empty();
     ticketKeys.clear();
     house.clear();
+    shifts.clear();
     apiKeys.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
@@ -248,6 +256,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case OLD_TICKET_KEY -> ticketKeys.restore(piece.getOldTicketKey());
         case API_KEY -> apiKeys.put(piece.getApiKey());
         case HOUSE -> house.restore(piece.getHouse());
+        case SHIFT -> shifts.put(piece.getShift());
         case SELLER -> house.restore(piece.getSeller());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
@@ -277,6 +286,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret.ifPresent(digest::add);
     ticketKeys.digest(digest);
     house.digest(digest);
+    shifts.all().forEach(digest::add);
     apiKeys.all().forEach(digest::add);
     return digest.finish();
   }
@@ -365,6 +375,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public ApiKeyView apiKeys() {
       return apiKeys;
+    }
+
+    @Override
+    public ShiftView shifts() {
+      return shifts;
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
+import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,7 @@ public interface AccountDirectoryView {
    */
   Stream<User> guestsByEmail(String email);
 
-  /** Guests with an address whose review is due at this time, the longest due first. */
+  /** Guests with an address or a name whose review is due at this time, the longest due first. */
   List<User> guestsToReview(long timeMs, int limit);
 
   /** Signs the tokens of mailed links. Must not be logged. */
@@ -75,6 +76,8 @@ public interface AccountDirectoryView {
   Optional<TicketKeys> ticketKeys();
 
   HouseSettings house();
+
+  ShiftView shifts();
 
   ApiKeyView apiKeys();
 
@@ -131,6 +134,19 @@ public interface AccountDirectoryView {
           userId,
           address,
           displayName,
+          passwordHash,
+          roles,
+          createTimeMs,
+          loginFailures,
+          lockedUntilMs,
+          account);
+    }
+
+    User withDisplayName(String name) {
+      return new User(
+          userId,
+          email,
+          name,
           passwordHash,
           roles,
           createTimeMs,

@@ -8,6 +8,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.ReviewGuests;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.error.ErrorReason;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Applies the commands about guests, and about the address and language of any user. */
@@ -42,7 +43,7 @@ final class ContactHandler {
           : DirectoryResults.refused(ErrorReason.USER_EXISTS, "This user already exists.");
     }
     boolean isFull = guests.count() >= AccountDirectoryLimits.MAX_GUESTS;
-    var oldest = guests.oldestWithoutEmail();
+    var oldest = guests.oldestUnknown();
     if (isFull && oldest.isEmpty()) {
       return DirectoryResults.refused(
           ErrorReason.ACCOUNT_REQUIRED, "There are too many guests. Log in, or create an account.");
@@ -59,23 +60,32 @@ final class ContactHandler {
 
   DirectoryResult createRecipient(long timeMs, CreateRecipient command) {
     var userId = command.getUserId();
+    var email = command.getEmail();
+    var name = command.getDisplayName();
     var problem =
         DirectoryResults.checkId("user_id", userId)
-            .or(() -> DirectoryResults.malformedIf(command.getEmail().isEmpty(), "email: missing"))
-            .or(() -> UserTable.checkEmail(command.getEmail()))
+            .or(() -> DirectoryResults.malformedIf((email + name).isEmpty(), "email: missing"))
+            .or(() -> email.isEmpty() ? Optional.empty() : UserTable.checkEmail(email))
+            .or(
+                () ->
+                    DirectoryResults.checkText(
+                        "display_name", name, AccountDirectoryLimits.MAX_TEXT_LENGTH))
             .or(() -> UserTable.checkLanguage(command.getLanguage()));
     if (problem.isPresent()) {
       return problem.get();
     }
     var known = users.find(userId);
     if (known.isPresent()) {
-      return known.get().guest() && known.get().email().equals(command.getEmail())
+      return known.get().guest()
+              && known.get().email().equals(email)
+              && known.get().displayName().equals(name)
           ? DirectoryResults.done()
           : DirectoryResults.refused(
-              ErrorReason.REQUEST_ID_REUSED, "This request id was used with another address.");
+              ErrorReason.REQUEST_ID_REUSED,
+              "This request id was used with another address or name.");
     }
     if (guests.count() >= AccountDirectoryLimits.MAX_GUESTS) {
-      var oldest = guests.oldestWithoutEmail();
+      var oldest = guests.oldestUnknown();
       if (oldest.isEmpty()) {
         return DirectoryResults.refused(
             ErrorReason.DIRECTORY_FULL, "There are too many guests. Ask the box office.");
@@ -83,7 +93,7 @@ final class ContactHandler {
       erase(oldest.get());
     }
     guests.create(timeMs, userId, command.getLanguage());
-    guests.put(guests.find(userId).orElseThrow().withEmail(command.getEmail()));
+    guests.put(guests.find(userId).orElseThrow().withEmail(email).withDisplayName(name));
     return DirectoryResults.done();
   }
 
@@ -166,13 +176,13 @@ final class ContactHandler {
   /** Erases the guests that have not given an address in time. */
   void expire(long timeMs) {
     while (nextExpiryMs().orElse(Long.MAX_VALUE) <= timeMs) {
-      erase(guests.oldestWithoutEmail().orElseThrow());
+      erase(guests.oldestUnknown().orElseThrow());
     }
   }
 
   OptionalLong nextExpiryMs() {
     return guests
-        .oldestWithoutEmail()
+        .oldestUnknown()
         .map(guest -> OptionalLong.of(GuestTable.reviewMs(guest)))
         .orElse(OptionalLong.empty());
   }

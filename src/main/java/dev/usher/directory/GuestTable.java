@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * The users without a password. Their addresses are not unique, and they take no place of an
  * account.
  *
- * <p>A guest without an address cannot have bought anything, so the state machine erases it by
- * itself. Whether the others are still needed is known only to the seat groups; see {@code
+ * <p>A guest without an address and a name cannot have bought anything, so the state machine erases
+ * it by itself. Whether the others are still needed is known only to the seat groups; see {@code
  * ReviewGuests}.
  */
 final class GuestTable {
@@ -29,8 +29,8 @@ final class GuestTable {
       Comparator.comparingLong(User::createTimeMs).thenComparing(User::userId).reversed();
 
   private final TreeMap<String, User> guests = new TreeMap<>();
-  private final TreeSet<User> withoutEmail = new TreeSet<>(BY_REVIEW);
-  private final TreeSet<User> withEmail = new TreeSet<>(BY_REVIEW);
+  private final TreeSet<User> unknown = new TreeSet<>(BY_REVIEW);
+  private final TreeSet<User> known = new TreeSet<>(BY_REVIEW);
   // A hash map: never iterate over it, its order may differ between replicas.
   private final Map<String, TreeSet<User>> byEmail = new HashMap<>();
 
@@ -50,10 +50,9 @@ final class GuestTable {
   void put(User guest) {
     remove(guest.userId());
     guests.put(guest.userId(), guest);
-    if (guest.email().isEmpty()) {
-      withoutEmail.add(guest);
-    } else {
-      withEmail.add(guest);
+    boolean isKnown = !guest.email().isEmpty() || !guest.displayName().isEmpty();
+    (isKnown ? known : unknown).add(guest);
+    if (!guest.email().isEmpty()) {
       byEmail.computeIfAbsent(guest.email(), email -> new TreeSet<>(NEWEST_FIRST)).add(guest);
     }
   }
@@ -61,8 +60,8 @@ final class GuestTable {
   void remove(String userId) {
     var guest = guests.remove(userId);
     if (guest != null) {
-      withoutEmail.remove(guest);
-      withEmail.remove(guest);
+      unknown.remove(guest);
+      known.remove(guest);
       byEmail.computeIfPresent(
           guest.email(),
           (email, same) -> {
@@ -80,12 +79,12 @@ final class GuestTable {
     return byEmail.getOrDefault(email, new TreeSet<>(NEWEST_FIRST)).stream();
   }
 
-  Optional<User> oldestWithoutEmail() {
-    return withoutEmail.isEmpty() ? Optional.empty() : Optional.of(withoutEmail.first());
+  Optional<User> oldestUnknown() {
+    return unknown.isEmpty() ? Optional.empty() : Optional.of(unknown.first());
   }
 
   List<User> toReview(long timeMs, int limit) {
-    return withEmail.stream().takeWhile(guest -> reviewMs(guest) <= timeMs).limit(limit).toList();
+    return known.stream().takeWhile(guest -> reviewMs(guest) <= timeMs).limit(limit).toList();
   }
 
   int count() {
@@ -99,8 +98,8 @@ final class GuestTable {
 
   void clear() {
     guests.clear();
-    withoutEmail.clear();
-    withEmail.clear();
+    unknown.clear();
+    known.clear();
     byEmail.clear();
   }
 }

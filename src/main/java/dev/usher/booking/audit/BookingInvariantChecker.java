@@ -44,6 +44,7 @@ public final class BookingInvariantChecker {
     LEDGER_ADDS_UP("G13", "a booking is not the sum of its records, or a number is missing"),
     SEATS_AND_PRICES_STAY("G14", "the count of an event's seats or a booking's price has changed"),
     CANCELLED_MEANS_CREDITED("G15", "a cancelled event has a valid ticket, or has kept money"),
+    SHIFTS_ADD_UP("G17", "a closed shift does not have the sums of its records"),
     NO_MAIL_IS_LOST(
         "G19", "the mails that were dealt with are not those that the ledger calls for");
 
@@ -261,6 +262,9 @@ public final class BookingInvariantChecker {
                 "the refund has failed: "
                     + BookingMoney.owed(booking)
                     + "; see usher settlement list");
+          }
+          if (booking.hasCounter()) {
+            differences.addAll(CounterInvariantChecker.check(booking));
           }
           if (booking.getCreateTimeMillis() < input.sinceMs() || booking.hasCounter()) {
             return;

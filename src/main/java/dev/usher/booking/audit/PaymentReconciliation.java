@@ -9,6 +9,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.booking.audit.BookingInvariantChecker.Report;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup.BookingName;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.LookupFailed;
@@ -71,6 +72,7 @@ public final class PaymentReconciliation {
   private static final Duration MAX_PAYMENT_LEAD = Duration.ofDays(1);
 
   private final SeatGroups seats;
+  private final AccountDirectoryClient accounts;
   private final PaymentProvider payments;
   private final Duration timeout;
   private final PendingSagaReader sagas;
@@ -91,6 +93,7 @@ public final class PaymentReconciliation {
       OrphanAuthorizationCleanup orphans,
       Path directory) {
     this.seats = backend.seats();
+    this.accounts = backend.directory();
     this.payments = backend.payments();
     this.timeout = backend.timeout();
     this.sagas = sagas;
@@ -252,6 +255,8 @@ public final class PaymentReconciliation {
   private final class Comparison {
     private final ReconciliationSpillFile file;
     private final List<Difference> differences = new ArrayList<>();
+    private final CounterInvariantChecker shifts =
+        new CounterInvariantChecker(await(accounts.read(view -> view.shifts().all(), timeout)));
 
     /** Bookings with a recent authorization: their sagas may still run, on any node. */
     private final Set<String> runningSagas = new HashSet<>();
@@ -382,6 +387,7 @@ public final class PaymentReconciliation {
           numbering.add(record);
           mails.add(record);
           scans.add(record);
+          shifts.add(record);
           if (!record.getBookingId().isEmpty()
               && (record.getType() != LedgerRecord.Type.TYPE_REDEMPTION
                   || record.hasScan()
@@ -442,6 +448,7 @@ public final class PaymentReconciliation {
     Report finish(Set<String> savedSagas, long sinceMs) {
       var pendingSagas = new HashSet<>(savedSagas);
       pendingSagas.addAll(runningSagas);
+      addDifferences(shifts.end());
       file.parts().forEach(part -> comparePart(part, pendingSagas, sinceMs));
       return new Report(
           paymentCount,

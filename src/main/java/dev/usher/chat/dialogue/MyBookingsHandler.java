@@ -10,6 +10,7 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.counter.CounterMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
@@ -59,7 +60,7 @@ final class MyBookingsHandler {
         "line",
         line(own),
         "charged",
-        booking.getCapturedMinor() == 0
+        booking.getCapturedMinor() == 0 || booking.hasCounter()
             ? ""
             : formatter.text(ReplyId.CHARGED, "total", captured) + " ");
   }
@@ -270,7 +271,12 @@ final class MyBookingsHandler {
   private String refund(BookingRecord booking, long quotedMinor) {
     if (booking.getCapturedMinor() == 0) {
       // Its capture may be under way.
-      return booking.getTotalMinor() == 0 ? "" : formatter.text(ReplyId.REFUND_UNKNOWN);
+      return booking.getTotalMinor() == 0 || booking.hasCounter()
+          ? ""
+          : formatter.text(ReplyId.REFUND_UNKNOWN);
+    }
+    if (CounterMoney.payoutDue(booking) > 0) {
+      return payout(booking);
     }
     String due = formatter.money(BookingMoney.due(booking), booking.getCurrency());
     // Refunds for tickets that were returned earlier are not this cancellation's.
@@ -441,7 +447,10 @@ final class MyBookingsHandler {
       case STATE_COMMITTED -> formatter.text(ReplyId.STATE_COMMITTED);
       case STATE_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
       case STATE_CONFIRMED -> confirmedState(booking);
-      case STATE_CANCELLED -> formatter.text(cancelledState(booking));
+      case STATE_CANCELLED ->
+          CounterMoney.payoutDue(booking) > 0
+              ? formatter.text(ReplyId.STATE_CANCELLED) + ". " + payout(booking)
+              : formatter.text(cancelledState(booking));
       case STATE_RELEASED, STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
           formatter.text(ReplyId.STATE_PAYMENT_FAILED);
     };
@@ -460,9 +469,17 @@ final class MyBookingsHandler {
     if (BookingMoney.hasFailedRefund(booking)) {
       return state + ". " + formatter.text(ReplyId.REFUND_FAILED);
     }
+    if (CounterMoney.payoutDue(booking) > 0) {
+      return state + ". " + payout(booking);
+    }
     return BookingMoney.due(booking) > 0
         ? formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, "state", state)
         : state;
+  }
+
+  private String payout(BookingRecord booking) {
+    String due = formatter.money(CounterMoney.payoutDue(booking), booking.getCurrency());
+    return formatter.text(ReplyId.REFUND_AT_COUNTER, "total", due);
   }
 
   private static ReplyId cancelledState(BookingRecord booking) {

@@ -205,6 +205,7 @@ public enum ReplyId {
   FEE_KEPT("fee"),
   CANCELLED("event", "seats", "refund"),
   REFUND_UNDER_WAY("total"),
+  REFUND_AT_COUNTER("total"),
   REFUND_MADE("total"),
   REFUND_FAILED,
   REFUND_DISPUTED,

@@ -13,6 +13,7 @@ import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.TaxedAmount;
 import java.io.IOException;
 
@@ -110,12 +111,15 @@ final class ReceiptPages {
     for (var payment : receipt.payments()) {
       var method =
           switch (payment.getMethod()) {
-            case METHOD_CARD, METHOD_TERMINAL -> "paid.card";
+            case METHOD_CARD -> "paid.card";
+            case METHOD_TERMINAL -> "paid.terminal";
             case METHOD_CASH -> "paid.cash";
             case METHOD_EXCHANGE -> "paid.exchange";
             case METHOD_OTHER, METHOD_UNSPECIFIED, UNRECOGNIZED -> "paid";
           };
-      row(words.say(method), "", money(payment.getAmountMinor()), PLAIN);
+      boolean hasSlip = payment.getMethod() == MoneyMovement.Method.METHOD_TERMINAL;
+      var text = hasSlip ? words.say(method, payment.getReference()) : words.say(method);
+      row(text, "", money(payment.getAmountMinor()), PLAIN);
     }
     if (receipt.refundMinor() > 0) {
       row(words.say("refund"), "", money(receipt.refundMinor()), PLAIN);

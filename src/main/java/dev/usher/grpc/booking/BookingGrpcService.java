@@ -49,6 +49,7 @@ import dev.usher.api.booking.v1.UpdateHoldRequest;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
+import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.auth.Role;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
@@ -63,9 +64,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExtendHold;
@@ -292,19 +291,15 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     var violations = new Violations();
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
     var hold = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
-    var standing = StandingRequests.parse(in.getStandingList(), violations);
-    standing.forEach(places -> hold.addStanding(places.toProto()));
+    var choice =
+        SeatChoice.newBuilder()
+            .addAllSeats(in.getHold().getSeatsList())
+            .addAllStanding(in.getStandingList())
+            .addAllKindIds(in.getKindIdsList());
     if (in.hasBestAvailable()) {
-      hold.setBest(parseBestSeats(in, violations));
-    } else if (in.getStandingCount() == 0 || in.getHold().getSeatsCount() > 0) {
-      hold.addAllSeatIds(
-          ResourceNames.parseSeats(in.getHold().getSeatsList(), eventId, "hold.seats", violations));
+      choice.setBestAvailable(in.getBestAvailable());
     }
-    int seatCount =
-        in.hasBestAvailable()
-            ? hold.getBest().getCount()
-            : in.getHold().getSeatsCount() + StandingRequests.count(standing);
-    hold.addAllKindIds(TicketKinds.parse(in.getKindIdsList(), seatCount, violations));
+    int seatCount = SeatRequests.parse(choice.build(), "hold.seats", hold, violations);
     hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), violations));
     hold.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
@@ -320,21 +315,12 @@ public final class BookingGrpcService implements BookingServicePowerApi {
       requireKinds(eventId);
     }
     boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
-    StandingRequests.requireAllowed(standing, isV5, call);
+    StandingRequests.requireAllowed(in.getStandingList(), isV5, call);
     PromoCodeRpcHandler.requireSupported(hold.getPromoKey(), seats, eventId);
     hold.setByStaff(isV5 && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
-    if (!hold.hasBest()) {
-      return proposeHold(hold, seatCount, requestId, call);
-    }
-    var best = hold.getBestBuilder();
-    return new SeatScope(best.getSection(), best.getRow(), best.getCategory())
-        .spelledAs(seats, eventId, call)
-        .thenCompose(
-            scope -> {
-              best.setSection(scope.section()).setRow(scope.row()).setCategory(scope.category());
-              return proposeHold(hold, seatCount, requestId, call);
-            });
+    return SeatRequests.spell(hold, seats, call)
+        .thenCompose(spelled -> proposeHold(spelled.toBuilder(), seatCount, requestId, call));
   }
 
   private CompletionStage<Hold> proposeHold(
@@ -357,31 +343,6 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                             eventId,
                             SeatCommand.newBuilder().setCreateHold(command).build())))
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
-  }
-
-  private static BestSeats parseBestSeats(CreateHoldRequest in, Violations violations) {
-    var best = in.getBestAvailable();
-    if (in.getHold().getSeatsCount() > 0) {
-      violations.add("hold.seats", "must be empty when best_available is given");
-    }
-    if (in.getStandingCount() > 0) {
-      violations.add("standing", "must be empty when best_available is given");
-    }
-    if (best.getCount() < 1 || best.getCount() > ResourceNames.MAX_SEATS) {
-      violations.add("best_available.count", "must be 1 to " + ResourceNames.MAX_SEATS + " seats");
-    }
-    return BestSeats.newBuilder()
-        .setCount(best.getCount())
-        .setSection(limited("section", best.getSection(), violations))
-        .setRow(limited("row", best.getRow(), violations))
-        .setCategory(limited("category", best.getCategory(), violations))
-        .setAllowSplit(best.getAllowSplit())
-        .setAccessible(best.getAccessible())
-        .build();
-  }
-
-  private static String limited(String field, String name, Violations violations) {
-    return violations.limited("best_available." + field, name, SeatLimits.MAX_TEXT_LENGTH);
   }
 
   /** The maximum is checked when the command is applied. */

@@ -153,7 +153,7 @@ public final class BookingProtoMapper {
     return holdId.isEmpty() ? "" : ResourceNames.hold(eventId, holdId);
   }
 
-  static Hold hold(HoldRecord hold) {
+  public static Hold hold(HoldRecord hold) {
     var message =
         Hold.newBuilder()
             .setName(ResourceNames.hold(hold.getEventId(), hold.getHoldId()))

@@ -138,7 +138,7 @@ public final class BookingRpcHandler {
     }
     violations.check();
     boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
-    StandingRequests.requireAllowed(standing, isV5, call);
+    StandingRequests.requireAllowed(in.getStandingList(), isV5, call);
     PromoCodeRpcHandler.requireSupported(promoKey, seats, eventId);
     return new BookingCoordinator.BookingRequest(
         call.principal(),

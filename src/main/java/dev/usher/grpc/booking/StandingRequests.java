@@ -52,14 +52,14 @@ final class StandingRequests {
   /**
    * @param isSupported whether all nodes know standing areas
    */
-  static void requireAllowed(List<Places> standing, boolean isSupported, CallContext call) {
+  static void requireAllowed(List<StandingPlaces> standing, boolean isSupported, CallContext call) {
     if (!standing.isEmpty() && !isSupported) {
       throw ApiErrors.of(
           ErrorReason.NOT_READY,
           "Some nodes run an older version, which has no standing areas. Upgrade them first.");
     }
     if (!call.has(Role.BOX_OFFICE)
-        && standing.stream().anyMatch(places -> !places.block().isEmpty())) {
+        && standing.stream().anyMatch(places -> !places.getBlock().isEmpty())) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
           "Only the box office sells blocked places.",

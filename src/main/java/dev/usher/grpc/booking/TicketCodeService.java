@@ -98,7 +98,7 @@ public final class TicketCodeService {
   }
 
   /** Adds the codes to a booking's tickets. Leaves them out if the key cannot be read in time. */
-  CompletionStage<Booking> sign(Booking booking, Duration timeout) {
+  public CompletionStage<Booking> sign(Booking booking, Duration timeout) {
     return booking.getTicketsCount() == 0
         ? CompletableFuture.completedStage(booking)
         : keys(timeout)

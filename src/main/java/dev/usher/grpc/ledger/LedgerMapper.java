@@ -10,6 +10,7 @@ import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.ledger.v1.Seller;
 import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.directory.proto.SellerRecord;
+import dev.usher.directory.till.ShiftTable;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.receipt.LedgerSums;
@@ -180,6 +181,10 @@ final class LedgerMapper {
             money ->
                 movement(money.getMethod(), money.getAmountMinor(), currency)
                     .setReference(money.getReference())
+                    .setShift(
+                        money.getTillId().isEmpty()
+                            ? ""
+                            : ShiftTable.name(money.getTillId(), money.getShiftNumber()))
                     .build())
         .toList();
   }

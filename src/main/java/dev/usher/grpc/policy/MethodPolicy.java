@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.BookingProto;
 import dev.usher.api.catalog.v1.CatalogProto;
 import dev.usher.api.chatbot.v1.ChatbotProto;
 import dev.usher.api.cluster.v1.ClusterProto;
+import dev.usher.api.counter.v1.CounterProto;
 import dev.usher.api.exchange.v1.ExchangeProto;
 import dev.usher.api.gate.v1.GateProto;
 import dev.usher.api.health.v1.Health;
@@ -52,6 +53,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               CatalogProto.getDescriptor(),
               ChatbotProto.getDescriptor(),
               ClusterProto.getDescriptor(),
+              CounterProto.getDescriptor(),
               ExchangeProto.getDescriptor(),
               HouseProto.getDescriptor(),
               GateProto.getDescriptor(),

@@ -20,6 +20,8 @@ import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.ChatbotServicePowerApiHandlerFactory;
 import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.cluster.v1.ClusterServicePowerApiHandlerFactory;
+import dev.usher.api.counter.v1.CounterService;
+import dev.usher.api.counter.v1.CounterServicePowerApiHandlerFactory;
 import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.exchange.v1.ExchangeServicePowerApiHandlerFactory;
 import dev.usher.api.gate.v1.GateService;
@@ -72,6 +74,7 @@ import dev.usher.grpc.cluster.ClusterGrpcService;
 import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
+import dev.usher.grpc.counter.CounterGrpcService;
 import dev.usher.grpc.exchange.ExchangeGrpcService;
 import dev.usher.grpc.gate.GateGrpcService;
 import dev.usher.grpc.integration.ApiKeyGrpcService;
@@ -212,6 +215,7 @@ public final class EdgeServices {
           CatalogService.description,
           HouseService.description,
           BookingService.description,
+          CounterService.description,
           ExchangeService.description,
           GateService.description,
           LedgerService.description,
@@ -385,6 +389,9 @@ public final class EdgeServices {
         ClusterServicePowerApiHandlerFactory.create(cluster(), exceptionMapper, system)::apply);
     handlers.put(
         Health.name, HealthPowerApiHandlerFactory.create(health(), exceptionMapper, system)::apply);
+    handlers.put(
+        CounterService.name,
+        CounterServicePowerApiHandlerFactory.create(counter(), exceptionMapper, system)::apply);
     handlers.put(RequestRouter.REFLECTION, reflection());
     handlers.put(
         HouseService.name,
@@ -420,6 +427,11 @@ public final class EdgeServices {
   private LedgerGrpcService ledger() {
     return new LedgerGrpcService(
         authorizer(), deps.seats(), deps.payments().directory(), deps.runtime().clock().getZone());
+  }
+
+  private CounterGrpcService counter() {
+    return new CounterGrpcService(
+        authorizer(), deps.seats(), deps.payments().directory(), ticketCodes(), requestIds);
   }
 
   private HouseGrpcService house() {

@@ -203,7 +203,8 @@ final class BookingLetters {
     if (credit.isPresent()) {
       withCredit(letter, credit.get());
     } else if (papers.booking().getTotalMinor() > 0) {
-      letter.paragraph(words.say("cancelled.unpaid"));
+      letter.paragraph(
+          words.say(papers.booking().hasCounter() ? "cancelled.reserved" : "cancelled.unpaid"));
     }
     return letter.facts(List.of(number())).button(words.say("booking.button"), link);
   }
@@ -231,7 +232,8 @@ final class BookingLetters {
   }
 
   private Letter withCredit(Letter letter, LedgerRecord credit) {
-    long refund = credit.getRefund().getAmountMinor();
+    long payout = credit.getRefund().getPayoutMinor();
+    long refund = credit.getRefund().getAmountMinor() - payout;
     var notes =
         papers.receipts().stream()
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
@@ -240,6 +242,7 @@ final class BookingLetters {
         join(
             " ",
             refund == 0 ? "" : words.say("refund.card", papers.money(refund)),
+            payout == 0 ? "" : words.say("refund.counter", papers.money(payout)),
             notes.isEmpty() ? "" : words.say("refund.note")));
     return notes.isEmpty()
         ? letter

@@ -11,7 +11,7 @@ public interface CounterView {
   /**
    * The hold that these seats would be at a time, without an id; or the refusal.
    *
-   * @param revision the group's
+   * @param revision the group's, as is the time
    */
   SeatResult quote(CreateHold seats, long revision, long nowMs);
 

@@ -431,9 +431,12 @@ final class CreditHandler {
               ? BookingMoney.due(after) - BookingMoney.due(before)
               : last.getAmountMinor();
       record.setRefund(LedgerRefund.newBuilder().setNumber(last.getNumber()).setAmountMinor(minor));
+      record
+          .getRefundBuilder()
+          .setPayoutMinor(CounterMoney.payoutDue(after) - CounterMoney.payoutDue(before));
     }
     summary
-        .setPayoutMinor(CounterMoney.payoutDue(after) - CounterMoney.payoutDue(before))
+        .setPayoutMinor(record.getRefund().getPayoutMinor())
         .setAmountMinor(BookingMoney.value(before) - BookingMoney.value(after))
         .setRefundMinor(record.getRefund().getAmountMinor());
     record.setType(freed.isEmpty() ? Type.TYPE_CREDIT : Type.TYPE_RETURN);

@@ -1,0 +1,82 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.CreateHold;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Reads which seats a hold or a sale at the counter asks for, and their kinds. */
+public final class SeatRequests {
+  private SeatRequests() {}
+
+  /**
+   * @param seatsField the request's name for {@code choice.seats}
+   * @param hold has its event, and gets the seats
+   * @return the number of places
+   */
+  public static int parse(
+      SeatChoice choice, String seatsField, CreateHold.Builder hold, Violations violations) {
+    var standing = StandingRequests.parse(choice.getStandingList(), violations);
+    standing.forEach(places -> hold.addStanding(places.toProto()));
+    if (choice.hasBestAvailable()) {
+      hold.setBest(parseBest(choice, seatsField, violations));
+    } else if (choice.getStandingCount() == 0 || choice.getSeatsCount() > 0) {
+      hold.addAllSeatIds(
+          ResourceNames.parseSeats(
+              choice.getSeatsList(), hold.getEventId(), seatsField, violations));
+    }
+    int count =
+        choice.hasBestAvailable()
+            ? hold.getBest().getCount()
+            : choice.getSeatsCount() + StandingRequests.count(standing);
+    hold.addAllKindIds(TicketKinds.parse(choice.getKindIdsList(), count, violations));
+    return count;
+  }
+
+  private static BestSeats parseBest(SeatChoice choice, String seatsField, Violations violations) {
+    var best = choice.getBestAvailable();
+    if (choice.getSeatsCount() > 0) {
+      violations.add(seatsField, "must be empty when best_available is given");
+    }
+    if (choice.getStandingCount() > 0) {
+      violations.add("standing", "must be empty when best_available is given");
+    }
+    if (best.getCount() < 1 || best.getCount() > ResourceNames.MAX_SEATS) {
+      violations.add("best_available.count", "must be 1 to " + ResourceNames.MAX_SEATS + " seats");
+    }
+    return BestSeats.newBuilder()
+        .setCount(best.getCount())
+        .setSection(limited("section", best.getSection(), violations))
+        .setRow(limited("row", best.getRow(), violations))
+        .setCategory(limited("category", best.getCategory(), violations))
+        .setAllowSplit(best.getAllowSplit())
+        .setAccessible(best.getAccessible())
+        .build();
+  }
+
+  private static String limited(String field, String name, Violations violations) {
+    return violations.limited("best_available." + field, name, SeatLimits.MAX_TEXT_LENGTH);
+  }
+
+  /** The hold with the section, row and category of its best seats as the event spells them. */
+  public static CompletionStage<CreateHold> spell(
+      CreateHold.Builder hold, SeatGroups seats, CallContext call) {
+    if (!hold.hasBest()) {
+      return CompletableFuture.completedStage(hold.build());
+    }
+    var best = hold.getBestBuilder();
+    return new SeatScope(best.getSection(), best.getRow(), best.getCategory())
+        .spelledAs(seats, hold.getEventId(), call)
+        .thenApply(
+            scope -> {
+              best.setSection(scope.section()).setRow(scope.row()).setCategory(scope.category());
+              return hold.build();
+            });
+  }
+}

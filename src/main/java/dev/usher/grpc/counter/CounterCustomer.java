@@ -1,0 +1,89 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.api.counter.v1.Customer;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.CreateRecipient;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.raft.Bytes;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * For whom the counter sells: a user, an account by its address, a new guest, or nobody. The id of
+ * a new guest follows from the request, so making it can be repeated; one whose sale is refused is
+ * erased after a day.
+ *
+ * @param userId empty unless the request names a user
+ * @param guest its id is also that of nobody
+ */
+record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) {
+  private static final int MAX_NAME_LENGTH = 100;
+
+  static CounterCustomer parse(
+      Customer in, String bookingId, CallContext call, Violations violations) {
+    var name =
+        violations.optionalName("customer.display_name", in.getDisplayName(), MAX_NAME_LENGTH);
+    var guest =
+        CreateRecipient.newBuilder()
+            .setUserId(ResourceIds.recipientId(call.userId(), bookingId, "customer"))
+            .setEmail(in.getEmail().isBlank() ? "" : BuyerRpcHandler.email(in.getEmail()))
+            .setDisplayName(name)
+            .setLanguage(BuyerRpcHandler.language(in.getLanguage(), violations))
+            .build();
+    if (in.getAccount() && guest.getEmail().isEmpty()) {
+      violations.add("customer.email", "is required to find the account");
+    }
+    if (in.getUser().isEmpty()) {
+      return new CounterCustomer("", in.getAccount(), guest);
+    }
+    if (!guest.getEmail().isEmpty() || !name.isEmpty()) {
+      violations.add("customer.user", "give either user, or email and display_name");
+    }
+    var userId = ResourceNames.parse(in.getUser(), "users", "customer.user", violations);
+    return new CounterCustomer(userId, false, guest);
+  }
+
+  boolean isNobody() {
+    return userId.isEmpty() && guest.getEmail().isEmpty() && guest.getDisplayName().isEmpty();
+  }
+
+  /** The booking's user id. Makes the guest, or fails with NOT_FOUND for an unknown account. */
+  CompletionStage<String> resolve(AccountDirectoryClient directory, CallContext call) {
+    if (isNobody()) {
+      return CompletableFuture.completedStage(guest.getUserId());
+    }
+    if (isAccount) {
+      return directory
+          .read(view -> view.userByEmail(guest.getEmail()), call.timeout())
+          .thenApply(found -> found.map(User::userId).orElseThrow(CounterCustomer::noAccount));
+    }
+    if (!userId.isEmpty()) {
+      return directory
+          .user(userId, call.timeout())
+          .thenApply(
+              found ->
+                  found
+                      .map(User::userId)
+                      .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId))));
+    }
+    var create = DirectoryCommand.newBuilder().setCreateRecipient(guest).build();
+    return directory
+        .propose("", Bytes.EMPTY, create, call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenApply(created -> guest.getUserId());
+  }
+
+  private static ApiErrors.CallException noAccount() {
+    return ApiErrors.of(
+        ErrorReason.RESOURCE_NOT_FOUND,
+        "No account has this email address. Check it, or sell to a guest with that address.");
+  }
+}

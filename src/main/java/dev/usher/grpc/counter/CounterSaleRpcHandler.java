@@ -1,0 +1,183 @@
+package dev.usher.grpc.counter;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.counter.v1.HoldSeatsRequest;
+import dev.usher.api.counter.v1.QuoteSeatsRequest;
+import dev.usher.api.counter.v1.ReleaseSeatsRequest;
+import dev.usher.api.counter.v1.ReserveTicketsRequest;
+import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.api.counter.v1.SellTicketsRequest;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SellTickets;
+import java.util.HexFormat;
+import java.util.concurrent.CompletionStage;
+
+/** Quotes, holds, sells and reserves seats at the counter. */
+record CounterSaleRpcHandler(
+    CounterLog log, AccountDirectoryClient directory, RequestIds requestIds) {
+
+  CompletionStage<Hold> quote(QuoteSeatsRequest in, CallContext call) {
+    var violations = new Violations();
+    var seats = parseChoice(in.getParent(), in.getChoice(), call, violations);
+    violations.check();
+    return SeatRequests.spell(seats, log.seats(), call)
+        .thenCompose(
+            spelled ->
+                log.seats()
+                    .groupOf(spelled.getEventId())
+                    .read(
+                        view -> view.counter().quote(spelled, view.revision(), view.timeMs()),
+                        call.timeout()))
+        .thenApply(
+            result -> {
+              if (result.hasRefusal()) {
+                throw ApiErrors.refusal(result.getRefusal());
+              }
+              return BookingProtoMapper.hold(result.getDone().getHold()).toBuilder()
+                  .clearName()
+                  .clearState()
+                  .clearExpireTime()
+                  .build();
+            });
+  }
+
+  CompletionStage<Hold> hold(HoldSeatsRequest in, CallContext call) {
+    var violations = new Violations();
+    var seats = parseChoice(in.getParent(), in.getChoice(), call, violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var key = RequestIds.idempotencyKey(call.userId(), "HoldSeats", requestId);
+    seats.setHoldId(ResourceIds.holdId(call.userId(), key));
+    return SeatRequests.spell(seats, log.seats(), call)
+        .thenApply(spelled -> SeatCommand.newBuilder().setHoldAtCounter(spelled))
+        .thenCompose(command -> log.propose(key, seats.getEventId(), command, call))
+        .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+  }
+
+  CompletionStage<Empty> release(ReleaseSeatsRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", violations);
+    violations.check();
+    var command = SeatCommand.newBuilder();
+    command
+        .getDeleteHoldBuilder()
+        .setEventId(name.eventId())
+        .setHoldId(name.id())
+        .setUserId(call.userId());
+    return log.propose("", name.eventId(), command, call)
+        .thenApply(done -> Empty.getDefaultInstance());
+  }
+
+  CompletionStage<Booking> sell(SellTicketsRequest in, CallContext call) {
+    var violations = new Violations();
+    var sale = parseSale(in, call, violations);
+    var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call, violations);
+    sale.setExpected(TillPayment.expected(in.getExpectedTotal(), violations))
+        .setFreeReason(
+            violations.lines("free_reason", in.getFreeReason(), SeatLimits.MAX_TEXT_LENGTH));
+    if (in.hasTender() != sale.getFreeReason().isEmpty()) {
+      violations.add("tender", "give either tender or free_reason");
+    }
+    if (!in.hasTender()) {
+      violations.check();
+      return propose(sale, customer, call);
+    }
+    var payment = TillPayment.parse(in.getTender(), violations);
+    violations.check();
+    return payment
+        .findShift(directory, call)
+        .thenCompose(
+            shift -> propose(sale.addPayments(payment.money()).setShift(shift), customer, call));
+  }
+
+  CompletionStage<Booking> reserve(ReserveTicketsRequest in, CallContext call) {
+    var violations = new Violations();
+    var common =
+        SellTicketsRequest.newBuilder()
+            .setParent(in.getParent())
+            .setChoice(in.getChoice())
+            .setHold(in.getHold())
+            .setRequestId(in.getRequestId());
+    var sale = parseSale(common.build(), call, violations).setPayByMillis(0);
+    var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call, violations);
+    if (in.hasPayByTime() && !Timestamps.isValid(in.getPayByTime())) {
+      violations.add("pay_by_time", "is not a valid time");
+    } else if (in.hasPayByTime()) {
+      sale.setPayByMillis(Math.max(1, Timestamps.toMillis(in.getPayByTime())));
+    }
+    violations.check();
+    return propose(sale, customer, call);
+  }
+
+  /** Reads the seats and the request id. */
+  private static SellTickets.Builder parseSale(
+      SellTicketsRequest in, CallContext call, Violations violations) {
+    CreateHold.Builder seats;
+    if (in.getHold().isEmpty()) {
+      seats = parseChoice(in.getParent(), in.getChoice(), call, violations);
+    } else {
+      var hold = ResourceNames.parseEventResource(in.getHold(), "holds", "hold", violations);
+      seats = seatsOf(in.getParent(), call, violations).setHoldId(hold.id());
+      if (!hold.eventId().equals(seats.getEventId())) {
+        violations.add("hold", "must be a hold of the parent");
+      }
+      if (!in.getChoice().equals(SeatChoice.getDefaultInstance())) {
+        violations.add("hold", "give either choice or hold");
+      }
+    }
+    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    return SellTickets.newBuilder()
+        .setSeats(seats)
+        .setBookingId(ResourceIds.counterBookingId(call.userId(), seats.getEventId(), requestId));
+  }
+
+  private static CreateHold.Builder seatsOf(
+      String parent, CallContext call, Violations violations) {
+    return CreateHold.newBuilder()
+        .setEventId(ResourceNames.parse(parent, "events", "parent", violations))
+        .setUserId(call.userId());
+  }
+
+  private static CreateHold.Builder parseChoice(
+      String parent, SeatChoice choice, CallContext call, Violations violations) {
+    var seats = seatsOf(parent, call, violations);
+    SeatRequests.parse(choice, "choice.seats", seats, violations);
+    return seats;
+  }
+
+  private CompletionStage<Booking> propose(
+      SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
+    return SeatRequests.spell(sale.getSeats().toBuilder(), log.seats(), call)
+        .thenAccept(sale::setSeats)
+        .thenCompose(spelled -> customer.resolve(directory, call))
+        .thenCompose(
+            userId -> {
+              sale.setUserId(userId).setNoCustomer(customer.isNobody());
+              var command = SeatCommand.newBuilder().setSellTickets(withDigest(sale));
+              return log.change(sale.getSeats().getEventId(), command, call);
+            });
+  }
+
+  /** Leaves out whether the shift is closed, which may differ when the request is repeated. */
+  private static SellTickets.Builder withDigest(SellTickets.Builder sale) {
+    var order = sale.clone();
+    order.getShiftBuilder().clearClosed();
+    byte[] digest = RequestIds.sha256(HexFormat.of().formatHex(order.build().toByteArray()));
+    return sale.setOrderDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
+  }
+}

@@ -1,0 +1,157 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.CounterBooking;
+import dev.usher.api.counter.v1.ListPayoutsDueRequest;
+import dev.usher.api.counter.v1.ListPayoutsDueResponse;
+import dev.usher.api.counter.v1.ListReservationsRequest;
+import dev.usher.api.counter.v1.ListReservationsResponse;
+import dev.usher.api.counter.v1.PayBookingRequest;
+import dev.usher.api.counter.v1.RecordPayoutRequest;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.counter.CounterItems;
+import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.PayBooking;
+import dev.usher.seats.proto.RecordPayout;
+import dev.usher.seats.proto.SeatCommand;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** Lists and settles the bookings that wait for the counter: reservations, and payouts. */
+record OpenBookingRpcHandler(CounterLog log, AccountDirectoryClient directory) {
+  private static final int DEFAULT_PAGE_SIZE = 100;
+  private static final int MAX_PAGE_SIZE = 1000;
+
+  CompletionStage<Booking> pay(PayBookingRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var payment = TillPayment.parse(in.getTender(), violations);
+    var command = SeatCommand.newBuilder();
+    PayBooking.Builder pay =
+        command
+            .getPayBookingBuilder()
+            .setEventId(name.eventId())
+            .setBookingId(name.id())
+            .setStaffUserId(call.userId())
+            .setRequestId(requestId(in.getRequestId(), call, violations))
+            .addPayments(payment.money())
+            .setExpected(TillPayment.expected(in.getExpectedTotal(), violations));
+    violations.check();
+    return payment
+        .findShift(directory, call)
+        .thenApply(pay::setShift)
+        .thenCompose(complete -> log.change(name.eventId(), command, call));
+  }
+
+  CompletionStage<Booking> payOut(RecordPayoutRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var payment = TillPayment.parse(in.getTender(), violations);
+    var command = SeatCommand.newBuilder();
+    RecordPayout.Builder payout =
+        command
+            .getRecordPayoutBuilder()
+            .setEventId(name.eventId())
+            .setBookingId(name.id())
+            .setStaffUserId(call.userId())
+            .setRequestId(requestId(in.getRequestId(), call, violations))
+            .setMoney(payment.money())
+            .setExpected(TillPayment.expected(in.getExpectedTotal(), violations));
+    violations.check();
+    return payment
+        .findShift(directory, call)
+        .thenApply(payout::setShift)
+        .thenCompose(complete -> log.change(name.eventId(), command, call));
+  }
+
+  private static String requestId(String given, CallContext call, Violations violations) {
+    return ResourceIds.counterRequestId(
+        call.userId(), violations.required("request_id", given, RequestIds.MAX_ID_LENGTH));
+  }
+
+  CompletionStage<ListReservationsResponse> reservations(
+      ListReservationsRequest in, CallContext call) {
+    var listing =
+        new Listing("ListReservations", in.getParent(), in.getPageSize(), in.getPageToken());
+    return list(listing, CounterView::reservations, call)
+        .thenApply(
+            page ->
+                ListReservationsResponse.newBuilder()
+                    .addAllBookings(page.items())
+                    .setNextPageToken(page.nextToken())
+                    .build());
+  }
+
+  CompletionStage<ListPayoutsDueResponse> payoutsDue(ListPayoutsDueRequest in, CallContext call) {
+    var listing =
+        new Listing("ListPayoutsDue", in.getParent(), in.getPageSize(), in.getPageToken());
+    return list(listing, CounterView::payoutsDue, call)
+        .thenApply(
+            page ->
+                ListPayoutsDueResponse.newBuilder()
+                    .addAllBookings(page.items())
+                    .setNextPageToken(page.nextToken())
+                    .build());
+  }
+
+  private record Listing(String method, String parent, int pageSize, String pageToken) {}
+
+  private CompletionStage<Paginator.Page<CounterBooking>> list(
+      Listing in,
+      BiFunction<CounterView, CounterView.Page, List<BookingRecord>> table,
+      CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.parent(), "events", "parent", violations);
+    var pages = new Paginator(in.method() + " " + eventId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+    var window = pages.window(in.pageSize(), in.pageToken(), violations);
+    violations.check();
+    boolean isOfAll = eventId.equals(ResourceNames.ANY);
+    // One more than the page shows whether another page follows.
+    var wanted = new CounterView.Page(isOfAll ? "" : eventId, window.after(), window.size() + 1);
+    Function<SeatGroupView, List<BookingRecord>> query =
+        view -> table.apply(view.counter(), wanted);
+    var found =
+        isOfAll
+            ? log.seats()
+                .readAll(
+                    query, Comparator.comparing(OpenBookingRpcHandler::position), call.timeout())
+            : log.seats().groupOf(eventId).read(query, call.timeout());
+    return found
+        .thenApply(next -> pages.pageOfNext(next, window, OpenBookingRpcHandler::position))
+        .thenCompose(
+            page ->
+                directory.read(
+                    view ->
+                        new Paginator.Page<>(
+                            page.items().stream().map(each -> withCustomer(each, view)).toList(),
+                            page.nextToken()),
+                    call.timeout()));
+  }
+
+  private static String position(BookingRecord booking) {
+    return CounterItems.position(booking.getEventId(), booking.getBookingId());
+  }
+
+  private static CounterBooking withCustomer(BookingRecord booking, AccountDirectoryView view) {
+    var message =
+        CounterBooking.newBuilder().setBooking(BookingProtoMapper.booking(booking).orElseThrow());
+    view.user(booking.getUserId())
+        .ifPresent(
+            user ->
+                message.setCustomerDisplayName(user.displayName()).setCustomerEmail(user.email()));
+    return message.build();
+  }
+}

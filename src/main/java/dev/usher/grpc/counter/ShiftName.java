@@ -1,0 +1,61 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.ShiftRecord;
+import dev.usher.directory.till.ShiftTable;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.proto.ShiftRef;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The ids in {@code tills/{till}/shifts/{shift}}. */
+public record ShiftName(String tillId, long number) {
+  static ShiftName parse(String name, String field, Violations violations) {
+    var ids =
+        ResourceNames.match(name, "tills", "shifts")
+            .filter(both -> both.get(1).matches("\\d{1,9}"));
+    if (ids.isEmpty()) {
+      violations.add(field, "must be tills/{till}/shifts/{shift}, as OpenShift has named it");
+      return new ShiftName("", 0);
+    }
+    return new ShiftName(ids.get().get(0), Long.parseLong(ids.get().get(1)));
+  }
+
+  static ShiftRef refOf(ShiftRecord shift) {
+    return ShiftRef.newBuilder()
+        .setTillId(shift.getStart().getTillId())
+        .setNumber(shift.getNumber())
+        .setCurrency(shift.getStart().getCurrency())
+        .setClosed(shift.hasEnd())
+        .build();
+  }
+
+  /** From this node's replica, which may not know of its close; else like {@link #read}. */
+  CompletionStage<ShiftRecord> find(AccountDirectoryClient directory, CallContext call) {
+    return directory
+        .replica()
+        .readStale(this::in)
+        .thenCompose(
+            local ->
+                local
+                    .map(CompletableFuture::completedStage)
+                    .orElseGet(() -> read(directory, call)));
+  }
+
+  /** Linearizable. Fails with NOT_FOUND. */
+  CompletionStage<ShiftRecord> read(AccountDirectoryClient directory, CallContext call) {
+    return directory
+        .read(this::in, call.timeout())
+        .thenApply(
+            found -> found.orElseThrow(() -> ApiErrors.notFound(ShiftTable.name(tillId, number))));
+  }
+
+  private Optional<ShiftRecord> in(AccountDirectoryView view) {
+    return view.shifts().find(tillId, number);
+  }
+}

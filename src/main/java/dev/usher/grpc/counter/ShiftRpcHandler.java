@@ -1,0 +1,242 @@
+package dev.usher.grpc.counter;
+
+import com.google.protobuf.util.Timestamps;
+import com.google.type.Money;
+import dev.usher.api.counter.v1.CloseShiftRequest;
+import dev.usher.api.counter.v1.GetShiftRequest;
+import dev.usher.api.counter.v1.ListShiftsRequest;
+import dev.usher.api.counter.v1.ListShiftsResponse;
+import dev.usher.api.counter.v1.OpenShiftRequest;
+import dev.usher.api.counter.v1.Shift;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.EndShift;
+import dev.usher.directory.proto.ShiftRecord;
+import dev.usher.directory.proto.ShiftSums;
+import dev.usher.directory.proto.StartShift;
+import dev.usher.directory.till.ShiftTable;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.raft.Bytes;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.FenceShift;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.ShiftTotals;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Opens, reads and closes shifts. A close first fences the shift in every seat group, which gives
+ * its final sums there, and then stores them in the system group (G17). Both steps can be repeated,
+ * on any node.
+ */
+record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, RequestIds requestIds) {
+  private static final int DEFAULT_PAGE_SIZE = 50;
+  private static final int MAX_PAGE_SIZE = 500;
+
+  CompletionStage<Shift> open(OpenShiftRequest in, CallContext call) {
+    var violations = new Violations();
+    var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", violations);
+    if (!tillId.isEmpty()) {
+      ResourceNames.validateId(tillId, "parent", violations);
+    }
+    var cash = parseCash(in.getOpeningFloat(), "opening_float", violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var start =
+        StartShift.newBuilder()
+            .setTillId(tillId)
+            .setUserId(call.userId())
+            .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId))
+            .setFloatMinor(cash.minor())
+            .setCurrency(cash.currency());
+    return propose(DirectoryCommand.newBuilder().setStartShift(start), call)
+        .thenCompose(
+            done ->
+                ApiErrors.readBack(
+                    directory
+                        .read(
+                            view -> view.shifts().openedBy(tillId, start.getRequestId()),
+                            call.timeout())
+                        .thenCompose(shift -> describe(shift.orElseThrow(), call))));
+  }
+
+  private static MoneyCodec.Amount parseCash(Money money, String field, Violations violations) {
+    var cash = MoneyCodec.parse(money, field, violations).orElse(new MoneyCodec.Amount(0, ""));
+    if (cash.minor() > ShiftTable.MAX_CASH_MINOR) {
+      violations.add(field, "is too large");
+    }
+    return cash;
+  }
+
+  CompletionStage<Shift> get(GetShiftRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ShiftName.parse(in.getName(), "name", violations);
+    violations.check();
+    return name.read(directory, call).thenCompose(shift -> describe(shift, call));
+  }
+
+  CompletionStage<ListShiftsResponse> list(ListShiftsRequest in, CallContext call) {
+    var violations = new Violations();
+    var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", violations);
+    var pages = new Paginator("ListShifts " + tillId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    violations.check();
+    boolean isOfAll = tillId.equals(ResourceNames.ANY);
+    Function<ShiftRecord, String> position =
+        shift ->
+            isOfAll
+                ? shift.getStart().getTillId()
+                : Long.toString(Long.MAX_VALUE - shift.getNumber());
+    return directory
+        .read(
+            view -> isOfAll ? view.shifts().newest() : view.shifts().ofTill(tillId), call.timeout())
+        .thenApply(
+            shifts ->
+                pages.page(
+                    shifts,
+                    window,
+                    shift -> position.apply(shift).compareTo(window.after()) > 0,
+                    position))
+        .thenCompose(
+            page ->
+                allOf(page.items().stream().map(shift -> describe(shift, call)).toList())
+                    .thenApply(
+                        shifts ->
+                            ListShiftsResponse.newBuilder()
+                                .addAllShifts(shifts)
+                                .setNextPageToken(page.nextToken())
+                                .build()));
+  }
+
+  CompletionStage<Shift> close(CloseShiftRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ShiftName.parse(in.getName(), "name", violations);
+    var counted = parseCash(in.getCountedCash(), "counted_cash", violations);
+    violations.check();
+    var end =
+        EndShift.newBuilder()
+            .setTillId(name.tillId())
+            .setNumber(name.number())
+            .setUserId(call.userId())
+            .setCountedMinor(counted.minor());
+    return name.find(directory, call)
+        .thenCompose(shift -> fence(requireCurrency(shift, counted.currency()), call))
+        .thenCompose(
+            totals ->
+                propose(DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))), call))
+        .thenCompose(done -> ApiErrors.readBack(name.read(directory, call)))
+        .thenCompose(shift -> describe(shift, call));
+  }
+
+  private static ShiftRecord requireCurrency(ShiftRecord shift, String currency) {
+    var own = shift.getStart().getCurrency();
+    if (!own.equals(currency)) {
+      throw ApiErrors.of(
+          ErrorReason.SHIFT_CURRENCY,
+          "%s has %s, but the count is in %s.".formatted(ShiftTable.name(shift), own, currency));
+    }
+    return shift;
+  }
+
+  private CompletionStage<List<ShiftTotals>> fence(ShiftRecord shift, CallContext call) {
+    var fence = FenceShift.newBuilder().setShift(ShiftName.refOf(shift));
+    var command = SeatCommand.newBuilder().setFenceShift(fence).build();
+    return allOf(
+        seats.all().stream()
+            .map(
+                group ->
+                    seats
+                        .proposeTo(group, command, call.timeout())
+                        .thenApply(
+                            outcome ->
+                                ApiErrors.requireApplied(outcome, group.leader())
+                                    .done()
+                                    .getShift()))
+            .toList());
+  }
+
+  private static <T> CompletionStage<List<T>> allOf(List<CompletionStage<T>> stages) {
+    var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
+    return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
+        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+  }
+
+  private CompletionStage<?> propose(DirectoryCommand.Builder command, CallContext call) {
+    return directory
+        .propose("", Bytes.EMPTY, command.build(), call.timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+  }
+
+  private static ShiftSums sum(List<ShiftTotals> totals) {
+    return ShiftSums.newBuilder()
+        .setCashInMinor(totals.stream().mapToLong(ShiftTotals::getCashInMinor).sum())
+        .setCashOutMinor(totals.stream().mapToLong(ShiftTotals::getCashOutMinor).sum())
+        .setTerminalInMinor(totals.stream().mapToLong(ShiftTotals::getTerminalInMinor).sum())
+        .setTerminalOutMinor(totals.stream().mapToLong(ShiftTotals::getTerminalOutMinor).sum())
+        .build();
+  }
+
+  /** Reads the sums of a shift that is not closed from the seat groups. */
+  private CompletionStage<Shift> describe(ShiftRecord shift, CallContext call) {
+    if (shift.hasEnd()) {
+      return CompletableFuture.completedStage(closed(shift));
+    }
+    return seats
+        .readAll(
+            view -> List.of(view.counter().shift(shift.getStart().getTillId(), shift.getNumber())),
+            Comparator.comparingLong(ShiftTotals::getNumber),
+            call.timeout())
+        .thenApply(
+            totals ->
+                message(shift, sum(totals))
+                    .setState(
+                        totals.stream().anyMatch(ShiftTotals::getFenced)
+                            ? Shift.State.STATE_CLOSING
+                            : Shift.State.STATE_OPEN)
+                    .build());
+  }
+
+  private static Shift closed(ShiftRecord shift) {
+    var end = shift.getEnd();
+    long differenceMinor = end.getCountedMinor() - expectedMinor(shift, end.getSums());
+    return message(shift, end.getSums())
+        .setState(Shift.State.STATE_CLOSED)
+        .setCountedCash(money(shift, end.getCountedMinor()))
+        .setDifference(money(shift, differenceMinor))
+        .setCloseTime(Timestamps.fromMillis(shift.getCloseTimeMillis()))
+        .setCloseUser(ResourceNames.user(end.getUserId()))
+        .build();
+  }
+
+  private static Shift.Builder message(ShiftRecord shift, ShiftSums sums) {
+    return Shift.newBuilder()
+        .setName(ShiftTable.name(shift))
+        .setOpenTime(Timestamps.fromMillis(shift.getOpenTimeMillis()))
+        .setOpenUser(ResourceNames.user(shift.getStart().getUserId()))
+        .setOpeningFloat(money(shift, shift.getStart().getFloatMinor()))
+        .setCashIn(money(shift, sums.getCashInMinor()))
+        .setCashOut(money(shift, sums.getCashOutMinor()))
+        .setTerminalIn(money(shift, sums.getTerminalInMinor()))
+        .setTerminalOut(money(shift, sums.getTerminalOutMinor()))
+        .setExpectedCash(money(shift, expectedMinor(shift, sums)));
+  }
+
+  private static long expectedMinor(ShiftRecord shift, ShiftSums sums) {
+    return shift.getStart().getFloatMinor() + sums.getCashInMinor() - sums.getCashOutMinor();
+  }
+
+  private static Money money(ShiftRecord shift, long minor) {
+    return MoneyCodec.toProto(minor, shift.getStart().getCurrency());
+  }
+}

@@ -1,0 +1,63 @@
+package dev.usher.grpc.counter;
+
+import com.google.type.Money;
+import dev.usher.api.counter.v1.Tender;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.ShiftRef;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The {@link Tender} of a request.
+ *
+ * @param money without an amount
+ */
+public record TillPayment(MoneyMovement money, ShiftName shift) {
+  private static final int MAX_SLIP_LENGTH = 60;
+
+  public static TillPayment parse(Tender tender, Violations violations) {
+    var slip =
+        violations.optionalName("tender.slip_number", tender.getSlipNumber(), MAX_SLIP_LENGTH);
+    var money = MoneyMovement.newBuilder().setReference(slip);
+    switch (tender.getMethod()) {
+      case METHOD_CASH -> {
+        money.setMethod(MoneyMovement.Method.METHOD_CASH);
+        if (!slip.isEmpty()) {
+          violations.add("tender.slip_number", "is only for METHOD_TERMINAL");
+        }
+      }
+      case METHOD_TERMINAL -> {
+        money.setMethod(MoneyMovement.Method.METHOD_TERMINAL);
+        if (tender.getSlipNumber().isBlank()) {
+          violations.add("tender.slip_number", "is required: the number on the terminal's slip");
+        }
+      }
+      case METHOD_UNSPECIFIED, UNRECOGNIZED ->
+          violations.add("tender.method", "must be METHOD_CASH or METHOD_TERMINAL");
+    }
+    return new TillPayment(
+        money.build(), ShiftName.parse(tender.getShift(), "tender.shift", violations));
+  }
+
+  /** The {@code expected_total} of a request; any amount if it has none. */
+  static ExpectedAmount expected(Money total, Violations violations) {
+    var expected = ExpectedAmount.newBuilder();
+    if (!total.equals(Money.getDefaultInstance())) {
+      MoneyCodec.parse(total, "expected_total", violations)
+          .ifPresent(amount -> expected.setMinor(amount.minor()).setCurrency(amount.currency()));
+    }
+    return expected.build();
+  }
+
+  /**
+   * Fails with NOT_FOUND for a shift that never was. A closed one is left to the seat group, which
+   * alone can tell a late payment from a repeated one.
+   */
+  public CompletionStage<ShiftRef> findShift(AccountDirectoryClient directory, CallContext call) {
+    return shift.find(directory, call).thenApply(ShiftName::refOf);
+  }
+}
