@@ -1,13 +1,15 @@
 /**
  * The service worker that opens the pages of tickets without a network. It is in the root because a worker's scope
  * ends at its folder. It stores nothing: `shop/offline-pages.js` fills its cache, and calls pass it untouched.
+ * The gate registers it a second time, with a scope and a cache of its own.
  */
 
 /** @typedef {Event & { request: Request, respondWith(response: Promise<Response>): void }} FetchEvent */
 
-const CACHE = { cacheName: 'usher-offline', ignoreVary: true };
-/** The shop's HTML is the same for all of these pages. */
-const SHELL = '/bookings';
+const IS_GATE = Reflect.get(self, 'registration').scope.endsWith('/gate');
+const CACHE = { cacheName: IS_GATE ? 'usher-gate-files' : 'usher-offline', ignoreVary: true };
+/** The shop's HTML is the same for all of its pages here. */
+const SHELL = IS_GATE ? '/gate' : '/bookings';
 const TICKET_PAGE = /^\/(bookings|tickets\/[^/]+\/[^/]+|events\/[^/]+\/bookings\/[^/]+)$/;
 /** The content at these addresses never changes. */
 const IMMUTABLE = /^\/(assets\/[0-9a-f]{16}|pictures)\//;
@@ -22,7 +24,7 @@ addEventListener('fetch', (untyped) => {
   const { origin, pathname } = new URL(request.url);
   if (request.method !== 'GET' || origin !== location.origin) return;
   if (request.mode === 'navigate') {
-    if (TICKET_PAGE.test(pathname)) event.respondWith(fromNetwork(request, SHELL));
+    if (IS_GATE || TICKET_PAGE.test(pathname)) event.respondWith(fromNetwork(request, SHELL));
   } else if (IMMUTABLE.test(pathname)) {
     event.respondWith(kept(pathname).then((response) => response ?? fetch(request)));
   } else if (pathname.startsWith('/assets/')) {

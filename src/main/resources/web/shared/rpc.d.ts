@@ -71,6 +71,7 @@ export function call<S extends Service, M extends keyof Calls<S>>(
     onRetry?: (error: unknown) => void;
     isOnce?: boolean;
     link?: string;
+    key?: string;
   },
 ): Promise<Output<Calls<S>[M]>>;
 

@@ -91,9 +91,9 @@ const pause = (ms, signal) =>
     );
   });
 
-async function post(node, service, method, contentType, body, timeoutMs, signal, link) {
+async function post(node, service, method, contentType, body, timeoutMs, signal, { link, key } = {}) {
   const sentMs = Date.now();
-  const headers = { 'content-type': contentType, 'usher-page': '1' };
+  const headers = { 'content-type': contentType, ...(key ? { authorization: `Bearer ${key}` } : { 'usher-page': '1' }) };
   if (link) headers['usher-link'] = link;
   if (timeoutMs) headers['connect-timeout-ms'] = String(timeoutMs);
   const response = await fetch(`${node}/usher.${service.replace('.', '.v1.')}/${method}`, {
@@ -117,7 +117,7 @@ const isTemporary = (error) => !(error instanceof CallError) || error.code === '
  * @param options timeoutMs: limit for all attempts together (default 30 s);
  *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition;
  *   isOnce: the caller repeats the call itself, and its next call goes to the next node;
- *   link: the token of a booking's link, in place of the session
+ *   link, key: the token of a booking's link, or an API key, in place of the session
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
  */
 export async function call(service, method, message = {}, options = {}) {
@@ -127,7 +127,7 @@ export async function call(service, method, message = {}, options = {}) {
   );
 }
 
-async function callAnyNode(service, method, message, { timeoutMs, attemptMs, signal, onRetry, isOnce, link }) {
+async function callAnyNode(service, method, message, { timeoutMs, attemptMs, signal, onRetry, isOnce, link, key }) {
   const endMs = Date.now() + timeoutMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const node = nodes[current];
@@ -142,7 +142,7 @@ async function callAnyNode(service, method, message, { timeoutMs, attemptMs, sig
         JSON.stringify(message),
         limitMs,
         signal ? AbortSignal.any([signal, timeout]) : timeout,
-        link,
+        { link, key },
       );
       const answer = await response.json();
       if (!response.ok) throw new CallError(answer);

@@ -7,7 +7,7 @@ import { Announcer } from '../shared/parts.js';
 import { html, render, useEffect, useRef } from '../shared/preact.js';
 import { navigate, path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
-import { askForLogin, hasSession, isAccount, loadUser, logOut, pendingLogin, user } from '../shared/session.js';
+import { askForLogin, isAccount, loadUser, logOut, pendingLogin, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { language, setTimeZone, w } from '../shared/words.js';
@@ -25,7 +25,7 @@ function App() {
   const person = useStore(staff);
   useStore(language);
   const page = findPage(address);
-  const isOffline = !person && !user.value && page?.row.offline && hasSession();
+  const isOffline = page?.row.offline;
   const isIn = person || isOffline;
   return html`
     <a class="skip" href="#main">${w.skip}</a>

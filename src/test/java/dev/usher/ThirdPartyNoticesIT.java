@@ -80,6 +80,9 @@ class ThirdPartyNoticesIT {
         }
       }
     }
+    // Its files are in web/vendor/zxing, and its WebAssembly is built from zxing-cpp.
+    libraries.put("npm:zxing-wasm", List.of(Files.readString(ADDITIONS.resolve("zxing-wasm.txt"))));
+    libraries.put("zxing-cpp", List.of(Files.readString(Path.of("LICENSE"))));
     return libraries;
   }
 

@@ -41,7 +41,7 @@ final class Chromium implements AutoCloseable {
   private final Playwright playwright;
   private final Browser browser;
 
-  private Chromium(Path chromium, Path node) {
+  private Chromium(Path chromium, Path node, List<String> moreFlags) {
     playwright =
         Playwright.create(
             new Playwright.CreateOptions()
@@ -59,14 +59,14 @@ final class Chromium implements AutoCloseable {
             .launch(
                 new BrowserType.LaunchOptions()
                     .setExecutablePath(chromium)
-                    .setArgs(flags.toList()));
+                    .setArgs(Stream.concat(flags, moreFlags.stream()).toList()));
   }
 
   /** Empty if this machine has no Chromium or no Node.js. */
-  static Optional<Chromium> find() {
+  static Optional<Chromium> find(String... moreFlags) {
     var chromium = program("chromium").or(() -> program("chromium-browser"));
     var node = program("node");
-    return chromium.flatMap(path -> node.map(n -> new Chromium(path, n)));
+    return chromium.flatMap(path -> node.map(n -> new Chromium(path, n, List.of(moreFlags))));
   }
 
   private static Optional<Path> program(String name) {

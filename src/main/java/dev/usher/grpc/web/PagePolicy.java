@@ -1,5 +1,6 @@
 package dev.usher.grpc.web;
 
+import dev.usher.grpc.web.PageTable.PageSet;
 import java.net.URI;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -17,10 +18,7 @@ final class PagePolicy {
     this.settings = settings;
   }
 
-  /**
-   * @param mayBeFramed only for a page on which nothing can be bought or changed
-   */
-  List<HttpHeader> headers(List<String> nodes, boolean mayBeFramed) {
+  List<HttpHeader> headers(List<String> nodes, String path) {
     var opener =
         switch (settings.cardForm()) {
           case WebSettings.CardForm.Sandbox sandbox -> "same-origin";
@@ -28,14 +26,18 @@ final class PagePolicy {
           case WebSettings.CardForm.Stripe stripe -> "same-origin-allow-popups";
         };
     return List.of(
-        RawHeader.create("Content-Security-Policy", contentSecurityPolicy(nodes, mayBeFramed)),
+        RawHeader.create("Content-Security-Policy", contentSecurityPolicy(nodes, path)),
         RawHeader.create("Cross-Origin-Opener-Policy", opener),
         RawHeader.create("Referrer-Policy", "strict-origin"),
         RawHeader.create("X-Content-Type-Options", "nosniff"));
   }
 
   /** Frames show the card form, then the bank's page, which leads to the return page. */
-  private String contentSecurityPolicy(List<String> nodes, boolean mayBeFramed) {
+  private String contentSecurityPolicy(List<String> nodes, String path) {
+    // Nothing can be bought or changed on that page.
+    boolean mayBeFramed = path.equals(WebRouter.RETURN_PATH);
+    // The gate reads QR codes with WebAssembly, and any staff page can turn into it.
+    var scripts = PageSet.of(path) == PageSet.STAFF ? "'self' 'wasm-unsafe-eval'" : "'self'";
     var own = "'self' " + String.join(" ", nodes);
     var frames = own + settings.returnUrl().map(url -> " " + origin(url)).orElse("");
     return "default-src 'none'; style-src 'self'; font-src 'self'; manifest-src 'self';"
@@ -45,12 +47,12 @@ final class PagePolicy {
           case WebSettings.CardForm.Sandbox sandbox ->
               " img-src 'self' data: blob:;"
                   + (" connect-src " + own + ";")
-                  + " script-src 'self';"
+                  + (" script-src " + scripts + ";")
                   + (" frame-src " + frames + " " + origin(sandbox.url()));
           case WebSettings.CardForm.Stripe stripe ->
               " img-src 'self' data: blob: https://*.link.com;"
                   + (" connect-src " + own + " https://api.stripe.com" + LINK + ";")
-                  + (" script-src 'self'" + STRIPE_SCRIPTS + ";")
+                  + (" script-src " + scripts + STRIPE_SCRIPTS + ";")
                   + (" frame-src " + frames + STRIPE_SCRIPTS + " https://hooks.stripe.com" + LINK);
         };
   }

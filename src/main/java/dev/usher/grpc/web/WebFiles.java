@@ -208,6 +208,7 @@ public final class WebFiles {
       case "webp" -> "image/webp";
       case "ico" -> "image/x-icon";
       case "woff2" -> "font/woff2";
+      case "wasm" -> "application/wasm";
       case "txt" -> "text/plain; charset=UTF-8";
       default -> "application/octet-stream";
     };

@@ -124,9 +124,9 @@ public final class WebRouter {
   }
 
   private CompletionStage<HttpResponse> shopPage(HttpRequest request) {
-    boolean mayBeFramed = request.getUri().path().equals(RETURN_PATH);
     return shop.get(request)
-        .thenApply(page -> page.addHeaders(policy.headers(nodes(request), mayBeFramed)));
+        .thenApply(
+            page -> page.addHeaders(policy.headers(nodes(request), request.getUri().path())));
   }
 
   private HttpResponse page(HttpRequest request) {
@@ -179,7 +179,7 @@ public final class WebRouter {
     return HttpResponse.create()
         .withEntity(ContentTypes.parse(file.contentType()), file.content())
         .addHeader(RawHeader.create("Cache-Control", caching))
-        .addHeaders(policy.headers(nodes(request), false));
+        .addHeaders(policy.headers(nodes(request), request.getUri().path()));
   }
 
   private ObjectNode config(List<String> nodes) {

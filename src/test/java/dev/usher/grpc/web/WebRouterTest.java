@@ -65,6 +65,12 @@ class WebRouterTest {
   }
 
   @Test
+  void staffPagesMayAlsoRunTheClustersWebAssembly() throws Exception {
+    assertThat(browser.get("/gate").headers().firstValue("content-security-policy").orElseThrow())
+        .contains("script-src 'self' 'wasm-unsafe-eval';");
+  }
+
+  @Test
   void thePageMayLoadAndCallNothingButTheClusterAndTheCardForm() throws Exception {
     assertThat(browser.get("/").headers().firstValue("content-security-policy").orElseThrow())
         .contains("default-src 'none'")
@@ -100,7 +106,7 @@ class WebRouterTest {
             Set.of(),
             Optional.empty());
 
-    var headers = new PagePolicy(settings).headers(List.of("https://node-1.example.org"), false);
+    var headers = new PagePolicy(settings).headers(List.of("https://node-1.example.org"), "/");
 
     assertThat(headers)
         .map(header -> header.name() + ": " + header.value())

@@ -1,0 +1,190 @@
+/** The screen at the door: one colour, the count, and the state of the network. */
+import { loadConfig } from '../shared/config.js';
+import { Title } from '../shared/parts.js';
+import { html, useEffect, useMemo, useState } from '../shared/preact.js';
+import { setNodes } from '../shared/rpc.js';
+import { askForLogin } from '../shared/session.js';
+import { useStore } from '../shared/store.js';
+import { clock, number, shortDate, w } from '../shared/words.js';
+import { keepFiles } from '../shop/offline-pages.js';
+import { Dialog } from '../staff/dialog.js';
+import { Icon } from '../staff/icons.js';
+import { Camera, readerFiles } from './camera.js';
+import { Conflicts, UndoDialog } from './conflicts.js';
+import { device, gateCall, isLockedOut, setUp } from './device.js';
+import { BookingDialog, MIN_CODE_LENGTH, ScanInput } from './scan-input.js';
+import { Settings } from './settings.js';
+import { allowSound, signal } from './signal.js';
+import { RENEW_MS } from './ticket-list.js';
+import { explain, placeOf, t } from './words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { GateBookingJson, GateTicketJson } from '@api/gate/v1/gate_service_pb.js' */
+/** @import { Entrance, Scanned, Verdict } from './entrance.js' */
+
+/** Then the colour fades, so that the next person is not let in by it. */
+const FRESH_MS = 4_000;
+
+/** @type {(verdict: Verdict) => import('./signal.js').Tone} */
+const toneOf = ({ reason, ticket }) => (reason ? 'bad' : ticket?.needsProof ? 'check' : 'good');
+
+/** @param {{ event: EventJson, entrance: Entrance }} props */
+export function ScanScreen({ event, entrance }) {
+  const { gate, usesCamera } = useStore(device);
+  const status = useStore(entrance.status);
+  const { inside, total } = useMemo(() => entrance.count(), [status]);
+  const opensOffline = useDuty(entrance);
+  const [verdict, setVerdict] = useState(/** @type {Verdict | 'checking' | undefined} */ (undefined));
+  const [dialog, setDialog] = useState(
+    /** @type {{ booking?: GateBookingJson, undo?: GateTicketJson, conflicts?: true, settings?: true } | undefined} */ (
+      undefined
+    ),
+  );
+  const onClose = () => setDialog(undefined);
+  /** @param {Verdict} next */
+  const show = (next) => {
+    setVerdict(next);
+    if (!device.value.isSilent) signal(toneOf(next));
+  };
+  /** @param {Scanned} scanned */
+  const scan = (scanned) => {
+    onClose();
+    setVerdict('checking');
+    entrance.scan(scanned).then(show, () => show({ reason: 'SCAN_AGAIN' }));
+  };
+  /** @param {string} text */
+  const take = (text) => {
+    if (text.length >= MIN_CODE_LENGTH) return scan({ code: text });
+    const booking = entrance.list.findBooking(text);
+    return booking ? setDialog({ booking }) : show({ reason: 'NO_SUCH_NUMBER' });
+  };
+  /** @param {GateTicketJson} [undo] */
+  const onUndo = (undo) => setDialog({ undo });
+  const { conflictCount = 0 } = entrance.list.head;
+  const zone = event.timeZone;
+  const start = event.startTime ?? 0;
+  const undo = dialog?.undo;
+  return html`
+    <div class="gate">
+      <div class="gate-head">
+        <div>
+          <${Title}>${event.displayName}<//>
+          <p>${shortDate(start, zone)}, ${clock(start, zone)}${gate && html` · <bdi>${gate}</bdi>`}</p>
+        </div>
+        <p class="gate-count"><b>${number(inside)}</b> ${t.of(number(total))} ${t.inside}</p>
+      </div>
+      <${Network} entrance=${entrance} zone=${zone} />
+      <${VerdictPanel} verdict=${verdict} zone=${zone} onUndo=${onUndo} />
+      ${usesCamera && html`<${Camera} isPaused=${Boolean(dialog)} onCode=${(/** @type {string} */ code) => scan({ code })} />`}
+      <${ScanInput} onText=${take} />
+      <div class="gate-buttons">
+        <button class="quiet" aria-pressed=${Boolean(usesCamera)} onClick=${() => setUp({ usesCamera: !usesCamera })}>${t.camera}</button>
+        <button class="quiet" data-alert=${conflictCount > 0} onClick=${() => setDialog({ conflicts: true })}>
+          ${t.conflicts}${conflictCount > 0 && `: ${number(conflictCount)}`}
+        </button>
+        <button class="quiet" aria-label=${t.settings} onClick=${() => setDialog({ settings: true })}><${Icon} name="settings" /></button>
+      </div>
+    </div>
+    ${
+      dialog?.booking &&
+      html`<${BookingDialog} booking=${dialog.booking} ...${{ entrance, zone, onUndo, onClose }}
+        onAdmit=${(/** @type {string} */ ticket) => scan({ ticket })} />`
+    }
+    ${
+      undo &&
+      html`<${UndoDialog} ticket=${undo} ...${{ zone, onClose }} action=${() => entrance.undo(undo).then(() => setVerdict(undefined))} />`
+    }
+    ${
+      dialog?.conflicts &&
+      html`<${Dialog} title=${t.conflicts} isWide onClose=${onClose}>
+        <p>${t.conflictsText}</p>
+        <${Conflicts} event=${event} send=${gateCall} count=${conflictCount} />
+      <//>`
+    }
+    ${dialog?.settings && html`<${Settings} unsentCount=${entrance.unsentCount} ...${{ opensOffline, onClose }} />`}`;
+}
+
+/**
+ * Keeps the list renewed, the screen on, and the page's files on the device. Returns whether they are.
+ *
+ * @param {Entrance} entrance
+ */
+function useDuty(entrance) {
+  const [opensOffline, setOpensOffline] = useState(Boolean(navigator.serviceWorker?.controller));
+  useEffect(() => {
+    const end = new AbortController();
+    const stayAwake = () => navigator.wakeLock?.request().catch(() => {});
+    stayAwake();
+    document.addEventListener('visibilitychange', stayAwake, end);
+    for (const type of ['click', 'keydown']) addEventListener(type, allowSound, end);
+    navigator.storage?.persist?.();
+    /** The page may have opened without a network. */
+    const prepare = async () => {
+      setNodes((await loadConfig()).nodes);
+      await keepFiles({ scope: '/gate', shell: '/gate', cacheName: 'usher-gate-files', others: await readerFiles() });
+      setOpensOffline(true);
+    };
+    (async () => {
+      let isPrepared = false;
+      while (!end.signal.aborted) {
+        await entrance.renew();
+        if (!isPrepared && !entrance.status.value.error) {
+          isPrepared = true;
+          prepare().catch(() => {
+            isPrepared = false;
+          });
+        }
+        await new Promise((resolve) => setTimeout(resolve, RENEW_MS));
+      }
+    })();
+    return () => end.abort();
+  }, []);
+  return opensOffline;
+}
+
+/** @param {{ entrance: Entrance, zone?: string }} props */
+function Network({ entrance, zone }) {
+  const { error, isTried } = entrance.status.value;
+  const { renewMs } = entrance.list.head;
+  const logIn = async () => (await askForLogin()) && setUp({ key: undefined });
+  if (isLockedOut(error)) {
+    return html`<p class="gate-warning" role="alert">${t.lockedOut} <button class="link" onClick=${logIn}>${w.logIn}</button></p>`;
+  }
+  const offline = renewMs ? t.offline(clock(renewMs, zone)) : t.offlineWithoutList;
+  return html`
+    <p class="gate-network" data-online=${isTried && !error}>
+      <span>${error ? offline : isTried ? t.online : t.connecting}</span>
+      ${entrance.unsentCount > 0 && html`<b>${t.unsent(entrance.unsentCount)}</b>`}
+    </p>
+    ${renewMs && entrance.list.head.ticketKeys && !entrance.canDecideAlone && html`<p class="gate-warning">${t.needsNetwork}</p>`}`;
+}
+
+/** @param {{ verdict?: Verdict | 'checking', zone?: string, onUndo: (ticket?: GateTicketJson) => void }} props */
+function VerdictPanel({ verdict, zone, onUndo }) {
+  const [faded, setFaded] = useState(verdict);
+  useEffect(() => {
+    const timer = setTimeout(() => setFaded(verdict), FRESH_MS);
+    return () => clearTimeout(timer);
+  }, [verdict]);
+  if (typeof verdict !== 'object') {
+    return html`
+      <div class="verdict" role="status" aria-busy=${Boolean(verdict)}>
+        <strong>${verdict ? t.checking : t.ready}</strong>
+        ${!verdict && html`<p>${t.readyText}</p>`}
+      </div>`;
+  }
+  const { reason, ticket, isAlone } = verdict;
+  const tone = toneOf(verdict);
+  const [title, text] = reason
+    ? explain(verdict, zone)
+    : [tone === 'check' ? t.checkProof : t.admit, ticket?.kindDisplayName];
+  return html`
+    <div class="verdict" role="status" data-tone=${tone} data-fresh=${faded !== verdict}>
+      <${Icon} name=${{ good: 'check', check: 'search', bad: 'close' }[tone]} />
+      <strong>${title}</strong>
+      ${text && html`<p><bdi>${text}</bdi></p>`}
+      ${ticket && html`<p><bdi>${placeOf(ticket)}</bdi></p>`}
+      ${isAlone && html`<small>${t.alone}</small>`}
+      ${!reason && html`<button class="link" onClick=${() => onUndo(ticket)}>${t.undo}</button>`}
+    </div>`;
+}
