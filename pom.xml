@@ -359,6 +359,13 @@
       <version>33.3.0</version>
       <scope>test</scope>
     </dependency>
+    <!-- the verifier of the Standard Webhooks project -->
+    <dependency>
+      <groupId>com.standardwebhooks</groupId>
+      <artifactId>standardwebhooks</artifactId>
+      <version>1.3.0</version>
+      <scope>test</scope>
+    </dependency>
     <!-- a real SMTP server, without its own copy of the mail library -->
     <dependency>
       <groupId>com.icegreen</groupId>

@@ -136,6 +136,14 @@ groups:
           summary: "Mail is more than half an hour behind, or more than 100 mails are set aside."
           runbook_url: docs/runbook.md#ushermaildelayed
 
+      - alert: UsherWebhookFails
+        expr: max by (job) (usher_webhook_delay_seconds) > 1800 or max by (job) (usher_webhook_switched_off) > 0
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "A webhook endpoint is more than half an hour behind, or has been switched off."
+          runbook_url: docs/runbook.md#usherwebhookfails
+
       - alert: UsherCertificateExpires
         expr: usher_certificate_remaining_seconds < 14 * 86400
         for: 5m

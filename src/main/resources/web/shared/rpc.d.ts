@@ -13,6 +13,7 @@ import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { MailService } from '@api/mail/v1/mail_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { WaitlistService } from '@api/waitlist/v1/waitlist_service_pb.js';
+import type { WebhookService } from '@api/webhook/v1/webhook_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
 
 interface Services {
@@ -30,6 +31,7 @@ interface Services {
   'mail.MailService': typeof MailService;
   'payment.PaymentService': typeof PaymentService;
   'waitlist.WaitlistService': typeof WaitlistService;
+  'webhook.WebhookService': typeof WebhookService;
 }
 
 type Service = keyof Services;

@@ -94,8 +94,10 @@ class ArchitectureTest {
     allow("seats.waitlist", "seats.proto", "seats.table");
     allow("seats.table", "replica.statemachine", "seats.proto");
     allow("seats.storage", "raft");
+    allow("seats.webhook", "seats.ledger", "seats.proto", "seats.table");
     allow(
         "seats.state",
+        "seats.webhook",
         "seats.promo",
         "seats.exchange",
         "seats.counter",
@@ -169,6 +171,7 @@ class ArchitectureTest {
         "replica",
         "seats",
         "seats.mail");
+    allow("webhook", "directory", "raft", "replica", "seats", "seats.ledger");
     allow("mail.transport");
     allow("mail.letter", "document", "picture", "mail.transport");
     allow("mail", "document", "mail.letter", "mail.transport");
@@ -311,7 +314,6 @@ class ArchitectureTest {
         "grpc",
         "grpc.booking");
     allow("grpc.exchange", "raft", "replica", "seats..", "booking..", "grpc", "grpc.booking");
-    allow("grpc.integration", "auth", "directory..", "grpc", "raft", "replica..", "seats");
     allow(
         "grpc.waitlist",
         "auth",
@@ -336,6 +338,16 @@ class ArchitectureTest {
         "grpc",
         "grpc.account",
         "grpc.booking");
+    allow(
+        "grpc.integration",
+        "auth",
+        "directory..",
+        "grpc",
+        "raft",
+        "replica..",
+        "seats",
+        "seats.ledger",
+        "webhook");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -351,6 +363,7 @@ class ArchitectureTest {
     allow("grpc.web", "picture", "grpc", "grpc.limit", "grpc.policy");
     allow(
         "grpc.service",
+        "webhook",
         "auth.link",
         "planfile",
         "upgrade",
@@ -369,6 +382,7 @@ class ArchitectureTest {
     allow("node.cluster", "raft", "sharding", "tls");
     allow(
         "node",
+        "webhook",
         "mail..",
         "document..",
         "raft..",

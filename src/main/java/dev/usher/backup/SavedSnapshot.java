@@ -215,6 +215,7 @@ public record SavedSnapshot(
       case SHIFT -> add("shifts", 1, counts);
       case SELLER -> add("seller versions", 1, counts);
       case API_KEY -> add("API keys", 1, counts);
+      case WEBHOOK -> add("webhook endpoints", 1, counts);
       case USER -> add("users", 1, counts);
       case SESSION -> add("sessions", 1, counts);
       case PAYMENT_METHOD -> add("payment methods", 1, counts);

@@ -14,6 +14,7 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.gate.GateCommands;
 import dev.usher.cli.integration.ApiKeyCommands;
+import dev.usher.cli.integration.WebhookCommands;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
 import dev.usher.cli.operations.CertificateCommands;
@@ -244,6 +245,7 @@ public final class UsherCli {
             SnapshotCommands.group(cli),
             MailCommands.group(cli, new TicketCommands.Resend(cli)),
             ApiKeyCommands.group(cli),
+            WebhookCommands.group(cli),
             AuditCommands.group(cli),
             SandboxCommands.group(cli)));
     if (!tools.isEmpty()) {

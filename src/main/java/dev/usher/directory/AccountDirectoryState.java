@@ -3,6 +3,7 @@ package dev.usher.directory;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.directory.integration.ApiKeyTable;
 import dev.usher.directory.integration.ApiKeyView;
+import dev.usher.directory.integration.WebhookTable;
 import dev.usher.directory.proto.CreateLinkSecret;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryClock;
@@ -12,6 +13,7 @@ import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
+import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.till.ShiftTable;
 import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
@@ -43,6 +45,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final HouseTable house = new HouseTable();
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
+  private final WebhookTable webhooks = new WebhookTable();
   private final AccountDirectoryView view = new View();
 
   private int clusterVersion = ClusterVersion.V1;
@@ -119,6 +122,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case API_KEY -> DirectoryResults.of(apiKeys.apply(timeMs, command.getApiKey()));
       case START_SHIFT -> DirectoryResults.of(shifts.start(timeMs, command.getStartShift()));
       case END_SHIFT -> DirectoryResults.of(shifts.end(timeMs, command.getEndShift()));
+      case WEBHOOK -> DirectoryResults.of(webhooks.apply(timeMs, command.getWebhook()));
       case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
@@ -219,6 +223,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
                 .map(shift -> DirectorySnapshotPiece.newBuilder().setShift(shift).build()),
             apiKeys.all().stream()
                 .map(key -> DirectorySnapshotPiece.newBuilder().setApiKey(key).build()),
+            webhooks.all().stream()
+                .map(row -> DirectorySnapshotPiece.newBuilder().setWebhook(row).build()),
             linkSecret.stream()
                 .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
@@ -238,6 +244,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     house.clear();
     shifts.clear();
     apiKeys.clear();
+    webhooks.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -255,6 +262,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case TICKET_KEY -> ticketKeys.restore(piece.getTicketKey());
         case OLD_TICKET_KEY -> ticketKeys.restore(piece.getOldTicketKey());
         case API_KEY -> apiKeys.put(piece.getApiKey());
+        case WEBHOOK -> webhooks.put(piece.getWebhook());
         case HOUSE -> house.restore(piece.getHouse());
         case SHIFT -> shifts.put(piece.getShift());
         case SELLER -> house.restore(piece.getSeller());
@@ -288,6 +296,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     house.digest(digest);
     shifts.all().forEach(digest::add);
     apiKeys.all().forEach(digest::add);
+    webhooks.all().forEach(digest::add);
     return digest.finish();
   }
 
@@ -380,6 +389,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public ShiftView shifts() {
       return shifts;
+    }
+
+    @Override
+    public List<WebhookState> webhookEndpoints() {
+      return webhooks.all();
     }
 
     @Override

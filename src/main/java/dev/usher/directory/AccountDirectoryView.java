@@ -5,6 +5,7 @@ import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
+import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
 import java.util.List;
@@ -80,6 +81,15 @@ public interface AccountDirectoryView {
   ShiftView shifts();
 
   ApiKeyView apiKeys();
+
+  /** They have secrets, and must not be logged. */
+  List<WebhookState> webhookEndpoints();
+
+  default Optional<WebhookState> webhookEndpoint(String endpointId) {
+    return webhookEndpoints().stream()
+        .filter(row -> row.getEndpointId().equals(endpointId))
+        .findFirst();
+  }
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

@@ -44,6 +44,9 @@ import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.sharding.ShardedEntities;
 import dev.usher.trace.CallTracer;
+import dev.usher.webhook.WebhookDispatcher;
+import dev.usher.webhook.WebhookPoster;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -98,6 +101,7 @@ final class ApplicationActors {
   private final PaymentReconciliation reconciliation;
   private final ChatClient chats;
   private final NodeMail mail;
+  private final WebhookPoster webhookPoster;
 
   /** Starts the local actors and registers the sharded ones with the clustered system. */
   ApplicationActors(
@@ -114,6 +118,7 @@ final class ApplicationActors {
     this.directory = new AccountDirectoryClient(replication.directory());
     this.seats = new SeatGroups(replication.seats());
     this.mail = new NodeMail(settings, seats, directory, random);
+    this.webhookPoster = new WebhookPoster(settings.webhookAddresses(), InstantSource.system());
     this.auth = spawn(authActor(), "auth");
     var orphanSearches =
         new OrphanSearchSchedule(
@@ -196,6 +201,17 @@ final class ApplicationActors {
     return mail;
   }
 
+  /** Returns what stops them. */
+  Runnable startWebhooks(MeterRegistry metrics) {
+    var dispatcher =
+        new WebhookDispatcher(seats, directory, webhookPoster, InstantSource.system(), metrics);
+    dispatcher.start();
+    return () -> {
+      dispatcher.close();
+      webhookPoster.close();
+    };
+  }
+
   /** Creates the operator's account if it does not exist. */
   void createOperatorAccount(Secret password) {
     spawn(
@@ -222,6 +238,7 @@ final class ApplicationActors {
         new EdgeServices.ClusterBackend(
             replication.clusterControl(), replication.memberControl(), metrics::scrapeLater),
         mail.backend(),
+        webhookPoster,
         webSettings(),
         new EdgeServices.EdgeRuntime(
             ready,

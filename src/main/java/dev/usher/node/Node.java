@@ -153,6 +153,7 @@ public final class Node {
         new ApplicationActors(system, settings, replication, provider, clustered, random);
     stops.push(services.mail()::close);
     services.mail().start(metrics.registry());
+    stops.push(services.startWebhooks(metrics.registry()));
     services.createOperatorAccount(operatorPassword);
     clustered.start(system);
     stops.push(() -> await(clustered.stop(), STOP_STEP_TIMEOUT, "the clustered system to leave"));

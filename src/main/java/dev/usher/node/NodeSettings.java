@@ -11,6 +11,7 @@ import dev.usher.text.ConfigFiles;
 import dev.usher.text.TextFiles;
 import dev.usher.text.TimeReader;
 import dev.usher.upgrade.OldSettings;
+import dev.usher.webhook.AddressRule;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ public record NodeSettings(
     BookingTiming booking,
     PaymentSettings payment,
     MailSettings mail,
+    AddressRule webhookAddresses,
     Web web,
     LimitSettings limits,
     Optional<URI> tracingEndpoint,
@@ -136,6 +138,7 @@ public record NodeSettings(
             positive(usher, "booking.orphan-authorization-age")),
         PaymentSettings.read(usher),
         MailSettings.read(usher),
+        webhookAddresses(usher),
         new Web(
             usher.getStringList("web.allowed-origins").stream()
                 .map(NodeSettings::origin)
@@ -340,6 +343,14 @@ public record NodeSettings(
 
     public ConfigurationException(String message) {
       super(message);
+    }
+  }
+
+  private static AddressRule webhookAddresses(Config usher) {
+    try {
+      return AddressRule.listing(usher.getStringList("webhooks.private-networks"));
+    } catch (IllegalArgumentException e) {
+      throw new ConfigurationException("usher.webhooks.private-networks: " + e.getMessage());
     }
   }
 }

@@ -25,6 +25,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VenueDetails;
+import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.waitlist.WaitlistView;
 import java.time.ZoneId;
 import java.util.BitSet;
@@ -186,6 +187,8 @@ public interface SeatGroupView {
   ScanView scans();
 
   MailView mail();
+
+  List<WebhookCursor> webhookCursors();
 
   CounterView counter();
 

@@ -21,7 +21,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /**
@@ -73,11 +75,21 @@ public final class SeatGroups {
   /** Linearizable read of all groups as one sorted list. Fails if any group has no leader. */
   public <T> CompletionStage<List<T>> readAll(
       Function<SeatGroupView, List<T>> query, Comparator<? super T> order, Duration timeout) {
+    return readEach((number, view) -> query.apply(view), timeout)
+        .thenApply(lists -> lists.stream().flatMap(List::stream).sorted(order).toList());
+  }
+
+  /** As {@link #readAll}, with one result for each group. The query gets the group's number. */
+  public <T> CompletionStage<List<T>> readEach(
+      BiFunction<Integer, SeatGroupView, T> query, Duration timeout) {
     var reads =
-        groups.stream().map(group -> group.read(query, timeout).toCompletableFuture()).toList();
+        IntStream.range(0, groups.size())
+            .mapToObj(
+                i ->
+                    groups.get(i).read(view -> query.apply(i, view), timeout).toCompletableFuture())
+            .toList();
     return CompletableFuture.allOf(reads.toArray(CompletableFuture[]::new))
-        .thenApply(
-            done -> reads.stream().flatMap(read -> read.join().stream()).sorted(order).toList());
+        .thenApply(done -> reads.stream().map(CompletableFuture::join).toList());
   }
 
   /**
@@ -176,6 +188,7 @@ public final class SeatGroups {
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
           RECORD_REVERSALS,
+          WEBHOOK_CURSOR,
           WRITE_OFF_SETTLEMENT ->
           true;
       case CREATE_VENUE,
@@ -258,7 +271,12 @@ public final class SeatGroups {
       case APPLY_SCANS -> command.getApplyScans().getEventId();
       case UNDO_REDEMPTION -> command.getUndoRedemption().getEventId();
       case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
-      case RECORD_CAPTURES, FENCE_SHIFT, MAIL, COPY_VENUE_DETAILS, COMMAND_NOT_SET ->
+      case RECORD_CAPTURES,
+          FENCE_SHIFT,
+          MAIL,
+          WEBHOOK_CURSOR,
+          COPY_VENUE_DETAILS,
+          COMMAND_NOT_SET ->
           throw new IllegalArgumentException("no command for one group: " + command);
     };
   }

@@ -25,6 +25,7 @@ import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.Poll;
 import dev.usher.tools.scenario.SaleClusterFixture;
+import dev.usher.webhook.TestWebhookReceiver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -99,6 +100,7 @@ final class EndToEndFixture implements AutoCloseable {
     var mail = new TestMailServer();
     var layout = ClusterLayoutWriter.write(newDirectory(), TIME_SCALE);
     ClusterLayoutWriter.withSettings(layout, mail.settings());
+    ClusterLayoutWriter.withSettings(layout, TestWebhookReceiver.SETTING);
     ClusterLayoutWriter.withSettings(layout, String.join("\n", settings));
     var cluster = new LocalCluster(layout, ProcessLauncher.ofRunningJar(), START_LIMIT);
     var onExit = new Thread(cluster::close, "stop-nodes");

@@ -11,7 +11,6 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
-import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.RequestIdOption;
@@ -53,33 +52,12 @@ public final class ApiKeyCommands {
   }
 
   private static ApiKey find(UsherClient client, String typed) {
-    var found =
-        list(client).stream()
-            .filter(
-                key ->
-                    key.getName().equals(ShortNames.expand("apiKeys", typed))
-                        || key.getDisplayName().equalsIgnoreCase(typed.strip()))
-            .toList();
-    if (found.size() != 1) {
-      // Does not repeat what was typed, which may be the secret.
-      throw CliException.usage(
-          (found.isEmpty() ? "no key has this id or name" : "several keys have this name")
-              + "; take the id from: usher api-key list");
-    }
-    return found.getFirst();
+    return IntegrationText.KEY.find(
+        list(client), typed, ApiKey::getName, key -> List.of(key.getDisplayName()));
   }
 
-  /** Only the secret goes to standard output, so that it can be redirected into a file. */
   private static String secret(CliContext cli, ApiKey key) {
-    var id = ShortNames.id(key.getName());
-    if (key.getSecret().isEmpty()) {
-      throw CliException.usage(
-          "an earlier attempt has succeeded, and its secret cannot be shown again; get a new one"
-              + " with: usher api-key rotate "
-              + id);
-    }
-    cli.terminal().err().println("The secret of key " + id + " is shown only this once:");
-    return key.getSecret();
+    return IntegrationText.KEY.secret(cli, key.getName(), key.getSecret());
   }
 
   @Command(

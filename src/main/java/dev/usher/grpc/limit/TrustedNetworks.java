@@ -1,11 +1,10 @@
 package dev.usher.grpc.limit;
 
+import dev.usher.text.IpNetwork;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
@@ -16,28 +15,9 @@ import org.apache.pekko.http.javadsl.model.headers.XForwardedFor;
  * X-Forwarded-For}; their own requests are not limited.
  */
 final class TrustedNetworks {
-  private record Network(InetAddress address, int prefixBits) {
-    boolean contains(InetAddress other) {
-      byte[] bytes = other.getAddress();
-      byte[] own = address.getAddress();
-      if (bytes.length != own.length) {
-        return false;
-      }
-      for (int bit = 0; bit < prefixBits; bit++) {
-        int mask = 0x80 >> (bit % 8);
-        if ((bytes[bit / 8] & mask) != (own[bit / 8] & mask)) {
-          return false;
-        }
-      }
-      return true;
-    }
-  }
+  private final List<IpNetwork> networks;
 
-  private static final Pattern FORMAT = Pattern.compile("([0-9a-fA-F:.]+)(?:/([0-9]{1,3}))?");
-
-  private final List<Network> networks;
-
-  private TrustedNetworks(List<Network> networks) {
+  private TrustedNetworks(List<IpNetwork> networks) {
     this.networks = networks;
   }
 
@@ -47,25 +27,7 @@ final class TrustedNetworks {
    * @throws IllegalArgumentException naming the invalid entry
    */
   static TrustedNetworks parse(List<String> networks) {
-    return new TrustedNetworks(networks.stream().map(TrustedNetworks::parse).toList());
-  }
-
-  private static Network parse(String text) {
-    var matcher = FORMAT.matcher(text);
-    if (matcher.matches()) {
-      try {
-        var address = InetAddress.getByName(matcher.group(1));
-        int maxBits = 8 * address.getAddress().length;
-        int prefixBits = matcher.group(2) == null ? maxBits : Integer.parseInt(matcher.group(2));
-        if (prefixBits <= maxBits) {
-          return new Network(address, prefixBits);
-        }
-      } catch (UnknownHostException e) {
-        // Reported below.
-      }
-    }
-    throw new IllegalArgumentException(
-        text + " is not an IP address or network, such as 10.0.0.0/8");
+    return new TrustedNetworks(networks.stream().map(IpNetwork::parse).toList());
   }
 
   /** Where a request comes from: the last address on its way that is not a proxy's. */

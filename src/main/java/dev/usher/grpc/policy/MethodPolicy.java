@@ -19,6 +19,7 @@ import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
 import dev.usher.api.waitlist.v1.WaitlistProto;
+import dev.usher.api.webhook.v1.WebhookProto;
 import dev.usher.auth.Role;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -61,6 +62,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               MailProto.getDescriptor(),
               WaitlistProto.getDescriptor(),
               PaymentProto.getDescriptor(),
+              WebhookProto.getDescriptor(),
               Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())
           .flatMap(service -> service.getMethods().stream())

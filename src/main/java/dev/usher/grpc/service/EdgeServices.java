@@ -38,6 +38,8 @@ import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.api.waitlist.v1.WaitlistService;
 import dev.usher.api.waitlist.v1.WaitlistServicePowerApiHandlerFactory;
+import dev.usher.api.webhook.v1.WebhookService;
+import dev.usher.api.webhook.v1.WebhookServicePowerApiHandlerFactory;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.link.LinkSigners;
@@ -78,6 +80,7 @@ import dev.usher.grpc.counter.CounterGrpcService;
 import dev.usher.grpc.exchange.ExchangeGrpcService;
 import dev.usher.grpc.gate.GateGrpcService;
 import dev.usher.grpc.integration.ApiKeyGrpcService;
+import dev.usher.grpc.integration.WebhookGrpcService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
@@ -101,6 +104,7 @@ import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.seats.SeatGroups;
 import dev.usher.trace.CallTracer;
+import dev.usher.webhook.WebhookPoster;
 import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -141,6 +145,7 @@ public final class EdgeServices {
       ChatBackend chat,
       ClusterBackend cluster,
       MailBackend mail,
+      WebhookPoster webhooks,
       WebSettings web,
       EdgeRuntime runtime) {}
 
@@ -212,6 +217,7 @@ public final class EdgeServices {
       List.of(
           AuthService.description,
           ApiKeyService.description,
+          WebhookService.description,
           CatalogService.description,
           HouseService.description,
           BookingService.description,
@@ -339,6 +345,9 @@ public final class EdgeServices {
         ApiKeyService.name,
         ApiKeyServicePowerApiHandlerFactory.create(apiKeys(), exceptionMapper, system)::apply);
     handlers.put(
+        WebhookService.name,
+        WebhookServicePowerApiHandlerFactory.create(webhooks(), exceptionMapper, system)::apply);
+    handlers.put(
         CatalogService.name,
         CatalogServicePowerApiHandlerFactory.create(
                 new CatalogGrpcService(
@@ -447,6 +456,16 @@ public final class EdgeServices {
 
   private ExchangeGrpcService exchanges() {
     return new ExchangeGrpcService(authorizer(), deps.seats(), requestIds);
+  }
+
+  private WebhookGrpcService webhooks() {
+    return new WebhookGrpcService(
+        authorizer(),
+        deps.payments().directory(),
+        deps.seats(),
+        deps.webhooks(),
+        deps.runtime().random(),
+        deps.runtime().clock());
   }
 
   private ApiKeyGrpcService apiKeys() {

@@ -9,6 +9,7 @@ import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.Replica;
+import dev.usher.retry.Blocking;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.HoldRecord;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -115,10 +115,6 @@ public record JobMailer(
   }
 
   static <T> T await(CompletionStage<T> stage) {
-    return stage
-        .toCompletableFuture()
-        .copy()
-        .orTimeout(2 * TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-        .join();
+    return Blocking.await(stage, TIMEOUT.multipliedBy(2));
   }
 }

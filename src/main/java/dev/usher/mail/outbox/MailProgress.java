@@ -1,6 +1,7 @@
 package dev.usher.mail.outbox;
 
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.ledger.LedgerBacklog;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.MailNotice;
 import java.util.Optional;
@@ -28,14 +29,13 @@ public record MailProgress(
   public static MailProgress of(SeatGroupView view) {
     var cursor = view.mail().cursor();
     long last = view.ledger().lastNumber();
-    long done = cursor.map(MailCursor::getLedgerNumber).orElse(last);
+    var backlog =
+        LedgerBacklog.after(cursor.map(MailCursor::getLedgerNumber).orElse(last), view.ledger());
     var walks = view.mail().notices().stream().filter(notice -> !notice.getComplete()).toList();
     return new MailProgress(
         cursor,
-        last - done,
-        done == last
-            ? OptionalLong.empty()
-            : view.ledger().range(done + 1, done + 1).mapToLong(each -> each.getTimeMillis()).min(),
+        backlog.count(),
+        backlog.sinceMs(),
         walks.size(),
         walks.stream().mapToLong(MailNotice::getTimeMillis).min(),
         view.mail().waitingCount());

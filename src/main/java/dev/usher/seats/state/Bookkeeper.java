@@ -16,6 +16,7 @@ import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.LedgerRefund;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
@@ -23,8 +24,10 @@ import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Stores each change of a booking together with its records in the ledger, so that a booking is the
@@ -58,6 +61,13 @@ final class Bookkeeper {
     return SeatResults.refused(
         SeatResults.refusal(
             ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first."));
+  }
+
+  /** Applies a command about a cursor on the ledger. */
+  SeatResult ifLedger(Supplier<Optional<Refusal>> command) {
+    return hasLedger()
+        ? command.get().map(SeatResults::refused).orElseGet(SeatResults::done)
+        : noLedger();
   }
 
   /** Passes the {@linkplain #upgraded upgraded} booking to a command, or refuses the command. */

@@ -27,7 +27,6 @@ import dev.usher.seats.proto.BookingState;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
-import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
@@ -38,11 +37,13 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
+import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.state.EventTable.LiveEvent;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
 import dev.usher.seats.waitlist.WaitlistView;
+import dev.usher.seats.webhook.WebhookCursors;
 import dev.usher.upgrade.FirstReleaseLog;
 import dev.usher.upgrade.FirstReleaseSnapshots;
 import dev.usher.upgrade.Version4Tables;
@@ -92,6 +93,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final CreditHandler credits;
   private final TransferHandler transfers;
   private final MailTables mail;
+  private final WebhookCursors webhooks;
   private final CounterHandler counter;
   private final EventCancellationHandler cancellations;
   private final WaitlistOffers offers;
@@ -154,6 +156,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.offers = new WaitlistOffers(tables, events, holds, blocks, books);
     this.waitlist = new WaitlistHandler(events, holds.table(), unfinished, books, offers);
     this.mail = new MailTables(tables, ledger);
+    this.webhooks = new WebhookCursors(tables, ledger);
     this.counter = new CounterHandler(tables, events, holds, bookings, rejections, books);
     updates.afterMove(counter::followStart);
     this.maxSettledBookings = maxSettledBookings;
@@ -304,7 +307,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
           unfinished
               .cancel(index, timeMs, command.getCancelBooking())
               .orElseGet(() -> credits.cancel(index, timeMs, command.getCancelBooking()));
-      case MAIL -> mail(index, timeMs, command.getMail());
+      case MAIL -> books.ifLedger(() -> mail.apply(index, timeMs, command.getMail()));
+      case WEBHOOK_CURSOR -> books.ifLedger(() -> webhooks.apply(command.getWebhookCursor()));
       case RETURN_TICKETS, CREDIT_TICKETS -> credits.apply(index, timeMs, command);
       case FENCE ->
           unfinished
@@ -318,12 +322,6 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case REDEEM_TICKET -> transitions.redeem(index, timeMs, command.getRedeemTicket());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("command", "missing"));
     };
-  }
-
-  private SeatResult mail(long index, long timeMs, MailCommand command) {
-    return books.hasLedger()
-        ? mail.apply(index, timeMs, command).map(SeatResults::refused).orElseGet(SeatResults::done)
-        : Bookkeeper.noLedger();
   }
 
   /** Notifies this node's watches of the changes since the last call. Not part of the state. */
@@ -725,6 +723,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public ScanView scans() {
       return scans.table();
+    }
+
+    @Override
+    public List<WebhookCursor> webhookCursors() {
+      return webhooks.all();
     }
 
     @Override

@@ -26,6 +26,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
+import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.waitlist.WaitlistView;
 import java.time.Duration;
 import java.util.List;
@@ -123,6 +124,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public ScanView scans() {
       return now.scans();
+    }
+
+    @Override
+    public List<WebhookCursor> webhookCursors() {
+      return now.webhookCursors();
     }
 
     @Override

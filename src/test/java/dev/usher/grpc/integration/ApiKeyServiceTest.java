@@ -107,7 +107,7 @@ class ApiKeyServiceTest {
 
     assertThat(api.create(request)).isEqualTo(current(secret));
     assertThat(list(OPERATOR)).containsExactly(key.toBuilder().clearSecret().build());
-    assertThat(api.auditLog()).contains(key.getName()).doesNotContain(secret.substring(4));
+    assertThat(api.edge.auditLog()).contains(key.getName()).doesNotContain(secret.substring(4));
     assertThat(api.edge.system.applied())
         .noneMatch(entry -> new String(entry.unsafeArray(), ISO_8859_1).contains(secret));
   }

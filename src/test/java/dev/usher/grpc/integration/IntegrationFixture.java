@@ -65,16 +65,6 @@ final class IntegrationFixture implements AutoCloseable {
         .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort());
   }
 
-  String auditLog() throws IOException {
-    var text = new StringBuilder();
-    try (var files = Files.walk(edge.auditDirectory)) {
-      for (var file : files.filter(Files::isRegularFile).toList()) {
-        text.append(Files.readString(file));
-      }
-    }
-    return text.toString();
-  }
-
   @Override
   public void close() {
     keyClient.close();

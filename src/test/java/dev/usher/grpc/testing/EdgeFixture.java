@@ -57,6 +57,8 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.trace.CallTracer;
+import dev.usher.webhook.AddressRule;
+import dev.usher.webhook.WebhookPoster;
 import io.grpc.Status;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -117,6 +119,8 @@ public final class EdgeFixture implements AutoCloseable {
   public final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
   public final TestInbox inbox = new TestInbox();
   private AccountMails accountMails = inbox.accountMails();
+  private final WebhookPoster webhookPoster =
+      new WebhookPoster(AddressRule.listing(List.of("127.0.0.1")), InstantSource.system());
   private final PaymentWebhookHandler webhook;
   public final EdgeServer server;
   public final GrpcTestClient client;
@@ -273,6 +277,7 @@ public final class EdgeFixture implements AutoCloseable {
                 papers(),
                 new PdfPrinter(List.of()),
                 Optional.empty()),
+            webhookPoster,
             WEB,
             new EdgeServices.EdgeRuntime(
                 () -> ready,
@@ -382,6 +387,16 @@ public final class EdgeFixture implements AutoCloseable {
     }
   }
 
+  public String auditLog() throws IOException {
+    var text = new StringBuilder();
+    try (var files = Files.walk(auditDirectory)) {
+      for (var file : files.filter(Files::isRegularFile).toList()) {
+        text.append(Files.readString(file));
+      }
+    }
+    return text.toString();
+  }
+
   public static <T> T await(CompletableFuture<T> future) {
     try {
       return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -414,6 +429,7 @@ public final class EdgeFixture implements AutoCloseable {
     client.close();
     kit.shutdownTestKit();
     audit.close();
+    webhookPoster.close();
     try (var files = Files.walk(auditDirectory)) {
       files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
     } catch (IOException e) {

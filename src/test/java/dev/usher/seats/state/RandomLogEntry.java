@@ -5,6 +5,8 @@ import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.seats.proto.WebhookCursorCommand;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -50,6 +52,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     CREDIT,
     CATALOG,
     MAIL,
+    WEBHOOK_CURSOR,
     BLOCK,
     UNBLOCK,
     WISH,
@@ -208,6 +211,16 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
               amount < 10
                   ? TestWishes.join(userId, TestWishes.seats(seats.length).setCategory("Stalls"))
                   : TestWishes.leave(userId);
+          case WEBHOOK_CURSOR ->
+              SeatCommand.newBuilder()
+                  .setWebhookCursor(
+                      WebhookCursorCommand.newBuilder()
+                          .setPut(
+                              WebhookCursor.newBuilder()
+                                  .setEndpointId(bookingId)
+                                  .setRun(amount % 2)
+                                  .setStep(amount % 3)
+                                  .setLedgerNumber(amount % 5)));
           case MAIL -> TestMailCommands.any(amount, hold, SeatGroupStateFixture.EVENT, bookingId);
           case FENCE -> SeatGroupStateFixture.fence(bookingId);
           case SCAN ->

@@ -1,0 +1,105 @@
+package dev.usher.directory.integration;
+
+import static dev.usher.directory.integration.IntegrationRefusals.malformed;
+import static dev.usher.directory.integration.IntegrationRefusals.notFound;
+import static dev.usher.directory.integration.IntegrationRefusals.refused;
+
+import dev.usher.directory.proto.DirectoryRefusal;
+import dev.usher.directory.proto.WebhookCommand;
+import dev.usher.directory.proto.WebhookState;
+import dev.usher.error.ErrorReason;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The webhook endpoints with their secrets. How far each has got is in the seat groups. */
+public final class WebhookTable {
+  public static final int MAX_ENDPOINTS = 16;
+  public static final int SECRET_BYTES = 32;
+
+  /** How long a replaced secret goes on signing. */
+  public static final Duration OLD_SECRET_LIFETIME = Duration.ofDays(1);
+
+  private static final int MAX_COMMAND_BYTES = 32 << 10;
+
+  private final TreeMap<String, WebhookState> rows = new TreeMap<>();
+
+  /** Empty if the command was applied. */
+  public Optional<DirectoryRefusal> apply(long timeMs, WebhookCommand command) {
+    if (command.getEndpointId().isEmpty() || command.getSerializedSize() > MAX_COMMAND_BYTES) {
+      return malformed("webhook: needs an id, and at most " + MAX_COMMAND_BYTES + " bytes");
+    }
+    if ((command.hasCreate() || command.hasRotate())
+        && command.getSecret().size() != SECRET_BYTES) {
+      return malformed("secret: " + SECRET_BYTES + " bytes are needed");
+    }
+    var before = rows.get(command.getEndpointId());
+    if (before == null) {
+      return command.hasCreate()
+          ? create(timeMs, command)
+          : notFound("webhookEndpoints/" + command.getEndpointId());
+    }
+    var row = before.toBuilder();
+    switch (command.getChangeCase()) {
+      case CREATE -> {}
+      case UPDATE -> put(row.setTarget(command.getUpdate()).build());
+      case ROTATE ->
+          put(
+              row.setSecret(command.getSecret())
+                  .setOldSecret(before.getSecret())
+                  .setOldSecretExpireMillis(timeMs + OLD_SECRET_LIFETIME.toMillis())
+                  .build());
+      case RESUME -> beginRun(timeMs, row, command);
+      case SWITCH_OFF_RUN -> {
+        if (command.getSwitchOffRun() >= before.getRun()) {
+          put(row.setSwitchedOff(true).build());
+        }
+      }
+      case DELETE -> rows.remove(command.getEndpointId());
+      case CHANGE_NOT_SET -> {
+        return malformed("change: missing");
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<DirectoryRefusal> create(long timeMs, WebhookCommand command) {
+    if (rows.size() >= MAX_ENDPOINTS) {
+      return refused(
+          ErrorReason.INTEGRATION_LIMIT,
+          "There are " + MAX_ENDPOINTS + " webhook endpoints. Delete one first.");
+    }
+    var row =
+        WebhookState.newBuilder()
+            .setEndpointId(command.getEndpointId())
+            .setTarget(command.getCreate())
+            .setSecret(command.getSecret())
+            .setCreateTimeMillis(timeMs);
+    beginRun(timeMs, row, command);
+    return Optional.empty();
+  }
+
+  private void beginRun(long timeMs, WebhookState.Builder row, WebhookCommand command) {
+    put(
+        row.setRun(Math.max(timeMs, row.getRun() + 1))
+            .clearSwitchedOff()
+            .clearStartNumbers()
+            .addAllStartNumbers(command.getStartNumbersList())
+            .build());
+  }
+
+  /** Adds or replaces a row, also one of a snapshot. */
+  public void put(WebhookState row) {
+    rows.put(row.getEndpointId(), row);
+  }
+
+  /** By id. */
+  public List<WebhookState> all() {
+    return List.copyOf(rows.values());
+  }
+
+  public void clear() {
+    rows.clear();
+  }
+}

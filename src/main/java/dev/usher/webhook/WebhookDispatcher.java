@@ -1,0 +1,223 @@
+package dev.usher.webhook;
+
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.WebhookState;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.Replica;
+import dev.usher.retry.Blocking;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.seats.proto.WebhookCursorCommand;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the webhooks of the seat groups that this node leads. It looks for work twice a second, and
+ * gives each {@link WebhookLane} that has some a thread, so a slow receiver delays nothing else.
+ */
+public final class WebhookDispatcher implements AutoCloseable {
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+  private static final Logger log = LoggerFactory.getLogger(WebhookDispatcher.class);
+  private static final long INTERVAL_MS = 500;
+  private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(1);
+
+  private record LaneId(String endpointId, int group) {}
+
+  private record Running(WebhookLane lane, CompletableFuture<Void> work) {}
+
+  private final SeatGroups seats;
+  private final AccountDirectoryClient directory;
+  private final WebhookPoster poster;
+  private final InstantSource clock;
+  private final Counter delivered;
+  private final Counter failed;
+  private final Map<LaneId, Running> lanes = new HashMap<>();
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("usher-webhooks").daemon().factory());
+  private final ExecutorService threads =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().name("usher-webhook-", 1).daemon().factory());
+
+  public WebhookDispatcher(
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      WebhookPoster poster,
+      InstantSource clock,
+      MeterRegistry metrics) {
+    this.seats = seats;
+    this.directory = directory;
+    this.poster = poster;
+    this.clock = clock;
+    this.delivered = tries("delivered", metrics);
+    this.failed = tries("failed", metrics);
+    Gauge.builder("usher.webhook.delay", this::delaySeconds)
+        .description("Age of the oldest record that waits for a webhook endpoint that is on.")
+        .baseUnit("seconds")
+        .register(metrics);
+    Gauge.builder(
+            "usher.webhook.switched.off",
+            () -> localEndpoints().stream().filter(WebhookState::getSwitchedOff).count())
+        .description("Webhook endpoints that were switched off after failing for three days.")
+        .register(metrics);
+  }
+
+  private static Counter tries(String outcome, MeterRegistry metrics) {
+    return Counter.builder("usher.webhook.tries")
+        .description("Tries of this node to deliver a webhook.")
+        .tag("outcome", outcome)
+        .register(metrics);
+  }
+
+  public void start() {
+    var unused =
+        timer.scheduleWithFixedDelay(this::dispatch, 0, INTERVAL_MS, TimeUnit.MILLISECONDS);
+  }
+
+  /**
+   * Starts the lanes that have work and are not running. One thread at a time.
+   *
+   * @return the work that it has started
+   */
+  List<CompletableFuture<Void>> dispatch() {
+    var started = new ArrayList<CompletableFuture<Void>>();
+    try {
+      var endpoints = localEndpoints();
+      lanes
+          .entrySet()
+          .removeIf(
+              entry ->
+                  entry.getValue().work().isDone() && !has(endpoints, entry.getKey().endpointId()));
+      for (int number = 0; number < seats.all().size(); number++) {
+        var group = seats.all().get(number);
+        if (group.isLeader() && group.clusterVersion() >= ClusterVersion.V5) {
+          for (var endpoint : endpoints) {
+            startIfDue(endpoint, number).ifPresent(started::add);
+          }
+          removeOrphanCursors(group, endpoints);
+        }
+      }
+    } catch (RuntimeException e) {
+      logWaiting(e);
+    }
+    return started;
+  }
+
+  private Optional<CompletableFuture<Void>> startIfDue(WebhookState endpoint, int number) {
+    var id = new LaneId(endpoint.getEndpointId(), number);
+    var group = seats.all().get(number);
+    var before = lanes.get(id);
+    long nowMs = clock.millis();
+    if ((before != null && !before.work().isDone())
+        || !await(group.readStale(view -> WebhookLane.isDue(endpoint, number, view, nowMs)))) {
+      return Optional.empty();
+    }
+    var lane =
+        before != null
+            ? before.lane()
+            : new WebhookLane(id.endpointId(), number, seats, directory, this::deliver, clock);
+    var work = CompletableFuture.runAsync(() -> catchUp(lane, group), threads);
+    lanes.put(id, new Running(lane, work));
+    return Optional.of(work);
+  }
+
+  private void catchUp(WebhookLane lane, Replica<SeatGroupView> group) {
+    try {
+      boolean hasMore = true;
+      while (hasMore && group.isLeader() && !threads.isShutdown()) {
+        hasMore = lane.takeTurn();
+      }
+    } catch (RuntimeException e) {
+      logWaiting(e);
+    }
+  }
+
+  private Optional<String> deliver(WebhookState endpoint, WebhookMessage message) {
+    var problem = poster.post(endpoint, message, WebhookPoster.TIMEOUT);
+    (problem.isEmpty() ? delivered : failed).increment();
+    return problem;
+  }
+
+  private void removeOrphanCursors(Replica<SeatGroupView> group, List<WebhookState> endpoints) {
+    await(group.readStale(SeatGroupView::webhookCursors)).stream()
+        .map(WebhookCursor::getEndpointId)
+        .filter(id -> !has(endpoints, id))
+        // The endpoint may be new, and not in this node's replica yet.
+        .filter(id -> await(directory.read(view -> view.webhookEndpoint(id), TIMEOUT)).isEmpty())
+        .forEach(id -> WebhookLane.propose(group, WebhookCursorCommand.newBuilder().setRemove(id)));
+  }
+
+  private static boolean has(List<WebhookState> endpoints, String endpointId) {
+    return endpoints.stream().anyMatch(endpoint -> endpoint.getEndpointId().equals(endpointId));
+  }
+
+  private List<WebhookState> localEndpoints() {
+    return Blocking.await(
+        directory.replica().readStale(AccountDirectoryView::webhookEndpoints), SAMPLE_TIMEOUT);
+  }
+
+  private double delaySeconds() {
+    long nowMs = clock.millis();
+    return localEndpoints().stream()
+        .filter(endpoint -> !endpoint.getSwitchedOff())
+        .flatMap(
+            endpoint ->
+                IntStream.range(0, seats.all().size())
+                    .mapToObj(number -> localProgress(endpoint, number)))
+        .mapToDouble(
+            progress -> Math.max(0, nowMs - progress.backlog().sinceMs().orElse(nowMs)) / 1000.0)
+        .max()
+        .orElse(0);
+  }
+
+  private WebhookProgress localProgress(WebhookState endpoint, int number) {
+    return Blocking.await(
+        seats
+            .all()
+            .get(number)
+            .readStale(view -> WebhookProgress.of(endpoint, seats, number, view)),
+        SAMPLE_TIMEOUT);
+  }
+
+  private void logWaiting(RuntimeException cause) {
+    if (!threads.isShutdown()) {
+      log.info("webhooks wait: cause={}", cause.toString());
+    }
+  }
+
+  static <T> T await(CompletionStage<T> stage) {
+    return Blocking.await(stage, TIMEOUT.multipliedBy(2));
+  }
+
+  /** Waits briefly for batches in progress to be recorded, so that a restart repeats none. */
+  @Override
+  public void close() {
+    timer.shutdown();
+    threads.shutdown();
+    try {
+      threads.awaitTermination(2, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

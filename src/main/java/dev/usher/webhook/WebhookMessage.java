@@ -1,0 +1,94 @@
+package dev.usher.webhook;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.hash.Hashing;
+import com.google.protobuf.ByteString;
+import dev.usher.directory.proto.WebhookState;
+import dev.usher.seats.proto.LedgerRecord;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A message in the scheme of standardwebhooks.com. It names what has changed and holds none of its
+ * data, so no person.
+ */
+public record WebhookMessage(String id, String body) {
+  /** Those that an endpoint can choose from. */
+  public static final List<String> TYPES =
+      Arrays.stream(LedgerRecord.Type.values())
+          .filter(type -> type != LedgerRecord.Type.UNRECOGNIZED && type.getNumber() != 0)
+          .map(WebhookMessage::typeName)
+          .toList();
+
+  static String typeName(LedgerRecord.Type type) {
+    return type.name().substring("TYPE_".length()).toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * The id has the record's time: after a restore a number can belong to another record, while the
+   * records of the backup must keep their ids.
+   *
+   * @param series the group's first series of receipts
+   */
+  static WebhookMessage of(String group, String series, LedgerRecord record) {
+    var id = series + "_" + record.getNumber() + "_" + record.getTimeMillis();
+    var event = "events/" + record.getEvent().getEventId();
+    var booking = record.getBookingId();
+    var body =
+        envelope(typeName(record.getType()), Instant.ofEpochMilli(record.getTimeMillis()), id);
+    body.putObject("data")
+        .put("name", booking.isEmpty() ? event : event + "/bookings/" + booking)
+        .put("event", event)
+        .put("group", group)
+        .put("number", record.getNumber())
+        .put("revision", record.getRevision());
+    return new WebhookMessage(id, body.toString());
+  }
+
+  /**
+   * @param name of the endpoint
+   */
+  public static WebhookMessage test(String name, Instant now) {
+    var id = "test_" + UUID.randomUUID();
+    var body = envelope("test", now, id);
+    body.putObject("data").put("name", name);
+    return new WebhookMessage(id, body.toString());
+  }
+
+  private static ObjectNode envelope(String type, Instant time, String id) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("type", type)
+        .put("id", id)
+        .put("timestamp", time.toString());
+  }
+
+  /** A secret as the receiver's library takes it. */
+  public static String secretText(ByteString secret) {
+    return "whsec_" + Base64.getEncoder().encodeToString(secret.toByteArray());
+  }
+
+  /** The headers of one try. */
+  Map<String, String> headers(WebhookState endpoint, Instant now) {
+    var seconds = Long.toString(now.getEpochSecond());
+    var signatures = sign(endpoint.getSecret(), seconds);
+    if (now.toEpochMilli() < endpoint.getOldSecretExpireMillis()) {
+      signatures += " " + sign(endpoint.getOldSecret(), seconds);
+    }
+    return Map.of("webhook-id", id, "webhook-timestamp", seconds, "webhook-signature", signatures);
+  }
+
+  private String sign(ByteString secret, String seconds) {
+    var mac =
+        Hashing.hmacSha256(secret.toByteArray()).hashString(id + "." + seconds + "." + body, UTF_8);
+    return "v1," + Base64.getEncoder().encodeToString(mac.asBytes());
+  }
+}
