@@ -79,6 +79,7 @@ replies:
   not_enough: "Leider nicht ganz: {free} für {event}, das reicht nicht für {tickets}. Nennen Sie weniger Karten, oder sagen Sie „Was läuft?“."
   category_free: "{category}: {free}, {price}"
   sold_out: "{event} ist im Moment leider ausverkauft. Plätze kommen zurück, wenn eine Reservierung endet oder jemand storniert; es lohnt sich also, wieder zu fragen. „Was läuft?“ zeigt die anderen Veranstaltungen."
+  waitlist: "Sie können sich in die Warteliste eintragen: `usher waitlist join {event_id} --count N`."
   one_free: "1 freier Platz"
   many_free: "{count} freie Plätze"
   one_ticket: "1 Karte"
@@ -125,6 +126,7 @@ replies:
   button_book_free: "Kostenlose Karten buchen"
   button_cancel: "Stornieren und {total} erstatten"
   button_cancel_free: "Buchung stornieren"
+  link_waitlist: "Auf die Warteliste"
   link_checkout: "Zur Kasse"
   link_other_payment: "Anders bezahlen"
   link_payment: "Zahlung ansehen"
@@ -228,6 +230,7 @@ replies:
 
 # Diese ersetzen eine Antwort auf den Seiten für Käufer, die Schaltflächen und eine Kasse haben.
 in_page:
+  waitlist: "Wenn Sie sich in die Warteliste eintragen, bieten wir Ihnen frei werdende Plätze per E-Mail an."
   payment_methods: "Mit Kredit- und Debitkarte. Sie geben Ihre an der Kasse ein, oder ich nehme eine, die Sie gespeichert haben; die Summe sehen Sie immer vorher. Für kostenlose Karten brauchen Sie keine."
   delivery: "Sie müssen auf nichts warten: Sobald eine Buchung bestätigt ist, stehen Ihre Karten mit ihren Codes oben auf dieser Seite unter „Meine Karten“. Zeigen Sie jeden Code am Einlass."
   confirm_booking_again: "Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei: {tickets} für {event}, {date}, {seats}, {total}. Zum Buchen drücken Sie bitte die Schaltfläche."

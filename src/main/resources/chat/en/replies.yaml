@@ -79,6 +79,7 @@ replies:
   not_enough: "Not quite: there are {free} for {event}, which is not enough for {tickets}."
   category_free: "{category}: {free}, {price}"
   sold_out: "{event} is sold out at the moment, I'm sorry. Seats come back when a reservation ends or somebody cancels, so it is worth asking again; \"what's on\" shows the other events."
+  waitlist: "You can join its waiting list: `usher waitlist join {event_id} --count N`."
   one_free: "1 free seat"
   many_free: "{count} free seats"
   one_ticket: "1 ticket"
@@ -125,6 +126,7 @@ replies:
   button_book_free: "Get free tickets"
   button_cancel: "Cancel and refund {total}"
   button_cancel_free: "Cancel the booking"
+  link_waitlist: "Join the waiting list"
   link_checkout: "Go to the checkout"
   link_other_payment: "Pay another way"
   link_payment: "See the payment"
@@ -228,6 +230,7 @@ replies:
 
 # These take the place of a reply in the buyers' pages, which have buttons and a checkout.
 in_page:
+  waitlist: "If you join the waiting list, seats that come back are offered to you by email."
   payment_methods: "Credit and debit cards. You enter yours at the checkout, or I use one that you have saved; you always see the sum first. Free tickets need no card."
   delivery: "There is nothing to wait for: your tickets and their codes are under \"My tickets\" at the top of this page as soon as a booking is confirmed. Show each code at the entrance."
   confirm_booking_again: "Nothing is booked yet, and I'm holding the seats until {until}: {tickets} for {event}, {date}, {seats}, {total}. To book them, please press the button."

@@ -145,6 +145,7 @@ export const de = {
   backToLogin: 'Zurück zur Anmeldung',
   boughtAsGuest: 'Ohne Konto gekauft? Karten wiederfinden',
   accountNeeded: {
+    waitlist: 'Für die Warteliste brauchen Sie ein Konto. Ihr Wunsch bleibt erhalten.',
     shop: 'Zum Reservieren brauchen Sie ein Konto: Dort liegen Ihre Karten. Ihre Auswahl bleibt erhalten.',
     event: 'Für diesen Termin ist die Zahl der Karten pro Person begrenzt, darum brauchen Sie ein Konto. Ihre Auswahl bleibt erhalten.',
     crowd: 'Gerade halten sehr viele Gäste ohne Konto Plätze. Melden Sie sich an, um sofort zu reservieren, oder versuchen Sie es in einigen Minuten.',

@@ -145,6 +145,7 @@ export const en = {
   backToLogin: 'Back to the login',
   boughtAsGuest: 'Bought without an account? Find your tickets',
   accountNeeded: {
+    waitlist: 'The waiting list needs an account. Your wish stays.',
     shop: 'You need an account to reserve: it keeps your tickets. What you have chosen stays.',
     event: 'The number of tickets for each person is limited for this date, so you need an account. What you have chosen stays.',
     crowd: 'Many people without an account are holding seats right now. Log in to reserve at once, or try again in a few minutes.',

@@ -125,7 +125,9 @@ export function timeSpan(ms) {
 /** For example "4:05". */
 export function duration(ms) {
   const seconds = Math.max(0, Math.ceil(ms / 1000));
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+  const [hours, minutes] = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60];
+  const parts = hours > 0 ? [hours, minutes, seconds % 60] : [minutes, seconds % 60];
+  return parts.map((part, i) => String(part).padStart(i > 0 ? 2 : 1, '0')).join(':');
 }
 
 /** Seats as a clerk names them, one text for each row: "Stalls, row D, seats 7 and 8". */

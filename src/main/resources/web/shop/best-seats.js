@@ -34,7 +34,7 @@ export async function findOffers(sale, { count, upTo, together = true, accessibl
   return offers.map(({ seats, adjacent }) => ({ seats: sale.indexesOf(seats.map(({ name }) => name)), adjacent }));
 }
 
-export function BestSeats({ sale, limit, chosen, isQuiet, onFound }) {
+export function BestSeats({ sale, limit, chosen, isQuiet, onFound, onUnmet }) {
   const [wish, setWish] = useState({ count: Math.min(2, limit), upTo: '', together: true, accessible: false });
   /** The offers, and the seats of earlier ones for the same wish. */
   const [{ offers, except, hint, error }, setFound] = useState({ offers: [], except: [] });
@@ -55,6 +55,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, onFound }) {
       const reason = next.accessible ? w.noWheelchairSpace : w.noneFound(next.count, next.together);
       const none = sale.freeCount() === 0 ? w.soldOutHint : reason;
       setFound({ offers: found, except: isAtEnd ? [] : shown, hint: found.length === 0 ? none : isAtEnd && t.noOtherSeats });
+      onUnmet(found.length === 0 ? next : undefined);
       // Stays with the price that the buyer has picked.
       const same = picked > 0 && found.find(({ seats }) => sale.plan.kind[seats[0]] === sale.plan.kind[chosen[0]]);
       if (found.length > 0) onFound((same || found[0]).seats);

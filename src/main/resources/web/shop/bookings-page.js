@@ -11,6 +11,7 @@ import { askForLogin, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isPast } from './ticket.js';
 import { t } from './ticket-words.js';
+import { OwnWishes } from './wishes.js';
 import { dayOfMonth, monthName, price, w, weekday, zonedClock } from '../shared/words.js';
 
 async function loadBookings() {
@@ -57,6 +58,7 @@ export function BookingsPage() {
       ${!error && !value && rows.length === 0 && html`<${Waiting} lines=${4} />`}
       ${isEmpty && html`<p class="empty">${rows.length > 0 ? t.noneUpcoming : w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}
       <${Rows} title=${t.upcoming} rows=${ahead} />
+      <${OwnWishes} />
       <${Rows} title=${t.past} rows=${behind} />
       ${value && html`<${Elsewhere} isAccount=${isAccount} title=${isAccount || rows.length > 0 ? t.elsewhere : t.noneHere} />`}
     </div>`;

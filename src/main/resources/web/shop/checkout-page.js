@@ -6,7 +6,7 @@ import { html, useEffect, useMemo, useState } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { requireUser, user, withBuyer, withSession } from '../shared/session.js';
+import { askForLogin, isAccount, requireUser, user, withBuyer, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
@@ -17,6 +17,7 @@ import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { Purchase } from './purchase.js';
 import { HeldCode, HeldTickets, Included } from './ticket-kinds.js';
+import { GiveUp } from './wishes.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -64,7 +65,7 @@ function Checkout({ sale, hold, purchase }) {
   });
   const isLocked = Boolean(hold.booking || purchase.value.isOrdering);
   return html`
-    <${Title}>${w.yourSeatsAreReserved}<//>
+    <${Title}>${hold.offer ? t.yourOffer : w.yourSeatsAreReserved}<//>
     <${Countdown} hold=${hold} onExtended=${() => purchase.refresh()} />
     <section class="order">
       <h2>${sale.event.displayName}</h2>
@@ -76,7 +77,11 @@ function Checkout({ sale, hold, purchase }) {
     </section>
     <${Payment} event=${sale.event} purchase=${purchase} ...${purchase.value} />
     ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
-    <p class="aside"><button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBack}</button></p>`;
+    ${
+      hold.offer
+        ? html`<div class="aside"><${GiveUp} isOffer action=${giveBack} /></div>`
+        : html`<p class="aside"><button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBack}</button></p>`
+    }`;
 }
 
 /** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase }} props */
@@ -146,4 +151,7 @@ function Ended({ sale, hold }) {
 const Unknown = () => html`
   <${Title}>${w.holdUnknown}<//>
   <p>${w.holdUnknownText} ${t.paidAsGuest}</p>
-  <p class="actions"><a class="button primary" href="/bookings">${w.myTickets}</a></p>`;
+  <p class="actions">
+    <a class="button primary" href="/bookings">${w.myTickets}</a>
+    ${!isAccount(user.value) && html`<button class="quiet" onClick=${() => askForLogin()}>${w.logIn}</button>`}
+  </p>`;

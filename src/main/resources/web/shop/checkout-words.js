@@ -3,6 +3,7 @@ import { ownWords } from '../shared/own-words.js';
 
 export const t = ownWords({
   en: {
+    yourOffer: 'It is your turn: these seats are reserved for you',
     yourTickets: 'Where to send your tickets',
     emailHint: 'You need no account. Please check the spelling.',
     haveAccount: 'Have an account?',
@@ -21,6 +22,7 @@ export const t = ownWords({
     privacy: 'How we use your data',
   },
   de: {
+    yourOffer: 'Sie sind an der Reihe: Diese Plätze sind für Sie reserviert',
     yourTickets: 'Wohin wir Ihre Karten schicken',
     emailHint: 'Sie brauchen kein Konto. Bitte prüfen Sie die Schreibweise.',
     haveAccount: 'Sie haben ein Konto?',

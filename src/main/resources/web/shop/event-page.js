@@ -16,6 +16,7 @@ import { WheelchairQuestion } from './wheelchair-question.js';
 import { HallView, Legend } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
 import { t } from '../shared/map-words.js';
+import { Lazy } from '../shared/page-loader.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { Note, Receipt, Refusal, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
@@ -55,6 +56,7 @@ function Choosing({ sale, promo }) {
   const [asked, setAsked] = useState(null);
   const [problem, setProblem] = useState(null);
   const [focus, setFocus] = useState([]);
+  const [unmet, setUnmet] = useState();
   // Reserved seats are not free either, and the stream may say so before the answer arrives.
   const isReserving = useRef(false);
   const limit = promo.offer?.ticketLimit || sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
@@ -124,9 +126,10 @@ function Choosing({ sale, promo }) {
         ${
           hasSeats &&
           html`<${BestSeats} sale=${sale} limit=${Math.max(1, limit - count + chosen.length)} chosen=${chosen}
-            isQuiet=${count > 0} onFound=${(seats) => choose(seats, seats)} />`
+            isQuiet=${count > 0 || sale.freeCount() === 0} onFound=${(seats) => choose(seats, seats)} onUnmet=${setUnmet} />`
         }
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
+        <${Waitlist} sale=${sale} unmet=${unmet} />
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
         <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} replaces=${replaces} promo=${promo}
           isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
@@ -138,6 +141,26 @@ function Choosing({ sale, promo }) {
       }
       ${asked && html`<${WheelchairQuestion} space=${nameOf(asked[0])} withCompanion=${asked.length > 1} onAnswer=${answer} />`}
     </div>`;
+}
+
+/** Loads the waiting list once a category or standing area is sold out, or the best seats were not found. */
+function Waitlist({ sale, unmet }) {
+  const [soldOut, setSoldOut] = useState([]);
+  useEffect(() => {
+    const check = () => {
+      const hasFree = new Map();
+      sale.plan.seats.forEach(({ access, standingArea, section, category }, seat) => {
+        const name = standingArea ? section : category;
+        if (!access) hasFree.set(name, hasFree.get(name) || sale.isFree(seat));
+      });
+      const names = [...hasFree.keys()].filter((name) => !hasFree.get(name));
+      setSoldOut((before) => (String(before) === String(names) ? before : names));
+    };
+    check();
+    return sale.subscribe(check);
+  }, [sale]);
+  const props = { sale, soldOut, unmet };
+  return (unmet || soldOut.length > 0) && html`<${Lazy} module="waitlist-page.js" component="WaitlistInvitation" props=${props} />`;
 }
 
 function Hall(props) {

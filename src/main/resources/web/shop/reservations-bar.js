@@ -56,8 +56,8 @@ function Reservation({ hold }) {
       </p>
       <p>
         <a class="button quiet" href="/${name}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
-        ${!isPaying && html`<button class="link" onClick=${change}>${w.change}</button>`}
-        <button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>
+        ${!isPaying && !hold.offer && html`<button class="link" onClick=${change}>${w.change}</button>`}
+        ${!hold.offer && html`<button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>`}
       </p>
       ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
     </div>`;

@@ -316,6 +316,7 @@ class ArchitectureTest {
     allow("grpc.exchange", "raft", "replica", "seats..", "booking..", "grpc", "grpc.booking");
     allow(
         "grpc.waitlist",
+        "seats.plan",
         "auth",
         "booking",
         "directory",

@@ -46,8 +46,14 @@ a yes to "would you like to book" begins a booking and books nothing:
   - { say: "three", hear: ["3 tickets for The Tempest"], bookings: [] }
 
 sold out:
-  - { say: "book a ticket for Hamlet on 9 January", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6, C-1, C-2, C-3, C-4], hear: ["sold out"] }
-  - { say: "is hamlet on 9 January sold out?", hear: ["sold out"] }
+  - { say: "book a ticket for Hamlet on 9 January", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6, C-1, C-2, C-3, C-4], hear: ["sold out", "usher waitlist join hamlet-fri"] }
+  - { say: "is hamlet on 9 January sold out?", hear: ["sold out", "waiting list"] }
+
+too few seats, in the pages:
+  in_page: true
+  steps:
+    - { say: "are there four seats left for hamlet on 9 January?", hear: ["Yes"], never: ["waiting list"] }
+    - { say: "book four tickets for Hamlet on 9 January", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6, C-1, C-2], hear: ["not enough", "waiting list"], link: /events/hamlet-fri/waitlist }
 
 days that do not suit are left out:
   - { say: "what's on in January except Fridays?", hear: ["Saturday 10 January"], never: ["Friday 9 January", "Jazz"] }

@@ -26,7 +26,7 @@ freie Plätze an einem von zwei Abenden, und dann ein Ja:
 ausverkauft:
   language: de
   steps:
-    - { say: "Eine Karte für Hamlet am 9. Januar", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6, C-1, C-2, C-3, C-4], hear: ["ausverkauft"] }
+    - { say: "Eine Karte für Hamlet am 9. Januar", other_buys: [A-1, A-2, A-3, A-4, A-5, A-6, B-1, B-2, B-3, B-4, B-5, B-6, C-1, C-2, C-3, C-4], hear: ["ausverkauft", "Warteliste"] }
 
 wann etwas beginnt:
   language: de

@@ -21,6 +21,7 @@ import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.HouseSettings;
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.Replica;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
@@ -80,12 +81,20 @@ public final class ActionExecutor {
   private final SeatGroups seats;
   private final AccountDirectoryClient directory;
   private final BookingCoordinator bookings;
+  private final boolean sendsMail;
 
   /** The sections of each event on sale, by event id. A seating plan never changes. */
   private final Map<String, List<String>> sections = new ConcurrentHashMap<>();
 
+  /**
+   * @param sendsMail without mail there are no waiting lists
+   */
   public ActionExecutor(
-      SeatGroups seats, AccountDirectoryClient directory, BookingCoordinator bookings) {
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      BookingCoordinator bookings,
+      boolean sendsMail) {
+    this.sendsMail = sendsMail;
     this.seats = seats;
     this.directory = directory;
     this.bookings = bookings;
@@ -160,7 +169,11 @@ public final class ActionExecutor {
    *
    * @param plans of all published events, by event id; bookings are also for past ones
    */
-  record Offer(EventCatalog catalog, Map<String, SeatPlan> plans, BoxOfficeContact contact) {}
+  record Offer(
+      EventCatalog catalog,
+      Map<String, SeatPlan> plans,
+      BoxOfficeContact contact,
+      boolean hasWaitlists) {}
 
   CompletionStage<Offer> readOffer(long nowMs, Duration timeout) {
     var contact =
@@ -176,7 +189,8 @@ public final class ActionExecutor {
               return new Offer(
                   catalog(groups.stream().flatMap(group -> group.events().stream()).toList()),
                   plans,
-                  known);
+                  known,
+                  sendsMail && directory.replica().clusterVersion() >= ClusterVersion.V5);
             });
   }
 

@@ -86,7 +86,8 @@ final class PendingTurn {
             pipeline.language(),
             deps.zone(),
             turn().inPage(),
-            new TurnFacts(turn().caller(), page, offer.plans(), offer.contact()));
+            new TurnFacts(
+                turn().caller(), page, offer.plans(), offer.contact(), offer.hasWaitlists()));
     turnDialogue = dialogue;
     var first = pipeline.nlu().parse(text, catalog, clusterToday, conversation.context());
     List<String> shown = page.eventId().isEmpty() ? List.of() : List.of(page.eventId());

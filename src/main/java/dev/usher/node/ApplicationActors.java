@@ -341,7 +341,7 @@ final class ApplicationActors {
             languages,
             settings.chatZone(),
             InstantSource.system(),
-            new ActionExecutor(seats, directory, bookings));
+            new ActionExecutor(seats, directory, bookings, mail.backend().accounts().isOn()));
     var conversations =
         clustered.register(
             cluster ->

@@ -59,7 +59,7 @@ final class ChatFixture {
             LANGUAGES,
             LONDON,
             () -> Instant.ofEpochMilli(replica.time()),
-            new ActionExecutor(seats, directory.directory, bookings));
+            new ActionExecutor(seats, directory.directory, bookings, true));
     createEvent(
         "hamlet-fri", "Hamlet", "Royal Theatre", "London", "2026-01-09T19:30:00Z", 4500, 2500);
     createEvent(

@@ -154,7 +154,7 @@ class ChatbotActorTest {
     unavailable.setAvailable(false);
     var actions =
         new ActionExecutor(
-            fixture.seats, new AccountDirectoryClient(unavailable), fixture.bookings);
+            fixture.seats, new AccountDirectoryClient(unavailable), fixture.bookings, false);
     var chat = KIT.spawn(ChatbotActor.create(id, with(actions, fixture.deps.idleTimeout())));
     chat.tell(say("what's on", "1"));
     chat.tell(say("two tickets for the jazz evening", "2"));

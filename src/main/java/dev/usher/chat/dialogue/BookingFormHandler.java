@@ -203,22 +203,22 @@ final class BookingFormHandler {
                 cards ->
                     hold(next, new SeatProposal(event, seats.seats(), chosen.request(), cards)));
       }
-      case SeatSelector.NoSeats none -> respondNoSeats(search, none);
+      case SeatSelector.NoSeats none -> respondNoSeats(search, event.eventId(), none);
     };
   }
 
-  private static Respond respondNoSeats(SeatSearch search, SeatSelector.NoSeats none) {
+  private Respond respondNoSeats(SeatSearch search, String eventId, SeatSelector.NoSeats none) {
     return switch (none) {
       case SeatSelector.AskForSlot ask ->
           askForSlot(
               search.conversation(),
               search.form(),
               ask.slot(),
-              ask.reply().withPrefix(search.prefix()));
+              formatter.withWaitlist(ask.reply(), eventId).withPrefix(search.prefix()));
       case SeatSelector.NothingFree nothing ->
           new Respond(
               search.conversation().withForm(search.form()),
-              nothing.reply().withPrefix(search.prefix()));
+              formatter.withWaitlist(nothing.reply(), eventId).withPrefix(search.prefix()));
     };
   }
 
@@ -316,6 +316,7 @@ final class BookingFormHandler {
       int eventFree = Integer.parseInt(failed.details().getOrDefault("event_free", "0"));
       return respondNoSeats(
           search,
+          proposal.event().eventId(),
           seatSelector.tooFew(
               proposal.event(),
               SeatMatcher.withSectionOf(proposal.plan(), search.form().slots()),

@@ -178,7 +178,8 @@ final class CatalogHandler {
     if (free.isEmpty() && slots.section().isEmpty()) {
       return new Respond(
           keepBookingForm(conversation, form),
-          formatter.reply(ReplyId.SOLD_OUT, "event", event.displayName()));
+          formatter.withWaitlist(
+              formatter.reply(ReplyId.SOLD_OUT, "event", event.displayName()), event.eventId()));
     }
     var next = suggestBooking(conversation, form, event);
     if (!slots.seats().isEmpty()) {
@@ -188,7 +189,10 @@ final class CatalogHandler {
     }
     return accessible
         ? new Respond(next, describeCategories(event, free, accessiblePrices(event, free)))
-        : new Respond(next, describeFreeSeats(event, free, slots.quantity()));
+        : new Respond(
+            next,
+            formatter.withWaitlist(
+                describeFreeSeats(event, free, slots.quantity()), event.eventId()));
   }
 
   private DialogueReply describeNamedSeats(

@@ -40,6 +40,11 @@ final class ReplyFormatter implements Sentences {
           ErrorReason.DRAINING,
           ErrorReason.PROVIDER_UNAVAILABLE);
 
+  /** The replies which say that the wanted seats are not free. */
+  private static final Set<ReplyId> NO_SEATS =
+      Set.of(
+          ReplyId.SOLD_OUT, ReplyId.NOT_ENOUGH, ReplyId.SECTION_FULL, ReplyId.ACCESSIBLE_TOO_FEW);
+
   private final Language language;
   private final ZoneId zone;
   private final boolean inPage;
@@ -274,6 +279,19 @@ final class ReplyFormatter implements Sentences {
   DialogueReply withContact(DialogueReply reply) {
     return reply.withText(
         facts.contact().addTo(reply.text(), language.lexicon().cues().referrals(), this));
+  }
+
+  /** Adds the event's waiting list, if the reply says that the wanted seats are not free. */
+  DialogueReply withWaitlist(DialogueReply reply, String eventId) {
+    if (!facts.hasWaitlists() || !NO_SEATS.contains(reply.id())) {
+      return reply;
+    }
+    var told = reply.withSuffix(text(ReplyId.WAITLIST, "event_id", eventId));
+    return inPage
+        ? told.withFirstSuggestion(
+            DialogueReply.SuggestedAction.link(
+                text(ReplyId.LINK_WAITLIST), "events/" + eventId + "/waitlist"))
+        : told;
   }
 
   @Override

@@ -13,9 +13,13 @@ import java.util.Map;
  * @param plans by event id
  */
 public record TurnFacts(
-    Caller caller, ShownPage page, Map<String, SeatPlan> plans, BoxOfficeContact contact) {
+    Caller caller,
+    ShownPage page,
+    Map<String, SeatPlan> plans,
+    BoxOfficeContact contact,
+    boolean hasWaitlists) {
   public static final TurnFacts NONE =
-      new TurnFacts(Caller.ACCOUNT, ShownPage.NONE, Map.of(), BoxOfficeContact.NONE);
+      new TurnFacts(Caller.ACCOUNT, ShownPage.NONE, Map.of(), BoxOfficeContact.NONE, false);
 
   /** Who sends a message. */
   public enum Caller {

@@ -16,7 +16,7 @@ final class WishText {
   static String terms(Wish wish) {
     int count = wish.getCount();
     if (!wish.getStandingAreaId().isEmpty()) {
-      return count + " standing, " + wish.getStandingAreaId();
+      return count + " standing, " + wish.getStandingAreaDisplayName();
     }
     return Stream.of(
             count + (count == 1 ? " seat" : " seats"),

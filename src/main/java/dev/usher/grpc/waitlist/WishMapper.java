@@ -59,6 +59,9 @@ final class WishMapper {
             .setAllowSplit(terms.getAllowSplit())
             .setAccessible(terms.getAccessible())
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
+    view.planOfEvent(eventId)
+        .flatMap(plan -> plan.standingArea(terms.getStandingAreaId()))
+        .ifPresent(area -> wish.setStandingAreaDisplayName(area.getDisplayName()));
     if (record.getState() == WishRecord.State.STATE_OFFERED) {
       return withOffer(wish, view.holdStatus(eventId, record.getWishId(), record.getUserId()));
     }
