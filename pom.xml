@@ -235,7 +235,7 @@
       <scope>runtime</scope>
     </dependency>
 
-    <!-- lists of seats as CSV and xlsx -->
+    <!-- lists of seats and reports as CSV and xlsx -->
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-csv</artifactId>
@@ -244,6 +244,11 @@
     <dependency>
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>
+      <version>0.20.2</version>
+    </dependency>
+    <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel</artifactId>
       <version>0.20.2</version>
     </dependency>
     <dependency>

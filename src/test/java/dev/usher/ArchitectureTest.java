@@ -134,6 +134,7 @@ class ArchitectureTest {
     allow("auth", "raft", "replica..", "directory..", "auth.link");
     allow("ticket");
     allow("picture");
+    allow("sheet");
     allow("planfile", "planfile.sheet", "seats", "seats.plan");
     allow("planfile.sheet");
     allow("seats.mail", "seats.holder", "seats.proto", "seats.ledger", "seats.table");
@@ -349,6 +350,19 @@ class ArchitectureTest {
         "seats",
         "seats.ledger",
         "webhook");
+    allow(
+        "grpc.report",
+        "raft",
+        "replica",
+        "seats..",
+        "directory",
+        "auth",
+        "receipt",
+        "sheet",
+        "ticket",
+        "grpc",
+        "grpc.booking",
+        "grpc.ledger");
     allow("grpc.cluster", "raft", "replica..", "backup", "grpc");
     allow(
         "grpc.payment",
@@ -403,7 +417,7 @@ class ArchitectureTest {
     allow("cli.client", "tls");
     allow("cli.term");
     allow("cli.local", "cli.client", "tls");
-    allow("cli.command", "cli.client", "cli.term", "tls");
+    allow("cli.command", "sheet", "cli.client", "cli.term", "tls");
     allow("cli.event", "cli.client", "cli.command", "cli.term", "picture");
     allow(
         "cli.venue",
@@ -417,9 +431,10 @@ class ArchitectureTest {
     allow("cli.integration", "cli.client", "cli.command", "cli.term");
     allow("cli.waitlist", "cli.client", "cli.command", "cli.event", "cli.term");
     allow("cli.gate", "cli.client", "cli.command", "cli.term");
-    allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
+    allow("cli.report", "cli.client", "cli.command", "cli.term", "sheet");
+    allow("cli.books", "sheet", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
-    allow("cli", "cli..", "ticket", "tls");
+    allow("cli", "sheet", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");
     allow("tools.demo", "cli..", "tools.scenario", "grpc.web");
     allow("tools.load", "cli..", "tools.scenario");
@@ -428,7 +443,15 @@ class ArchitectureTest {
     allow("tools.onsale", "cli..", "tools.scenario");
     allow("tools.bench", "cli..", "tools.scenario", "tools.onsale", "node", "payment.sandbox");
     allow("tools.raftbench", "cli..", "tools.scenario", "node", "raft..", "replica..", "tls");
-    allow("tools.statebench", "cli..", "seats..", "raft", "replica..");
+    allow(
+        "tools.statebench",
+        "cli..",
+        "seats..",
+        "raft",
+        "replica..",
+        "directory",
+        "grpc..",
+        "ticket");
     allow("", "cli", "cli.command", "cli.local", "node", "tools..");
 
     // Earlier releases, and the places that read or print what they stored or offered

@@ -1,6 +1,5 @@
 package dev.usher.cli;
 
-import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.ledger.v1.EventBooking;
 import dev.usher.api.ledger.v1.LedgerServiceGrpc;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
@@ -13,6 +12,7 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
+import dev.usher.sheet.BookingRows;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;
@@ -21,21 +21,6 @@ import picocli.CommandLine.Option;
 /** The part of {@code usher bookings} that lists the bookings of all buyers, for staff. */
 final class AllBookingsOptions {
   private static final int PAGE_SIZE = 1000;
-  private static final List<String> COLUMNS =
-      List.of(
-          "number",
-          "event",
-          "created",
-          "buyer",
-          "email",
-          "state",
-          "tickets",
-          "seats",
-          "currency",
-          "total",
-          "refunded",
-          "refund_pending",
-          "booking");
 
   @Option(
       names = "--all",
@@ -95,37 +80,18 @@ final class AllBookingsOptions {
         + "Bookings: %d. Tickets: %d."
             .formatted(
                 bookings.size(),
-                bookings.stream().mapToInt(each -> ticketCount(each.getBooking())).sum());
-  }
-
-  /** A cancelled booking still lists its seats. */
-  private static int ticketCount(Booking booking) {
-    return booking.getState() == Booking.State.STATE_CONFIRMED
-            || booking.getState() == Booking.State.STATE_COMMITTED
-        ? booking.getSeatsCount()
-        : 0;
+                bookings.stream()
+                    .mapToInt(each -> BookingRows.ticketCount(each.getBooking()))
+                    .sum());
   }
 
   static void printCsv(
       List<EventBooking> bookings, EventClock clock, CsvOptions csv, PrintStream out) {
-    var sheet = csv.begin(out, COLUMNS);
+    var sheet = csv.begin(out, BookingRows.COLUMNS);
     for (var each : bookings) {
       var booking = each.getBooking();
-      sheet.row(
-          List.of(
-              booking.getNumber(),
-              booking.getName().split("/", 3)[1],
-              clock.inZone(booking.getCreateTime(), booking.getName()),
-              each.getBuyerDisplayName(),
-              each.getBuyerEmail(),
-              ShortNames.label(booking.getState()),
-              ticketCount(booking),
-              BookingCommands.seatIds(booking.getSeatsList(), " "),
-              booking.getTotal().getCurrencyCode(),
-              booking.getTotal(),
-              booking.getRefunded(),
-              booking.getRefundPending(),
-              booking.getName()));
+      var zone = clock.inZone(booking.getCreateTime(), booking.getName()).getZone();
+      sheet.row(BookingRows.row(each, zone));
     }
   }
 }

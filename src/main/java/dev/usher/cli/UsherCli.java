@@ -23,6 +23,8 @@ import dev.usher.cli.operations.MailCommands;
 import dev.usher.cli.operations.NodesCommands;
 import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
+import dev.usher.cli.report.ReportCommands;
+import dev.usher.cli.report.SearchCommand;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.venue.ImportVenueCommand;
 import dev.usher.cli.waitlist.WaitlistCommands;
@@ -233,6 +235,8 @@ public final class UsherCli {
             new PaymentCommands.ListPayments(cli),
             PaymentCommands.paymentGroup(cli),
             new CreditCommands.CreditTickets(cli),
+            new SearchCommand(cli),
+            ReportCommands.group(cli),
             new LedgerCommand(cli),
             PaymentCommands.settlementGroup(cli),
             new PaymentCommands.Reconcile(cli)));

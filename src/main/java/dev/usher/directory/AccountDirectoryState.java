@@ -347,6 +347,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
 
     @Override
+    public List<User> usersAndGuestsAfter(String userId, int limit) {
+      return users.withGuestsAfter(userId, limit);
+    }
+
+    @Override
     public boolean hasOperator() {
       return users.hasOperator();
     }

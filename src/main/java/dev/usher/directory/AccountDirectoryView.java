@@ -53,6 +53,9 @@ public interface AccountDirectoryView {
   /** Accounts by id, after the given one; all for an empty id. Do not keep the stream. */
   Stream<User> usersAfter(String userId);
 
+  /** The next accounts and guests by id, after the given one; the first for an empty id. */
+  List<User> usersAndGuestsAfter(String userId, int limit);
+
   /** Whether an account with the role OPERATOR exists that is not disabled. */
   boolean hasOperator();
 

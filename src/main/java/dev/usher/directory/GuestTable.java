@@ -96,6 +96,10 @@ final class GuestTable {
     return guests.values();
   }
 
+  Collection<User> after(String userId) {
+    return guests.tailMap(userId, false).values();
+  }
+
   void clear() {
     guests.clear();
     unknown.clear();

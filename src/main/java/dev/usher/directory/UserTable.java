@@ -17,7 +17,9 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -431,6 +433,19 @@ final class UserTable {
   /** Accounts by id, after the given one. */
   Stream<User> after(String userId) {
     return users.tailMap(userId, false).values().stream();
+  }
+
+  List<User> withGuestsAfter(String userId, int limit) {
+    var next = new ArrayList<User>();
+    // Iterators, because a stream of a tail map counts its elements first.
+    for (var tail : List.of(users.tailMap(userId, false).values(), guests.after(userId))) {
+      var each = tail.iterator();
+      for (int i = 0; i < limit && each.hasNext(); i++) {
+        next.add(each.next());
+      }
+    }
+    next.sort(Comparator.comparing(User::userId));
+    return next.subList(0, Math.min(limit, next.size()));
   }
 
   Stream<DirectorySnapshotPiece> snapshot() {

@@ -9,6 +9,7 @@ import dev.usher.grpc.policy.EventScope;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.apache.pekko.grpc.javadsl.Metadata;
@@ -26,6 +27,17 @@ public record CallContext(
     CallDeadline deadline) {
   static CallContext anonymous(ClientAddress client, CallDeadline deadline) {
     return new CallContext(Optional.empty(), Optional.empty(), client, deadline);
+  }
+
+  /**
+   * For work without a caller or deadline of its own, such as one step of a long stream.
+   *
+   * @param isAbandoned ends the time at once
+   */
+  public static CallContext ofStep(BooleanSupplier isAbandoned) {
+    long atNanos = System.nanoTime() + CallDeadline.MAX_TIMEOUT.toNanos();
+    LongSupplier nanoTime = () -> isAbandoned.getAsBoolean() ? atNanos : System.nanoTime();
+    return anonymous(ClientAddress.UNKNOWN, new CallDeadline(atNanos, nanoTime));
   }
 
   public boolean isGuest() {

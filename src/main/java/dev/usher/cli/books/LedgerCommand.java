@@ -19,6 +19,7 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
+import dev.usher.sheet.LedgerRows;
 import dev.usher.text.TimeReader;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -117,11 +118,11 @@ public final class LedgerCommand extends ApiCommand {
     var fixed = filter.addAllEnds(summary.getEndsList()).build();
     var out = cli.terminal().out();
     if (totalsOnly && isCsv) {
-      LedgerCsv.printTotals(summary, csv, out);
+      LedgerRows.totals(summary, csv.writer(out));
     } else if (totalsOnly) {
       print(summary, () -> LedgerText.totals(summary));
     } else if (isCsv) {
-      forEach(client, fixed, new LedgerCsv(zone, csv, out)::print);
+      forEach(client, fixed, new LedgerRows(zone, csv.writer(out))::write);
     } else if (common.json()) {
       printJson(client, fixed);
     } else {

@@ -9,11 +9,11 @@ import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
+import dev.usher.sheet.Cells;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Records and totals of the ledger for the terminal. */
@@ -89,10 +89,7 @@ final class LedgerText {
       }
       text.append('\n');
     }
-    var ends =
-        summary.getEndsList().stream()
-            .map(end -> end.getGroup() + "/" + end.getNumber())
-            .collect(Collectors.joining(", "));
+    var ends = Cells.ends(summary.getEndsList());
     return summary.getRecordCount() == 0
         ? "No records."
         : text + "Records: %d, of the ledger up to %s.".formatted(summary.getRecordCount(), ends);

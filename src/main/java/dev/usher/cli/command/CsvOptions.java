@@ -1,18 +1,11 @@
 package dev.usher.cli.command;
 
-import com.google.type.Money;
-import dev.usher.cli.term.Amounts;
-import dev.usher.text.Characters;
-import java.io.IOException;
+import dev.usher.sheet.CsvSheetWriter;
+import dev.usher.sheet.CsvSheetWriter.Dialect;
+import dev.usher.sheet.SheetWriter;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.csv.CSVFormat;
 import picocli.CommandLine.Option;
 
 /** Options of the commands that can print a list as CSV. */
@@ -43,60 +36,20 @@ public final class CsvOptions {
     return isWanted;
   }
 
+  public SheetWriter writer(PrintStream out) {
+    return new CsvSheetWriter(out, dialect());
+  }
+
   /** Prints the row of headings. */
-  public Sheet begin(PrintStream out, List<String> headings) {
-    if (excel.isPresent()) {
-      out.writeBytes("\uFEFF".getBytes(StandardCharsets.UTF_8));
-    }
-    var sheet = new Sheet(out, excel.equals(Optional.of(ExcelLanguage.DE)));
+  public SheetWriter begin(PrintStream out, List<String> headings) {
+    var sheet = writer(out);
     sheet.row(headings);
     return sheet;
   }
 
-  /** Prints rows as they come. */
-  public static final class Sheet {
-    private static final DateTimeFormatter TIME =
-        DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss");
-
-    private final PrintStream out;
-    private final boolean hasDecimalComma;
-    private final CSVFormat format;
-
-    private Sheet(PrintStream out, boolean hasDecimalComma) {
-      this.out = out;
-      this.hasDecimalComma = hasDecimalComma;
-      this.format = CSVFormat.RFC4180.builder().setDelimiter(hasDecimalComma ? ';' : ',').get();
-    }
-
-    /**
-     * @param cells numbers, {@link Money} (empty if unset), {@link ZonedDateTime} and text
-     */
-    public void row(List<?> cells) {
-      var line = new StringBuilder();
-      try {
-        format.printRecord(line, cells.stream().map(this::cell).toArray());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      out.writeBytes(line.toString().getBytes(StandardCharsets.UTF_8));
-    }
-
-    private String cell(Object value) {
-      return switch (value) {
-        case Money money -> money.getCurrencyCode().isEmpty() ? "" : cell(Amounts.decimal(money));
-        case BigDecimal number -> number.toPlainString().replace('.', hasDecimalComma ? ',' : '.');
-        case Number number -> number.toString();
-        case ZonedDateTime time -> TIME.format(time);
-        default -> defused(value.toString());
-      };
-    }
-
-    /**
-     * A spreadsheet runs a cell that begins with one of these signs as a formula. One that expects
-     * the other delimiter also begins a cell after that.
-     */
-    private static String defused(String text) {
-      return Characters.printable(text).replaceAll("(^|[,;])(?=[\\h\"]*+[=+\\-@＝＋－＠])", "$1'");
-    }
+  public Dialect dialect() {
+    return excel
+        .map(language -> language == ExcelLanguage.DE ? Dialect.EXCEL_SEMICOLON : Dialect.EXCEL)
+        .orElse(Dialect.PLAIN);
   }
 }

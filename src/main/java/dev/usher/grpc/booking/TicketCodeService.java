@@ -147,6 +147,16 @@ public final class TicketCodeService {
             });
   }
 
+  /** Empty unless the text is the code of a ticket that a key of this cluster has signed. */
+  public CompletionStage<Optional<TicketCode>> findGenuine(String text, Duration timeout) {
+    return keys(timeout)
+        .thenApply(
+            keys ->
+                keys.isPresent() && keys.get().verify(text) instanceof TicketCode.Genuine genuine
+                    ? Optional.of(genuine.ticket())
+                    : Optional.empty());
+  }
+
   static Booking withQrCodes(Booking booking) {
     var drawn = booking.toBuilder();
     for (var ticket : drawn.getTicketsBuilderList()) {

@@ -29,9 +29,9 @@ import java.util.concurrent.CompletionStage;
  * ScanPool}. The state machine then reads their bookings a few at a time, and the buyers' names are
  * joined in last.
  */
-final class EventBookingScan {
+public final class EventBookingScan {
   /** Bookings that the state machine reads between two log entries. */
-  static final int BOOKINGS_PER_STEP = 16;
+  public static final int BOOKINGS_PER_STEP = 16;
 
   /** A page ends with the event that takes it past this many ids. */
   private static final int MAX_READ_PER_PAGE = 100_000;
@@ -63,7 +63,7 @@ final class EventBookingScan {
   private final AccountDirectoryClient directory;
   private final ScanPool scans;
 
-  EventBookingScan(SeatGroups seats, AccountDirectoryClient directory, ScanPool scans) {
+  public EventBookingScan(SeatGroups seats, AccountDirectoryClient directory, ScanPool scans) {
     this(seats, directory, scans, new PageLimits(MAX_READ_PER_PAGE, LedgerScan.MAX_PAGE_BYTES));
   }
 
@@ -75,7 +75,8 @@ final class EventBookingScan {
     this.scans = scans;
   }
 
-  CompletionStage<ListEventBookingsResponse> list(ListEventBookingsRequest in, CallContext call) {
+  public CompletionStage<ListEventBookingsResponse> list(
+      ListEventBookingsRequest in, CallContext call) {
     var violations = new Violations();
     var eventId =
         in.getParent().equals(ResourceNames.event(ResourceNames.ANY))

@@ -34,8 +34,8 @@ public final class LedgerGrpcService implements LedgerServicePowerApi {
       CallAuthorizer authorizer,
       SeatGroups seats,
       AccountDirectoryClient directory,
+      ScanPool scans,
       ZoneId clusterZone) {
-    var scans = new ScanPool();
     this.authorizer = authorizer;
     this.seats = seats;
     this.receipts = new ReceiptRpcHandler(seats, directory, clusterZone);
@@ -45,25 +45,25 @@ public final class LedgerGrpcService implements LedgerServicePowerApi {
 
   @Override
   public CompletionStage<Receipt> getReceipt(GetReceiptRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> receipts.get(in, requireLedger(call)));
+    return authorizer.unary(in, metadata, call -> receipts.get(in, requireLedger(seats, call)));
   }
 
   @Override
   public CompletionStage<ListReceiptsResponse> listReceipts(
       ListReceiptsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> receipts.list(in, requireLedger(call)));
+    return authorizer.unary(in, metadata, call -> receipts.list(in, requireLedger(seats, call)));
   }
 
   @Override
   public CompletionStage<ListLedgerRecordsResponse> listLedgerRecords(
       ListLedgerRecordsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> ledger.list(in, requireLedger(call)));
+    return authorizer.unary(in, metadata, call -> ledger.list(in, requireLedger(seats, call)));
   }
 
   @Override
   public CompletionStage<LedgerSummary> summarizeLedger(
       SummarizeLedgerRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> ledger.summarize(in, requireLedger(call)));
+    return authorizer.unary(in, metadata, call -> ledger.summarize(in, requireLedger(seats, call)));
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class LedgerGrpcService implements LedgerServicePowerApi {
   }
 
   /** An empty ledger would say that nothing was sold. */
-  private CallContext requireLedger(CallContext call) {
+  public static CallContext requireLedger(SeatGroups seats, CallContext call) {
     if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
       throw ApiErrors.of(
           ErrorReason.NOT_READY,

@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.LedgerLine;
 import dev.usher.api.ledger.v1.LedgerRecord;
 import dev.usher.api.ledger.v1.LedgerTotals;
+import dev.usher.api.ledger.v1.MethodTotals;
 import dev.usher.api.ledger.v1.MoneyMovement;
 import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.RecordedEvent;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Converts records, receipts and sums to messages of the public API. */
-final class LedgerMapper {
+public final class LedgerMapper {
   private LedgerMapper() {}
 
   /** {@code TYPE_REFUND_MADE} becomes {@code refund_made}, and an unspecified value empty. */
@@ -34,7 +35,7 @@ final class LedgerMapper {
     return name.equals("UNSPECIFIED") ? "" : name.toLowerCase(Locale.ROOT);
   }
 
-  static LedgerRecord record(
+  public static LedgerRecord record(
       String group, dev.usher.seats.proto.LedgerRecord record, ZoneId clusterZone) {
     var event = record.getEvent();
     var message =
@@ -95,19 +96,50 @@ final class LedgerMapper {
     return message.build();
   }
 
-  static LedgerTotals totals(String currency, LedgerSums sums) {
+  public static LedgerTotals totals(String currency, LedgerSums sums) {
     var message =
         LedgerTotals.newBuilder()
             .setSales(MoneyCodec.toProto(sums.salesMinor(), currency))
-            .setTicketCount(sums.ticketCount())
-            .setReceiptCount(sums.receiptCount())
-            .setCreditNoteCount(sums.creditNoteCount());
+            .setFees(MoneyCodec.toProto(sums.feesMinor(), currency))
+            .setDiscounts(MoneyCodec.toProto(sums.discountsMinor(), currency))
+            .setSoldCount(sums.soldCount())
+            .setReturnedCount(sums.returnedCount())
+            .setTicketCount(sums.soldCount() - sums.returnedCount());
     sums.vatTotals().forEach(total -> message.addVatTotals(taxed(total, currency)));
-    sums.money().forEach((method, minor) -> message.addMoney(movement(method, minor, currency)));
+    sums.methods()
+        .forEach(
+            (method, ofMethod) ->
+                message
+                    .addMoney(movement(method, ofMethod.keptMinor(), currency))
+                    .addMethods(methodTotals(method, ofMethod, currency)));
+    long kept = sums.methods().values().stream().mapToLong(LedgerSums.MethodSums::keptMinor).sum();
+    message.setKept(MoneyCodec.toProto(kept, currency));
+    for (var series : sums.series()) {
+      message
+          .setReceiptCount(message.getReceiptCount() + series.receiptCount())
+          .setCreditNoteCount(message.getCreditNoteCount() + series.creditNoteCount())
+          .addReceiptsBuilder()
+          .setFirstNumber(ReceiptNumbers.format(series.first()))
+          .setLastNumber(ReceiptNumbers.format(series.last()))
+          .setReceiptCount(series.receiptCount())
+          .setCreditNoteCount(series.creditNoteCount());
+    }
     if (sums.openingMinor() != 0) {
       message.setOpening(MoneyCodec.toProto(sums.openingMinor(), currency));
     }
     return message.build();
+  }
+
+  private static MethodTotals.Builder methodTotals(
+      Enum<?> method, LedgerSums.MethodSums sums, String currency) {
+    return MethodTotals.newBuilder()
+        .setMethod(label(method))
+        .setPaymentCount(sums.paymentCount())
+        .setReceived(MoneyCodec.toProto(sums.receivedMinor(), currency))
+        .setRefundCount(sums.refundCount())
+        .setRefunded(MoneyCodec.toProto(sums.refundedMinor(), currency))
+        .setDisputed(MoneyCodec.toProto(sums.disputedMinor(), currency))
+        .setKept(MoneyCodec.toProto(sums.keptMinor(), currency));
   }
 
   private static Seller seller(SellerRecord seller) {
@@ -122,7 +154,7 @@ final class LedgerMapper {
         .build();
   }
 
-  private static RecordedEvent event(LedgerEvent event, ZoneId clusterZone) {
+  public static RecordedEvent event(LedgerEvent event, ZoneId clusterZone) {
     var message =
         RecordedEvent.newBuilder()
             .setName(ResourceNames.event(event.getEventId()))

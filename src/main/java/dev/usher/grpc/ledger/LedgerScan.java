@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /** Lists and adds up the records that match a filter. */
-final class LedgerScan {
+public final class LedgerScan {
   /** A page ends after this many records were read, whether or not they matched. */
   static final int MAX_READ_PER_PAGE = 50_000;
 
@@ -35,7 +35,7 @@ final class LedgerScan {
   private final ScanPool scans;
   private final ZoneId clusterZone;
 
-  LedgerScan(SeatGroups seats, ScanPool scans, ZoneId clusterZone) {
+  public LedgerScan(SeatGroups seats, ScanPool scans, ZoneId clusterZone) {
     this(seats, scans, clusterZone, new PageLimits(MAX_READ_PER_PAGE, MAX_PAGE_BYTES));
   }
 
@@ -46,7 +46,8 @@ final class LedgerScan {
     this.clusterZone = clusterZone;
   }
 
-  CompletionStage<ListLedgerRecordsResponse> list(ListLedgerRecordsRequest in, CallContext call) {
+  public CompletionStage<ListLedgerRecordsResponse> list(
+      ListLedgerRecordsRequest in, CallContext call) {
     var violations = new Violations();
     var query = LedgerQuery.parse(in.getFilter(), seats, violations);
     var scope = "ListLedgerRecords/" + HexFormat.of().formatHex(in.getFilter().toByteArray());
@@ -128,7 +129,7 @@ final class LedgerScan {
           continue;
         }
         count++;
-        if (record.getLinesCount() + record.getMoneyCount() > 0) {
+        if (LedgerSums.counts(record)) {
           var currency = record.getEvent().getCurrency();
           byCurrency.computeIfAbsent(currency, unused -> new LedgerSums()).add(record);
         }

@@ -18,7 +18,7 @@ public final class ScanPool {
 
   private final BoundedPool threads;
 
-  ScanPool() {
+  public ScanPool() {
     this("scan", MAX_WAITING);
   }
 

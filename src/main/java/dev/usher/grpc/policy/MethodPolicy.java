@@ -18,6 +18,7 @@ import dev.usher.api.mail.v1.MailProto;
 import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
+import dev.usher.api.report.v1.ReportProto;
 import dev.usher.api.waitlist.v1.WaitlistProto;
 import dev.usher.api.webhook.v1.WebhookProto;
 import dev.usher.auth.Role;
@@ -63,6 +64,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               WaitlistProto.getDescriptor(),
               PaymentProto.getDescriptor(),
               WebhookProto.getDescriptor(),
+              ReportProto.getDescriptor(),
               Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())
           .flatMap(service -> service.getMethods().stream())

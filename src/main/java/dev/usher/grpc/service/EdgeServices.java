@@ -36,6 +36,8 @@ import dev.usher.api.mail.v1.MailService;
 import dev.usher.api.mail.v1.MailServicePowerApiHandlerFactory;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
+import dev.usher.api.report.v1.ReportService;
+import dev.usher.api.report.v1.ReportServicePowerApiHandlerFactory;
 import dev.usher.api.waitlist.v1.WaitlistService;
 import dev.usher.api.waitlist.v1.WaitlistServicePowerApiHandlerFactory;
 import dev.usher.api.webhook.v1.WebhookService;
@@ -82,6 +84,7 @@ import dev.usher.grpc.gate.GateGrpcService;
 import dev.usher.grpc.integration.ApiKeyGrpcService;
 import dev.usher.grpc.integration.WebhookGrpcService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
@@ -90,6 +93,8 @@ import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
+import dev.usher.grpc.report.ReportGrpcService;
+import dev.usher.grpc.report.ReportSources;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
@@ -225,6 +230,7 @@ public final class EdgeServices {
           ExchangeService.description,
           GateService.description,
           LedgerService.description,
+          ReportService.description,
           PaymentService.description,
           MailService.description,
           WaitlistService.description,
@@ -238,6 +244,7 @@ public final class EdgeServices {
   private final RequestMetrics metrics;
   private final ExceptionMapper exceptionMapper;
   private final DrainControl drainControl = new DrainControl();
+  private final ScanPool scans = new ScanPool();
   private final CallLimiter limits;
   private final Admission admission;
   private final LinkSigners signers;
@@ -401,6 +408,9 @@ public final class EdgeServices {
     handlers.put(
         CounterService.name,
         CounterServicePowerApiHandlerFactory.create(counter(), exceptionMapper, system)::apply);
+    handlers.put(
+        ReportService.name,
+        ReportServicePowerApiHandlerFactory.create(reports(), exceptionMapper, system)::apply);
     handlers.put(RequestRouter.REFLECTION, reflection());
     handlers.put(
         HouseService.name,
@@ -435,7 +445,18 @@ public final class EdgeServices {
 
   private LedgerGrpcService ledger() {
     return new LedgerGrpcService(
-        authorizer(), deps.seats(), deps.payments().directory(), deps.runtime().clock().getZone());
+        authorizer(),
+        deps.seats(),
+        deps.payments().directory(),
+        scans,
+        deps.runtime().clock().getZone());
+  }
+
+  private ReportGrpcService reports() {
+    var sources =
+        new ReportSources(
+            deps.seats(), deps.payments().directory(), deps.runtime().clock().getZone());
+    return new ReportGrpcService(authorizer(), sources, scans, ticketCodes(), drainControl);
   }
 
   private CounterGrpcService counter() {

@@ -36,6 +36,7 @@ final class BenchReplica {
   private long timeMs = START_MS;
   private long slowestEntryNanos;
   private long bookings;
+  private int buyerCount;
 
   BenchReplica() {
     apply(EnvelopeCodec.encodeVersion(ClusterVersion.NEWEST));
@@ -47,6 +48,11 @@ final class BenchReplica {
 
   long bookings() {
     return bookings;
+  }
+
+  /** The buyers' ids are numbered from 0 to below this. */
+  int buyerCount() {
+    return buyerCount;
   }
 
   /** Sets the log time of the next entries. */
@@ -82,7 +88,7 @@ final class BenchReplica {
         .build();
   }
 
-  private static String eventId(int event) {
+  static String eventId(int event) {
     return "hamlet-%05d".formatted(event);
   }
 
@@ -106,6 +112,7 @@ final class BenchReplica {
   /** Commits a booking and records its capture. */
   void book(int event, long booking, List<String> seatIds) {
     bookings++;
+    buyerCount = Math.max(buyerCount, (int) (booking % BUYERS) + 1);
     long totalMinor = seatIds.size() * PRICE_MINOR;
 
     var commit =
@@ -141,7 +148,7 @@ final class BenchReplica {
   }
 
   /** An id as nodes make them: a letter and 32 hexadecimal digits, which do not repeat. */
-  private static String id(char kind, long number) {
+  static String id(char kind, long number) {
     return kind
         + "%016x%016x".formatted(number * 0x9E3779B97F4A7C15L, number * 0xC2B2AE3D27D4EB4FL);
   }

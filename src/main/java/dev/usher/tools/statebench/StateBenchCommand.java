@@ -28,13 +28,13 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "bench-state",
-    header = "Measure memory, cost of a booking and restart after ten years of sales.",
+    header = "Measure memory, cost of a booking, restart and reports after ten years of sales.",
     description = {
       "",
       "Applies the log of a venue with 250 events of 1,500 seats a year to one replica in this"
           + " process, which has the heap of a node. Then writes a snapshot and restores it, as a"
-          + " node does when it starts. Needs about 800 bytes per booking in the temporary"
-          + " directory.",
+          + " node does when it starts, and times searches and reports. Needs about 800 bytes per"
+          + " booking in the temporary directory.",
     })
 public final class StateBenchCommand implements Callable<Integer> {
   /** More would exceed the events that a group can have. */
@@ -107,9 +107,15 @@ public final class StateBenchCommand implements Callable<Integer> {
     progress.begin("Writing and restoring a snapshot");
     var restart = restart(replica.host());
     progress.done("Restored a snapshot");
+    progress.begin("Searching and making reports");
+    var reports = new ReportBench(replica).measure(periods * workload.eventsPerPeriod() - 1);
+    progress.done("Timed searches and reports");
     cli.terminal()
         .out()
-        .print(common.json() ? json(unit, measured, restart) : text(unit, measured, restart));
+        .print(
+            common.json()
+                ? json(unit, measured, restart, reports)
+                : text(unit, measured, restart) + "\n" + text(reports));
     return ExitCode.OK;
   }
 
@@ -132,7 +138,7 @@ public final class StateBenchCommand implements Callable<Integer> {
         replica.host().view().archiveDiskBytes());
   }
 
-  private static long cpuNanos() {
+  static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
@@ -189,7 +195,20 @@ public final class StateBenchCommand implements Callable<Integer> {
             restart.restore().toMillis() / 1e3);
   }
 
-  private static String json(String unit, List<Measurement> measured, Restart restart) {
+  private static String text(List<ReportBench.Timing> reports) {
+    var table = Table.of("QUESTION", "ROWS", "CPU (ms)", "LONGEST PAUSE OF THE SALE (ms)");
+    for (var timing : reports) {
+      table.row(
+          timing.what(),
+          timing.rows(),
+          timing.cpu().toMillis(),
+          String.format(Locale.ROOT, "%.1f", timing.longestQuery().toNanos() / 1e6));
+    }
+    return table.render();
+  }
+
+  private static String json(
+      String unit, List<Measurement> measured, Restart restart, List<ReportBench.Timing> reports) {
     var root = new ObjectMapper().createObjectNode();
     var all = root.putArray(unit + "s");
     for (var row : measured) {
@@ -205,6 +224,15 @@ public final class StateBenchCommand implements Callable<Integer> {
         .put("bytes", restart.snapshotBytes())
         .put("writeMillis", restart.write().toMillis())
         .put("restoreMillis", restart.restore().toMillis());
+    var timings = root.putArray("reports");
+    for (var timing : reports) {
+      timings
+          .addObject()
+          .put("question", timing.what())
+          .put("rows", timing.rows())
+          .put("cpuMillis", timing.cpu().toMillis())
+          .put("longestQueryMicros", timing.longestQuery().toNanos() / 1_000);
+    }
     return root.toPrettyString() + "\n";
   }
 }

@@ -34,4 +34,14 @@ class WorkloadTest {
         .extracting(BookingRecord::getState)
         .containsOnly(BookingRecord.State.STATE_CONFIRMED);
   }
+
+  @Test
+  void everyTimedQuestionButTheUnknownNumberHasAnAnswer() {
+    new Workload.VenueHistory().sell(0, replica);
+
+    assertThat(new ReportBench(replica).measure(0))
+        .filteredOn(timing -> timing.rows() == 0)
+        .extracting(ReportBench.Timing::what)
+        .containsExactly("search: a number that no booking has");
+  }
 }

@@ -1,47 +1,41 @@
-package dev.usher.cli.books;
+package dev.usher.sheet;
 
 import dev.usher.api.ledger.v1.LedgerLine;
 import dev.usher.api.ledger.v1.LedgerRecord;
 import dev.usher.api.ledger.v1.LedgerSummary;
-import dev.usher.api.ledger.v1.TaxedAmount;
-import dev.usher.cli.command.CsvOptions;
-import dev.usher.cli.term.ShortNames;
-import dev.usher.cli.term.Times;
-import java.io.PrintStream;
-import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * The ledger as CSV: one row for each line and each movement of money, so that every column of
+ * The ledger as a table: one row for each line and each movement of money, so that every column of
  * amounts can be added up. A record with neither has one row.
  */
-final class LedgerCsv {
+public final class LedgerRows {
   private static final List<String> COLUMNS =
-      List.of(
+      Cells.columns(
           """
           group record time type receipt event event_name event_start booking_number \
           seat category kind tickets currency \
           ticket_gross ticket_vat_percent ticket_vat fee_gross fee_vat_percent fee_vat \
           method money reference actor staff_user reason booking promo_code discount\
-          """
-              .split(" ", -1));
+          """);
 
   private final ZoneId zone;
-  private final CsvOptions.Sheet sheet;
+  private final SheetWriter sheet;
 
-  /** Prints the headings. */
-  LedgerCsv(ZoneId zone, CsvOptions csv, PrintStream out) {
+  /** Writes the headings. */
+  public LedgerRows(ZoneId zone, SheetWriter sheet) {
     this.zone = zone;
-    this.sheet = csv.begin(out, COLUMNS);
+    this.sheet = sheet;
+    sheet.row(COLUMNS);
   }
 
-  void print(LedgerRecord record) {
-    record.getLinesList().forEach(line -> print(record, cells(line)));
+  public void write(LedgerRecord record) {
+    record.getLinesList().forEach(line -> write(record, cells(line)));
     for (var money : record.getMoneyList()) {
-      print(
+      write(
           record,
           Map.of(
               "currency", money.getAmount().getCurrencyCode(),
@@ -50,13 +44,13 @@ final class LedgerCsv {
               "reference", money.getReference()));
     }
     if (record.getLinesCount() + record.getMoneyCount() == 0) {
-      print(record, Map.of());
+      write(record, Map.of());
     }
   }
 
   private static Map<String, Object> cells(LedgerLine line) {
     var cells = new HashMap<String, Object>();
-    cells.put("seat", ShortNames.id(line.getSeat()));
+    cells.put("seat", Cells.id(line.getSeat()));
     cells.put("category", line.getCategory());
     cells.put("kind", line.getKindId());
     cells.put("tickets", line.getCount());
@@ -67,30 +61,23 @@ final class LedgerCsv {
         .forEach(
             (part, amount) -> {
               cells.put(part + "_gross", amount.getGross());
-              cells.put(part + "_vat_percent", percent(amount));
+              cells.put(part + "_vat_percent", Cells.percent(amount));
               cells.put(part + "_vat", amount.getVat());
             });
     return cells;
   }
 
-  private static Object percent(TaxedAmount amount) {
-    return amount.getVatPercent().isEmpty() ? "" : new BigDecimal(amount.getVatPercent());
-  }
-
-  private void print(LedgerRecord record, Map<String, Object> ofRow) {
+  private void write(LedgerRecord record, Map<String, Object> ofRow) {
     var event = record.getEvent();
     var cells = new HashMap<>(ofRow);
     cells.put("group", record.getGroup());
     cells.put("record", record.getNumber());
-    cells.put("time", Times.instant(record.getCreateTime()).atZone(zone));
+    cells.put("time", Cells.time(record.getCreateTime(), zone));
     cells.put("type", record.getType());
     cells.put("receipt", record.getReceipt());
-    cells.put("event", ShortNames.id(event.getName()));
+    cells.put("event", Cells.id(event.getName()));
     cells.put("event_name", event.getDisplayName());
-    if (event.hasStartTime()) {
-      var start = Times.instant(event.getStartTime());
-      cells.put("event_start", start.atZone(ZoneId.of(event.getTimeZone())));
-    }
+    cells.put("event_start", Cells.start(event));
     cells.put("booking_number", record.getBookingNumber());
     cells.put("actor", record.getActor());
     cells.put("staff_user", record.getStaffUser());
@@ -100,12 +87,12 @@ final class LedgerCsv {
   }
 
   /** One row for each currency and VAT rate. */
-  static void printTotals(LedgerSummary summary, CsvOptions csv, PrintStream out) {
-    var sheet = csv.begin(out, List.of("currency", "vat_percent", "gross", "vat"));
+  public static void totals(LedgerSummary summary, SheetWriter sheet) {
+    sheet.row(Cells.columns("currency vat_percent gross vat"));
     for (var totals : summary.getTotalsList()) {
       for (var total : totals.getVatTotalsList()) {
         var gross = total.getGross();
-        sheet.row(List.of(gross.getCurrencyCode(), percent(total), gross, total.getVat()));
+        sheet.row(List.of(gross.getCurrencyCode(), Cells.percent(total), gross, total.getVat()));
       }
     }
   }

@@ -1,0 +1,101 @@
+package dev.usher.grpc.report;
+
+import static dev.usher.grpc.report.ReportSources.buyerOf;
+
+import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.api.report.v1.BookingHistory;
+import dev.usher.api.report.v1.GetBookingHistoryRequest;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.ledger.LedgerMapper;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.MailCursor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Tells what has happened to a booking, from the ledger. */
+final class BookingHistories {
+  /**
+   * @param mailedNumber records up to this one need no more mail
+   */
+  private record Stored(
+      BookingRecord booking, RecordedEvent event, List<LedgerRecord> records, long mailedNumber) {}
+
+  private final ReportSources sources;
+
+  BookingHistories(ReportSources sources) {
+    this.sources = sources;
+  }
+
+  BookingHistory history(GetBookingHistoryRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    violations.check();
+    var group = sources.seats().groupOf(name.eventId());
+    var stored =
+        ReportSources.read(
+                group,
+                view -> view.booking(name.eventId(), name.id()).map(found -> stored(view, found)),
+                call)
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var booking = stored.booking();
+    var userIds = new ArrayList<>(TicketHolders.recipients(booking));
+    userIds.add(buyerOf(booking));
+    stored.records().forEach(record -> userIds.add(record.getStaffUserId()));
+    var people = sources.people(userIds, call);
+    var history =
+        BookingHistory.newBuilder()
+            .setBooking(
+                BookingProtoMapper.booking(booking)
+                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+            .setEvent(stored.event())
+            .setBuyer(people.apply(buyerOf(booking)));
+    for (var record : stored.records()) {
+      var entry =
+          history
+              .addEntriesBuilder()
+              .setRecord(LedgerMapper.record(group.group().value(), record, sources.clusterZone()))
+              .setMailQueued(
+                  record.getNumber() > stored.mailedNumber() && MailRules.job(record).isPresent());
+      if (!record.getStaffUserId().isEmpty()) {
+        entry.setStaff(people.apply(record.getStaffUserId()));
+      }
+      if (record.getType() == Type.TYPE_TRANSFER || record.getType() == Type.TYPE_REISSUE) {
+        entry.setHolder(
+            people.apply(
+                ReportSources.known(
+                    booking, TicketHolders.holderOfIssue(booking, record.getIssue()))));
+      }
+    }
+    return history.build();
+  }
+
+  private Stored stored(SeatGroupView view, BookingRecord booking) {
+    var eventId = booking.getEventId();
+    var own = view.ledger().ofBooking(eventId, booking.getBookingId());
+    var ofEvent =
+        view.ledger().ofBooking(eventId, "").stream()
+            .filter(
+                record ->
+                    record.getType() == Type.TYPE_EVENT_MOVED
+                        || record.getType() == Type.TYPE_EVENT_CANCELLED)
+            .filter(record -> record.getTimeMillis() >= booking.getCreateTimeMillis());
+    return new Stored(
+        booking,
+        sources.event(view, eventId),
+        Stream.concat(own.stream(), ofEvent)
+            .sorted(Comparator.comparingLong(LedgerRecord::getNumber))
+            .toList(),
+        view.mail().cursor().map(MailCursor::getLedgerNumber).orElse(Long.MAX_VALUE));
+  }
+}

@@ -1,0 +1,260 @@
+package dev.usher.grpc.report;
+
+import static dev.usher.grpc.report.ReportSources.buyerOf;
+import static dev.usher.grpc.report.ReportSources.read;
+import static dev.usher.grpc.report.ReportSources.readAgain;
+
+import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.api.report.v1.FoundBooking;
+import dev.usher.api.report.v1.FoundBooking.Match;
+import dev.usher.api.report.v1.SearchBookingsRequest;
+import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.report.NameQuery.Fit;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.text.Characters;
+import dev.usher.ticket.BookingNumber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds bookings by whatever a caller on the telephone or at the counter can give. */
+public final class BookingSearch {
+  static final int MAX_RESULTS = 100;
+
+  /** Of more people who match, the bookings of the best and newest are read. */
+  static final int MAX_PEOPLE = 200;
+
+  private static final int MIN_QUERY_LENGTH = 2;
+  private static final int MAX_QUERY_LENGTH = 500;
+
+  /** A ticket's code is longer. */
+  private static final int MIN_CODE_LENGTH = 100;
+
+  private static final Pattern RECEIPT =
+      Pattern.compile("#?(?:([A-Za-z]{1,3})|([A-Za-z][A-Za-z0-9]*)[ \\p{Pd}]+)([0-9]+)");
+
+  /**
+   * @param holderId with {@link Match#MATCH_HOLDER}
+   */
+  private record Hit(
+      BookingRecord booking, RecordedEvent event, Match match, Fit fit, String holderId) {}
+
+  private record Candidate(User user, Fit fit) {}
+
+  private static final Comparator<Candidate> WORST_FIRST =
+      Comparator.comparing(Candidate::fit)
+          .thenComparingLong(candidate -> candidate.user().createTimeMs())
+          .thenComparing(candidate -> candidate.user().userId());
+
+  private static final Comparator<Hit> BEST_FIRST =
+      Comparator.<Hit, Boolean>comparing(
+              hit -> hit.match() != Match.MATCH_BUYER && hit.match() != Match.MATCH_HOLDER)
+          .thenComparing(Hit::fit)
+          .thenComparingLong(hit -> hit.booking().getCreateTimeMillis())
+          .thenComparing(hit -> hit.booking().getBookingId())
+          .reversed();
+
+  private final ReportSources sources;
+  private final TicketCodeService codes;
+
+  public BookingSearch(ReportSources sources, TicketCodeService codes) {
+    this.sources = sources;
+    this.codes = codes;
+  }
+
+  public SearchBookingsResponse search(SearchBookingsRequest in, CallContext call) {
+    var violations = new Violations();
+    var query =
+        Characters.singleSpaced(violations.limited("query", in.getQuery(), MAX_QUERY_LENGTH));
+    if (query.length() < MIN_QUERY_LENGTH) {
+      violations.add("query", "must have at least " + MIN_QUERY_LENGTH + " characters");
+    }
+    violations.check();
+    var hits = new ArrayList<Hit>();
+    hits.addAll(byCode(query, call));
+    hits.addAll(byName(query, call));
+    hits.addAll(byReceipt(query, call));
+    var candidates = candidates(new NameQuery(query), call);
+    boolean hasMorePeople = candidates.size() > MAX_PEOPLE;
+    candidates.stream().limit(MAX_PEOPLE).forEach(person -> hits.addAll(of(person, call)));
+    // Names such as Hoffmann can be read as a number, and one that does not exist is the slowest.
+    if (hits.isEmpty() || query.chars().anyMatch(Character::isDigit)) {
+      BookingNumber.parse(query).ifPresent(number -> hits.addAll(byNumber(number, call)));
+    }
+    var seen = new HashSet<String>();
+    var best =
+        hits.stream()
+            .filter(hit -> BookingProtoMapper.booking(hit.booking()).isPresent())
+            .sorted(BEST_FIRST)
+            .filter(hit -> seen.add(hit.event().getName() + '/' + hit.booking().getBookingId()))
+            .toList();
+    return response(best.subList(0, Math.min(best.size(), MAX_RESULTS)), call)
+        .setIncomplete(hasMorePeople || best.size() > MAX_RESULTS)
+        .build();
+  }
+
+  private SearchBookingsResponse.Builder response(List<Hit> hits, CallContext call) {
+    var people =
+        sources.people(
+            hits.stream()
+                .flatMap(hit -> Stream.of(buyerOf(hit.booking()), hit.holderId()))
+                .toList(),
+            call);
+    var response = SearchBookingsResponse.newBuilder();
+    for (var hit : hits) {
+      var found =
+          FoundBooking.newBuilder()
+              .setBooking(BookingProtoMapper.booking(hit.booking()).orElseThrow())
+              .setEvent(hit.event())
+              .setBuyer(people.apply(buyerOf(hit.booking())))
+              .setMatch(hit.match());
+      if (hit.match() == Match.MATCH_HOLDER) {
+        found.setHolder(people.apply(hit.holderId()));
+      }
+      response.addBookings(found);
+    }
+    return response;
+  }
+
+  private List<Hit> byCode(String query, CallContext call) {
+    if (query.length() < MIN_CODE_LENGTH) {
+      return List.of();
+    }
+    return ScanPool.await(codes.findGenuine(query, call.timeout()))
+        .map(code -> byId(code.eventId(), code.bookingId(), Match.MATCH_TICKET_CODE, call))
+        .orElse(List.of());
+  }
+
+  private List<Hit> byName(String query, CallContext call) {
+    return ResourceNames.match(query, "events", "bookings")
+        .map(ids -> byId(ids.getFirst(), ids.getLast(), Match.MATCH_BOOKING, call))
+        .orElse(List.of());
+  }
+
+  private List<Hit> byId(String eventId, String bookingId, Match match, CallContext call) {
+    return read(
+        sources.seats().groupOf(eventId),
+        view ->
+            view.booking(eventId, bookingId).stream()
+                .map(booking -> hit(view, booking, match, Fit.WHOLE_WORDS, ""))
+                .toList(),
+        call);
+  }
+
+  private Hit hit(SeatGroupView view, BookingRecord booking, Match match, Fit fit, String holder) {
+    return new Hit(booking, sources.event(view, booking.getEventId()), match, fit, holder);
+  }
+
+  /** Also without the dash, or with a space for it. */
+  private List<Hit> byReceipt(String query, CallContext call) {
+    var parts = RECEIPT.matcher(query);
+    if (!parts.matches()) {
+      return List.of();
+    }
+    var series = parts.group(1) == null ? parts.group(2) : parts.group(1);
+    return ReceiptNumbers.parse(series + '-' + parts.group(3)).stream()
+        .flatMap(
+            number ->
+                sources.seats().all().stream()
+                    .map(group -> read(group, view -> view.ledger().findReceipt(number), call)))
+        .flatMap(found -> found.stream())
+        .flatMap(
+            record ->
+                byId(
+                    record.getEvent().getEventId(),
+                    record.getBookingId(),
+                    Match.MATCH_RECEIPT,
+                    call)
+                    .stream())
+        .toList();
+  }
+
+  /**
+   * A number is a hash without an index. The search begins with the events nearest to today, and
+   * ends with the first that has it.
+   */
+  private List<Hit> byNumber(String number, CallContext call) {
+    record Distance(String eventId, long ms) {}
+    var events = new ArrayList<Distance>();
+    for (var group : sources.seats().all()) {
+      long nowMs = read(group, SeatGroupView::timeMs, call);
+      for (var event : readAgain(group, SeatGroupView::events, call)) {
+        events.add(new Distance(event.eventId(), Math.abs(event.startTimeMs() - nowMs)));
+      }
+    }
+    events.sort(Comparator.comparingLong(Distance::ms));
+    for (var event : events) {
+      var eventId = event.eventId();
+      var ids =
+          readAgain(sources.seats().groupOf(eventId), view -> view.soldBookings(eventId), call)
+              .map(SeatGroupView.SoldBooking::bookingId)
+              .filter(id -> BookingNumber.of(eventId, id).equals(number))
+              .toList();
+      if (!ids.isEmpty()) {
+        return ids.stream()
+            .flatMap(id -> byId(eventId, id, Match.MATCH_BOOKING, call).stream())
+            .toList();
+      }
+    }
+    return List.of();
+  }
+
+  /** The best first, and one more than {@link #MAX_PEOPLE} if there are that many. */
+  private List<Candidate> candidates(NameQuery query, CallContext call) {
+    var directory = sources.directory().replica();
+    var best = new PriorityQueue<>(WORST_FIRST);
+    int step = ReportSources.USERS_PER_STEP;
+    var users = read(directory, view -> view.usersAndGuestsAfter("", step), call);
+    while (!users.isEmpty()) {
+      for (var user : users) {
+        var fit = query.fit(user.displayName(), user.email());
+        if (fit != Fit.NONE && best.add(new Candidate(user, fit)) && best.size() > MAX_PEOPLE + 1) {
+          best.remove();
+        }
+      }
+      var lastId = users.getLast().userId();
+      users = readAgain(directory, view -> view.usersAndGuestsAfter(lastId, step), call);
+    }
+    if (!best.isEmpty()) {
+      sources.seats().all().forEach(group -> read(group, SeatGroupView::revision, call));
+    }
+    return best.stream().sorted(WORST_FIRST.reversed()).toList();
+  }
+
+  private List<Hit> of(Candidate person, CallContext call) {
+    var userId = person.user().userId();
+    var hits = new ArrayList<Hit>();
+    for (var group : sources.seats().all()) {
+      hits.addAll(
+          readAgain(
+              group,
+              view ->
+                  Stream.concat(
+                          view
+                              .bookingsOf(UserBookingsQuery.newest(userId, MAX_RESULTS + 1))
+                              .stream()
+                              .map(own -> hit(view, own, Match.MATCH_BUYER, person.fit(), "")),
+                          view.bookingsSentTo(userId).stream()
+                              .map(
+                                  sent ->
+                                      hit(view, sent, Match.MATCH_HOLDER, person.fit(), userId)))
+                      .toList(),
+              call));
+    }
+    return hits;
+  }
+}

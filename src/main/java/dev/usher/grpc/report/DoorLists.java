@@ -1,0 +1,129 @@
+package dev.usher.grpc.report;
+
+import static dev.usher.grpc.ledger.EventBookingScan.BOOKINGS_PER_STEP;
+import static dev.usher.grpc.report.ReportSources.readAgain;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.report.v1.DoorList;
+import dev.usher.api.report.v1.DoorParty;
+import dev.usher.api.report.v1.DoorTicket;
+import dev.usher.api.report.v1.GetDoorListRequest;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.SeatGroupView.SoldBooking;
+import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.text.Names;
+import dev.usher.ticket.BookingNumber;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/** Lists who holds the tickets of an event. Its size is bounded by the event's seats. */
+public final class DoorLists {
+  private record Party(String holderId, DoorParty.Builder message) {}
+
+  private record Sorted(String key, DoorParty party) {}
+
+  private final ReportSources sources;
+
+  public DoorLists(ReportSources sources) {
+    this.sources = sources;
+  }
+
+  public DoorList list(GetDoorListRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    violations.check();
+    var list = DoorList.newBuilder().setEvent(sources.requireEvent(eventId, call));
+    var parties = parties(eventId, call);
+    var people = sources.people(parties.stream().map(Party::holderId).toList(), call);
+    parties.stream()
+        .map(party -> sorted(party.message().setHolder(people.apply(party.holderId())).build()))
+        .sorted(
+            Comparator.<Sorted, Boolean>comparing(each -> each.key().isEmpty())
+                .thenComparing(Sorted::key)
+                .thenComparing(each -> each.party().getBookingNumber()))
+        .forEach(each -> list.addParties(each.party()));
+    var tickets =
+        list.getPartiesList().stream().flatMap(party -> party.getTicketsList().stream()).toList();
+    return list.setTicketCount(tickets.size())
+        .setAdmittedCount((int) tickets.stream().filter(DoorTicket::hasRedeemTime).count())
+        .build();
+  }
+
+  private static Sorted sorted(DoorParty party) {
+    var holder = party.getHolder();
+    var name = holder.getDisplayName().isEmpty() ? holder.getEmail() : holder.getDisplayName();
+    return new Sorted(Names.looseKey(name), party);
+  }
+
+  private List<Party> parties(String eventId, CallContext call) {
+    var group = sources.seats().groupOf(eventId);
+    var ids =
+        readAgain(group, view -> view.soldBookings(eventId), call)
+            .map(SoldBooking::bookingId)
+            .distinct()
+            .toList();
+    var parties = new ArrayList<Party>();
+    for (int i = 0; i < ids.size(); i += BOOKINGS_PER_STEP) {
+      var step = ids.subList(i, Math.min(ids.size(), i + BOOKINGS_PER_STEP));
+      readAgain(
+              group,
+              view -> step.stream().flatMap(id -> view.booking(eventId, id).stream()).toList(),
+              call)
+          .stream()
+          .filter(DoorLists::hasSeats)
+          .forEach(booking -> parties.addAll(parties(booking)));
+    }
+    return parties;
+  }
+
+  private static boolean hasSeats(BookingRecord booking) {
+    return booking.getState() == State.STATE_CONFIRMED
+        || booking.getState() == State.STATE_COMMITTED
+        || booking.getState() == State.STATE_RESERVED;
+  }
+
+  private static List<Party> parties(BookingRecord booking) {
+    var byHolder = new LinkedHashMap<String, Party>();
+    for (var seatId : booking.getSeatIdsList()) {
+      byHolder
+          .computeIfAbsent(
+              ReportSources.known(booking, TicketHolders.holderOf(booking, seatId)),
+              holder -> new Party(holder, party(booking)))
+          .message()
+          .addTickets(ticket(booking, seatId));
+    }
+    return List.copyOf(byHolder.values());
+  }
+
+  private static DoorParty.Builder party(BookingRecord booking) {
+    return DoorParty.newBuilder()
+        .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
+        .setBookingNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
+        .setUnpaid(
+            booking.getState() != State.STATE_CONFIRMED
+                || BookingMoney.ticketBlock(booking).isPresent());
+  }
+
+  private static DoorTicket ticket(BookingRecord booking, String seatId) {
+    var ticket = DoorTicket.newBuilder().setSeatId(seatId);
+    booking.getLinesList().stream()
+        .filter(line -> line.getSeatId().equals(seatId) && !line.getReturned())
+        .forEach(
+            line ->
+                ticket
+                    .setKindDisplayName(line.getKindDisplayName())
+                    .setNeedsProof(line.getNeedsProof()));
+    booking.getRedemptionsList().stream()
+        .filter(redemption -> redemption.getSeatId().equals(seatId))
+        .forEach(
+            redemption -> ticket.setRedeemTime(Timestamps.fromMillis(redemption.getTimeMillis())));
+    return ticket.build();
+  }
+}

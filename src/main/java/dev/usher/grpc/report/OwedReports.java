@@ -1,0 +1,172 @@
+package dev.usher.grpc.report;
+
+import static dev.usher.grpc.report.ReportSources.buyerOf;
+import static dev.usher.grpc.report.ReportSources.read;
+import static dev.usher.grpc.report.ReportSources.readAgain;
+
+import com.google.type.Money;
+import dev.usher.api.ledger.v1.LedgerPosition;
+import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.api.report.v1.OwedItem.Kind;
+import dev.usher.api.report.v1.OwedReport;
+import dev.usher.api.report.v1.OwedTotals;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.ledger.EventBookingScan;
+import dev.usher.replica.Replica;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.counter.CounterItems;
+import dev.usher.seats.counter.CounterMoney;
+import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.ticket.BookingNumber;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Lists what is due to buyers, from the tables of open items. */
+final class OwedReports {
+  static final int MAX_ITEMS = 2_000;
+
+  /** Includes all bookings that were owed money at a record, as they were then. */
+  private record Open(long lastNumber, Collection<BookingRecord> bookings) {}
+
+  private record Item(BookingRecord booking, Kind kind, long minor) {}
+
+  private final ReportSources sources;
+
+  OwedReports(ReportSources sources) {
+    this.sources = sources;
+  }
+
+  OwedReport report(int maxItems, CallContext call) {
+    var report = OwedReport.newBuilder();
+    var items = new ArrayList<Item>();
+    for (var group : sources.seats().all()) {
+      var open = open(group, call);
+      report.addEnds(
+          LedgerPosition.newBuilder().setGroup(group.group().value()).setNumber(open.lastNumber()));
+      open.bookings().stream().flatMap(OwedReports::items).forEach(items::add);
+    }
+    items.stream()
+        .map(item -> item.booking().getCurrency())
+        .distinct()
+        .sorted()
+        .forEach(currency -> report.addTotals(totals(currency, items)));
+    items.sort(
+        Comparator.<Item>comparingLong(item -> item.booking().getCreateTimeMillis())
+            .thenComparing(item -> item.booking().getBookingId()));
+    var listed = items.subList(0, Math.min(maxItems, items.size()));
+    addItems(report, listed, call);
+    return report.setOmittedCount(items.size() - listed.size()).build();
+  }
+
+  /**
+   * Those that are owed money at the counter may be archived, so they are read in steps. The last
+   * step reads again what has changed meanwhile.
+   */
+  private static Open open(Replica<SeatGroupView> group, CallContext call) {
+    long firstNumber = read(group, view -> view.ledger().lastNumber(), call) + 1;
+    var byName = new HashMap<String, BookingRecord>();
+    var step = payoutsAfter("", group, call);
+    while (!step.isEmpty()) {
+      step.forEach(booking -> byName.put(name(booking), booking));
+      step =
+          payoutsAfter(
+              CounterItems.position(step.getLast().getEventId(), step.getLast().getBookingId()),
+              group,
+              call);
+    }
+    var last = readAgain(group, view -> changedOrPending(view, firstNumber), call);
+    last.bookings().forEach(booking -> byName.put(name(booking), booking));
+    return new Open(last.lastNumber(), byName.values());
+  }
+
+  private static List<BookingRecord> payoutsAfter(
+      String position, Replica<SeatGroupView> group, CallContext call) {
+    var page = new CounterView.Page("", position, EventBookingScan.BOOKINGS_PER_STEP);
+    return readAgain(group, view -> view.counter().payoutsDue(page), call);
+  }
+
+  private static Open changedOrPending(SeatGroupView view, long firstNumber) {
+    var bookings = new ArrayList<>(view.pendingSettlements(Integer.MAX_VALUE));
+    bookings.addAll(view.withOpenReversals(Integer.MAX_VALUE));
+    long lastNumber = view.ledger().lastNumber();
+    view.ledger()
+        .range(firstNumber, lastNumber)
+        .filter(LedgerRecord::hasRefund)
+        .flatMap(
+            record -> view.booking(record.getEvent().getEventId(), record.getBookingId()).stream())
+        .forEach(bookings::add);
+    return new Open(lastNumber, bookings);
+  }
+
+  private static Stream<Item> items(BookingRecord booking) {
+    long failedRefunds =
+        BookingMoney.outstanding(booking).stream()
+            .filter(refund -> refund.getState() == RefundRecord.State.STATE_FAILED)
+            .mapToLong(RefundRecord::getAmountMinor)
+            .sum();
+    // Before cluster version 5 refunds have no numbers.
+    long failed =
+        booking.getRefundsCount() == 0 && BookingMoney.hasFailedRefund(booking)
+            ? BookingMoney.owed(booking)
+            : Math.min(
+                BookingMoney.owed(booking), failedRefunds + BookingMoney.owedByStaff(booking));
+    long atCounter = CounterMoney.payoutDue(booking);
+    return Stream.of(
+            new Item(booking, Kind.KIND_PENDING, BookingMoney.due(booking) - failed - atCounter),
+            new Item(booking, Kind.KIND_AT_COUNTER, atCounter),
+            new Item(booking, Kind.KIND_RETURNED_BY_BANK, failed))
+        .filter(item -> item.minor() > 0);
+  }
+
+  private static OwedTotals totals(String currency, List<Item> items) {
+    var own = items.stream().filter(item -> item.booking().getCurrency().equals(currency)).toList();
+    return OwedTotals.newBuilder()
+        .setTotal(sum(own, kind -> true, currency))
+        .setPending(sum(own, Kind.KIND_PENDING::equals, currency))
+        .setReturnedByBank(sum(own, Kind.KIND_RETURNED_BY_BANK::equals, currency))
+        .setAtCounter(sum(own, Kind.KIND_AT_COUNTER::equals, currency))
+        .build();
+  }
+
+  private static Money sum(List<Item> items, Predicate<Kind> is, String currency) {
+    return MoneyCodec.toProto(
+        items.stream().filter(item -> is.test(item.kind())).mapToLong(Item::minor).sum(), currency);
+  }
+
+  private void addItems(OwedReport.Builder report, List<Item> items, CallContext call) {
+    Map<String, RecordedEvent> events = new HashMap<>();
+    var people = sources.people(items.stream().map(item -> buyerOf(item.booking())).toList(), call);
+    for (var item : items) {
+      var booking = item.booking();
+      report
+          .addItemsBuilder()
+          .setBooking(name(booking))
+          .setBookingNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
+          .setEvent(
+              events.computeIfAbsent(
+                  booking.getEventId(),
+                  id ->
+                      readAgain(
+                          sources.seats().groupOf(id), view -> sources.event(view, id), call)))
+          .setBuyer(people.apply(buyerOf(booking)))
+          .setKind(item.kind())
+          .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()));
+    }
+  }
+
+  private static String name(BookingRecord booking) {
+    return ResourceNames.booking(booking.getEventId(), booking.getBookingId());
+  }
+}

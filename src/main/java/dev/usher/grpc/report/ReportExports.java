@@ -1,0 +1,303 @@
+package dev.usher.grpc.report;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.ledger.v1.ListEventBookingsRequest;
+import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
+import dev.usher.api.report.v1.ExportReportRequest;
+import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.report.v1.GetSalesReportRequest;
+import dev.usher.auth.Role;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.ledger.EventBookingScan;
+import dev.usher.grpc.ledger.LedgerScan;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.sheet.BookingRows;
+import dev.usher.sheet.CsvSheetWriter;
+import dev.usher.sheet.CsvSheetWriter.Dialect;
+import dev.usher.sheet.LedgerRows;
+import dev.usher.sheet.SalesRows;
+import dev.usher.sheet.SheetWriter;
+import dev.usher.sheet.XlsxSheetWriter;
+import java.io.ByteArrayOutputStream;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.BackpressureTimeoutException;
+import org.apache.pekko.stream.javadsl.Source;
+
+/**
+ * Streams reports as files. A file is written in steps, each when the client has taken the bytes of
+ * the one before, so a slow client occupies no thread and one that has gone ends the work.
+ */
+final class ReportExports {
+  static final int MAX_MESSAGE_BYTES = 256 << 10;
+
+  private static final int PAGE_SIZE = 1_000;
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
+
+  /** Writes some rows, and returns the step for the following ones. */
+  private interface Step {
+    CompletionStage<Optional<Step>> run(SheetWriter sheet, CallContext call);
+  }
+
+  /**
+   * @param title the file's name without its ending
+   */
+  private record Job(String title, Step first) {}
+
+  private final ReportSources sources;
+  private final ScanPool scans;
+
+  ReportExports(ReportSources sources, ScanPool scans) {
+    this.sources = sources;
+    this.scans = scans;
+  }
+
+  Source<ExportReportResponse, NotUsed> export(ExportReportRequest in, CallContext call) {
+    var job = job(in, call);
+    var file = new ByteArrayOutputStream();
+    var sheet =
+        switch (in.getFormat()) {
+          case FORMAT_UNSPECIFIED -> new CsvSheetWriter(file, Dialect.PLAIN);
+          case FORMAT_EXCEL_CSV -> new CsvSheetWriter(file, Dialect.EXCEL);
+          case FORMAT_EXCEL_CSV_SEMICOLON -> new CsvSheetWriter(file, Dialect.EXCEL_SEMICOLON);
+          case FORMAT_XLSX -> new XlsxSheetWriter(file, label(in.getReportCase(), ""));
+          case UNRECOGNIZED ->
+              throw ApiErrors.invalidField(
+                  ErrorReason.FIELD_INVALID, "format", "is unknown to this node");
+        };
+    var name = job.title() + (sheet instanceof XlsxSheetWriter ? ".xlsx" : ".csv");
+    var gone = new CompletableFuture<Void>();
+    return Source.unfoldAsync(Optional.of(job.first()), step -> run(step, sheet, file, gone))
+        .mapConcat(messages -> messages)
+        .zipWithIndex()
+        .map(each -> each.second() == 0 ? each.first().setFileName(name) : each.first())
+        .map(ExportReportResponse.Builder::build)
+        .backpressureTimeout(READ_TIMEOUT)
+        .mapError(
+            BackpressureTimeoutException.class,
+            late ->
+                ApiErrors.of(
+                    ErrorReason.CALL_CANCELLED,
+                    "The client read nothing for a minute. Start the export again."))
+        .watchTermination(
+            (used, end) -> {
+              end.whenComplete((done, failure) -> gone.complete(null));
+              return used;
+            });
+  }
+
+  private static CompletionStage<Optional<Pair<Optional<Step>, List<ExportReportResponse.Builder>>>>
+      run(
+          Optional<Step> step,
+          SheetWriter sheet,
+          ByteArrayOutputStream file,
+          CompletableFuture<Void> gone) {
+    if (step.isEmpty()) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    return step.get()
+        .run(sheet, CallContext.ofStep(gone::isDone))
+        .thenApply(
+            next -> {
+              if (next.isEmpty()) {
+                sheet.finish();
+              }
+              var messages = drain(file);
+              messages.getLast().setLast(next.isEmpty());
+              return Optional.of(Pair.create(next, messages));
+            });
+  }
+
+  /** At least one message, so that the client sees progress. */
+  private static List<ExportReportResponse.Builder> drain(ByteArrayOutputStream file) {
+    var bytes = ByteString.copyFrom(file.toByteArray());
+    file.reset();
+    var messages = new ArrayList<ExportReportResponse.Builder>();
+    for (int at = 0; at == 0 || at < bytes.size(); at += MAX_MESSAGE_BYTES) {
+      var part = bytes.substring(at, Math.min(bytes.size(), at + MAX_MESSAGE_BYTES));
+      messages.add(ExportReportResponse.newBuilder().setContent(part));
+    }
+    return messages;
+  }
+
+  private Job job(ExportReportRequest in, CallContext caller) {
+    var sales = new SalesReports(sources);
+    return switch (in.getReportCase()) {
+      case SALES -> {
+        var grouping = in.getSales().getGrouping();
+        var by = grouping.getNumber() == 0 ? "sales" : "sales-by-" + label(grouping, "GROUPING_");
+        yield new Job(
+            title(by, in.getSales()),
+            whole(
+                (sheet, call) ->
+                    SalesRows.sales(sales.report(in.getSales(), call), grouping, sheet)));
+      }
+      case METHODS ->
+          new Job(
+              title("methods", in.getMethods()),
+              whole(
+                  (sheet, call) -> SalesRows.methods(sales.report(in.getMethods(), call), sheet)));
+      case VAT ->
+          new Job(
+              title("vat", in.getVat()),
+              whole((sheet, call) -> SalesRows.vat(sales.report(in.getVat(), call), sheet)));
+      case LEDGER -> {
+        require(caller, Role.FINANCE);
+        yield new Job(title("ledger", in.getLedger()), ledger(in.getLedger()));
+      }
+      case OWED -> {
+        require(caller, Role.BOX_OFFICE, Role.FINANCE);
+        var owed = new OwedReports(sources);
+        yield new Job(
+            "owed",
+            whole((sheet, call) -> BookingRows.owed(owed.report(Integer.MAX_VALUE, call), sheet)));
+      }
+      case DOOR_LIST -> {
+        require(caller, Role.BOX_OFFICE, Role.FINANCE);
+        var lists = new DoorLists(sources);
+        yield new Job(
+            "door-list-" + eventId(in.getDoorList().getName(), "door_list.name"),
+            whole(
+                (sheet, call) -> BookingRows.doorList(lists.list(in.getDoorList(), call), sheet)));
+      }
+      case BOOKINGS -> {
+        require(caller, Role.BOX_OFFICE, Role.FINANCE);
+        var eventId = eventId(in.getBookings(), "bookings");
+        yield new Job("bookings-" + eventId, bookings(eventId));
+      }
+      case REPORT_NOT_SET ->
+          throw ApiErrors.invalidField(
+              ErrorReason.FIELD_INVALID, "report", "must be set, for example `sales`");
+    };
+  }
+
+  private static void require(CallContext caller, Role... roles) {
+    if (Stream.of(roles).noneMatch(caller::has)) {
+      var names = Stream.of(roles).map(Role::name).toList();
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "This report requires one of the roles " + String.join(", ", names) + ".",
+          Map.of("roles", String.join(",", names)));
+    }
+  }
+
+  private static String eventId(String name, String field) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(name, "events", field, violations);
+    violations.check();
+    return eventId;
+  }
+
+  private static String label(Enum<?> value, String prefix) {
+    return value.name().replace(prefix, "").replace('_', '-').toLowerCase(Locale.ROOT);
+  }
+
+  /** Such as {@code vat_2027-03-01_2027-03-31}. Refuses an invalid request. */
+  private String title(String report, GetSalesReportRequest in) {
+    var query = SalesQuery.parse(in, sources.seats());
+    var days = query.saleDays().isLimited() ? query.saleDays() : query.performanceDays();
+    return Stream.concat(
+            Stream.of(report, query.eventId()),
+            Stream.of(days.first(), days.last()).flatMap(Optional::stream).map(Object::toString))
+        .filter(part -> !part.isEmpty())
+        .distinct()
+        .collect(Collectors.joining("_"));
+  }
+
+  private Step whole(BiConsumer<SheetWriter, CallContext> write) {
+    return (sheet, call) ->
+        scans.run(
+            () -> {
+              write.accept(sheet, call);
+              return Optional.empty();
+            });
+  }
+
+  /** The first step fixes the ends, so that records that are written meanwhile are left out. */
+  private Step ledger(GetSalesReportRequest in) {
+    var query = SalesQuery.parse(in, sources.seats());
+    if (query.performanceDays().isLimited()) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID, "performance_days", "cannot select records of the ledger");
+    }
+    return (sheet, call) ->
+        scans.run(
+            () -> {
+              var zone = query.zone().orElseGet(() -> sources.houseZone(call));
+              var request = ListLedgerRecordsRequest.newBuilder().setPageSize(PAGE_SIZE);
+              var filter = request.getFilterBuilder().setEvent(in.getEvent());
+              filter.setStartTime(Timestamps.fromMillis(query.saleDays().startMs(zone)));
+              if (query.saleDays().last().isPresent()) {
+                filter.setEndTime(Timestamps.fromMillis(query.saleDays().endMs(zone)));
+              }
+              for (var group : sources.seats().all()) {
+                var name = group.group().value();
+                long last = ReportSources.read(group, view -> view.ledger().lastNumber(), call);
+                filter
+                    .addEndsBuilder()
+                    .setGroup(name)
+                    .setNumber(query.ends().getOrDefault(name, last));
+              }
+              return Optional.of(ledgerPage(request.build(), new LedgerRows(zone, sheet)));
+            });
+  }
+
+  private Step ledgerPage(ListLedgerRecordsRequest request, LedgerRows rows) {
+    return (sheet, call) ->
+        new LedgerScan(sources.seats(), scans, sources.clusterZone())
+            .list(request, call)
+            .thenApply(
+                page -> {
+                  page.getRecordsList().forEach(rows::write);
+                  return next(page.getNextPageToken())
+                      .map(t -> ledgerPage(request.toBuilder().setPageToken(t).build(), rows));
+                });
+  }
+
+  private Step bookings(String eventId) {
+    return (sheet, call) ->
+        scans.run(
+            () -> {
+              var event = sources.requireEvent(eventId, call);
+              sheet.row(BookingRows.COLUMNS);
+              var request =
+                  ListEventBookingsRequest.newBuilder()
+                      .setParent(event.getName())
+                      .setPageSize(PAGE_SIZE);
+              return Optional.of(bookingsPage(request.build(), ZoneId.of(event.getTimeZone())));
+            });
+  }
+
+  private Step bookingsPage(ListEventBookingsRequest request, ZoneId zone) {
+    return (sheet, call) ->
+        new EventBookingScan(sources.seats(), sources.directory(), scans)
+            .list(request, call)
+            .thenApply(
+                page -> {
+                  page.getBookingsList().forEach(each -> sheet.row(BookingRows.row(each, zone)));
+                  return next(page.getNextPageToken())
+                      .map(t -> bookingsPage(request.toBuilder().setPageToken(t).build(), zone));
+                });
+  }
+
+  private static Optional<String> next(String pageToken) {
+    return Optional.of(pageToken).filter(token -> !token.isEmpty());
+  }
+}

@@ -1,0 +1,178 @@
+package dev.usher.grpc.report;
+
+import dev.usher.api.report.v1.CurrencyReport;
+import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
+import dev.usher.api.report.v1.SalesRow;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.ledger.LedgerMapper;
+import dev.usher.receipt.LedgerSums;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.LedgerEvent;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The rows and totals of a sales report while its records are added. For one thread. */
+final class SalesTable {
+  static final int MAX_ROWS = 10_000;
+
+  private record Kind(String category, String kindId) {
+    /** Orders by category, and then with the full price first. */
+    @Override
+    public String toString() {
+      return category + '\0' + kindId;
+    }
+  }
+
+  private static final class Row {
+    final LedgerSums sums = new LedgerSums();
+
+    /** Of a record. It orders hours also when the clocks go back. */
+    long timeMs;
+
+    String kindDisplayName = "";
+  }
+
+  /** The keys of the rows are periods, ids of events, or {@link Kind}s. */
+  private record OfCurrency(LedgerSums totals, Map<Object, Row> rows) {}
+
+  private final Grouping grouping;
+  private final ZoneId zone;
+  private final ZoneId clusterZone;
+  private final int maxRows;
+  private final Map<String, OfCurrency> byCurrency = new TreeMap<>();
+  private final Map<String, LedgerEvent> lastLabels = new HashMap<>();
+  private int rowCount;
+
+  SalesTable(Grouping grouping, ZoneId zone, ZoneId clusterZone, int maxRows) {
+    this.grouping = grouping;
+    this.zone = zone;
+    this.clusterZone = clusterZone;
+    this.maxRows = maxRows;
+  }
+
+  /** Throws INVALID_ARGUMENT if the report gets too many rows. */
+  void add(LedgerRecord record, Optional<LocalDate> performanceDay) {
+    var event = record.getEvent();
+    if (grouping == Grouping.GROUPING_EVENT) {
+      lastLabels.put(event.getEventId(), event);
+    }
+    if (!LedgerSums.counts(record)) {
+      return;
+    }
+    var currency =
+        byCurrency.computeIfAbsent(
+            event.getCurrency(), unused -> new OfCurrency(new LedgerSums(), new HashMap<>()));
+    currency.totals().add(record);
+    if (record.getType() == LedgerRecord.Type.TYPE_OPENING) {
+      return;
+    }
+    switch (grouping) {
+      case GROUPING_HOUR ->
+          add(currency, time(record).truncatedTo(ChronoUnit.HOURS).toOffsetDateTime(), record);
+      case GROUPING_DAY -> add(currency, time(record).toLocalDate(), record);
+      case GROUPING_MONTH -> add(currency, YearMonth.from(time(record)), record);
+      case GROUPING_PERFORMANCE_DAY ->
+          add(currency, performanceDay.isPresent() ? performanceDay.get() : "", record);
+      case GROUPING_EVENT -> add(currency, event.getEventId(), record);
+      case GROUPING_CATEGORY ->
+          record.getLinesList().stream()
+              .filter(LedgerLine::hasTicket)
+              .forEach(line -> add(currency, record.getType(), line));
+      case GROUPING_UNSPECIFIED, UNRECOGNIZED -> {}
+    }
+  }
+
+  private ZonedDateTime time(LedgerRecord record) {
+    return Instant.ofEpochMilli(record.getTimeMillis()).atZone(zone);
+  }
+
+  private void add(OfCurrency currency, Object key, LedgerRecord record) {
+    var row = row(currency, key);
+    row.sums.add(record);
+    row.timeMs = record.getTimeMillis();
+  }
+
+  private void add(OfCurrency currency, LedgerRecord.Type type, LedgerLine line) {
+    var row = row(currency, new Kind(line.getCategory(), line.getKindId()));
+    row.sums.add(type, line);
+    row.kindDisplayName = line.getKindDisplayName();
+  }
+
+  private Row row(OfCurrency currency, Object key) {
+    return currency
+        .rows()
+        .computeIfAbsent(
+            key,
+            unused -> {
+              if (++rowCount > maxRows) {
+                throw ApiErrors.invalidField(
+                    ErrorReason.FIELD_INVALID,
+                    "sale_days",
+                    "gives more than " + maxRows + " rows; choose fewer days");
+              }
+              return new Row();
+            });
+  }
+
+  List<CurrencyReport> currencies() {
+    return byCurrency.entrySet().stream()
+        .map(entry -> report(entry.getKey(), entry.getValue()))
+        .toList();
+  }
+
+  private CurrencyReport report(String code, OfCurrency currency) {
+    var report =
+        CurrencyReport.newBuilder()
+            .setCurrencyCode(code)
+            .setTotals(LedgerMapper.totals(code, currency.totals()));
+    currency.rows().entrySet().stream()
+        .sorted(
+            Comparator.<Map.Entry<Object, Row>>comparingLong(
+                    entry -> orderMs(entry.getKey(), entry.getValue()))
+                .thenComparing(entry -> entry.getKey().toString()))
+        .forEach(
+            entry ->
+                report.addRows(
+                    labelled(entry.getKey(), entry.getValue())
+                        .setTotals(LedgerMapper.totals(code, entry.getValue().sums))));
+    return report.build();
+  }
+
+  private long orderMs(Object key, Row row) {
+    return switch (grouping) {
+      case GROUPING_HOUR -> row.timeMs;
+      case GROUPING_EVENT -> label(key).getStartTimeMillis();
+      default -> 0;
+    };
+  }
+
+  private LedgerEvent label(Object eventId) {
+    return lastLabels.getOrDefault(eventId.toString(), LedgerEvent.getDefaultInstance());
+  }
+
+  private SalesRow.Builder labelled(Object key, Row row) {
+    var message = SalesRow.newBuilder();
+    if (key instanceof Kind(var category, var kindId)) {
+      return message
+          .setCategory(category)
+          .setKindId(kindId.isEmpty() ? TicketPrice.FULL : kindId)
+          .setKindDisplayName(row.kindDisplayName);
+    }
+    return grouping == Grouping.GROUPING_EVENT
+        ? message.setEvent(LedgerMapper.event(label(key), clusterZone))
+        : message.setPeriod(key.toString());
+  }
+}

@@ -1,0 +1,28 @@
+package dev.usher.text;
+
+import com.google.type.Money;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Currency;
+
+/** Amounts as decimal numbers. */
+public final class MoneyDecimals {
+  private static final int NANOS_DIGITS = 9;
+
+  private MoneyDecimals() {}
+
+  /** With as many decimals as the currency has; two for an unknown one. */
+  public static BigDecimal of(Money money) {
+    return BigDecimal.valueOf(money.getUnits())
+        .add(BigDecimal.valueOf(money.getNanos(), NANOS_DIGITS))
+        .setScale(digits(money.getCurrencyCode()), RoundingMode.HALF_EVEN);
+  }
+
+  private static int digits(String currency) {
+    try {
+      return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
+    } catch (IllegalArgumentException unknown) {
+      return 2;
+    }
+  }
+}
