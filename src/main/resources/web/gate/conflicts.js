@@ -43,5 +43,6 @@ export function Conflicts({ event: { name: parent, timeZone }, send, count }) {
 /** @param {{ ticket: GateTicketJson, zone?: string, action: () => Promise<unknown>, onClose: () => void }} props */
 export const UndoDialog = ({ ticket, zone, action, onClose }) => html`
   <${Confirm} title=${t.undoTitle} text=${t.undoText} label=${t.undo} onClose=${onClose}
+    texts=${{ ETAG_MISMATCH: t.otherScan }}
     sums=${[[t.ticket, placeOf(ticket)], ticket.admission && [t.scanned, whenAndWhere(ticket.admission, zone)]]}
     action=${() => action().then(() => notify(t.undone))} />`;

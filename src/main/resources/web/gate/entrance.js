@@ -15,6 +15,8 @@ import { TicketList } from './ticket-list.js';
 
 const PATIENCE_MS = 1_500;
 const SCANS_PER_UPLOAD = 100;
+/** Matches no redemption. */
+const NO_REVISION = '-1';
 
 /** Runs tasks one after another. */
 function newQueue() {
@@ -29,7 +31,7 @@ function newQueue() {
 }
 
 export class Entrance {
-  /** Set after every change. `error` is that of the last renewal. */
+  /** Set after every change. `error` is that of the last renewal, or of a scan since. */
   status = new Store(/** @type {{ error?: unknown, isTried?: boolean }} */ ({}));
   /** @type {OwnScan[]} */
   #own = [];
@@ -42,6 +44,12 @@ export class Entrance {
    * @type {Map<string, string>}
    */
   #unanswered = new Map();
+  /**
+   * The revision of each redemption by this device, by ticket. An undoing must not hit that of another gate.
+   *
+   * @type {Map<string | undefined, string | undefined>}
+   */
+  #revisions = new Map();
   #scans = newQueue();
   #renewals = newQueue();
 
@@ -109,6 +117,7 @@ export class Entrance {
     try {
       return await this.#ask(scan);
     } catch (error) {
+      this.status.set({ error, isTried: true });
       if (isLockedOut(error)) return { reason: 'LOCKED_OUT' };
     }
     const reason = alone.reason ?? (await this.#keep(scan, alone.ticket, false));
@@ -133,6 +142,7 @@ export class Entrance {
       { signal: AbortSignal.timeout(PATIENCE_MS) },
     );
     if (outcome !== 'OUTCOME_ADMITTED') return { reason: reason || 'SCAN_AGAIN', ticket };
+    this.#revisions.set(ticket?.name, ticket?.admission?.revision);
     await this.#keep(scan, ticket, true);
     return { ticket };
   }
@@ -172,7 +182,10 @@ export class Entrance {
     unsent.sort((a, b) => Date.parse(a.scan.scanTime ?? '') - Date.parse(b.scan.scanTime ?? ''));
     while (unsent.length > 0) {
       const part = unsent.splice(0, SCANS_PER_UPLOAD);
-      await gateCall('gate.GateService', 'RecordScans', { parent, scans: part.map(({ scan }) => scan) });
+      const { results = [] } = await gateCall('gate.GateService', 'RecordScans', { parent, scans: part.map(({ scan }) => scan) });
+      for (const { outcome, ticket } of results) {
+        if (outcome === 'OUTCOME_ADMITTED') this.#revisions.set(ticket?.name, ticket?.admission?.revision);
+      }
       for (const scan of part) scan.isSent = true;
       await keepScans(part);
     }
@@ -201,7 +214,8 @@ export class Entrance {
   async undo({ name, admission }) {
     await this.renew();
     if (this.status.value.error) throw this.status.value.error;
-    await gateCall('gate.GateService', 'UndoScan', { name, revision: admission?.revision, requestId: newRequestId() });
+    const revision = admission?.revision ?? this.#revisions.get(name) ?? NO_REVISION;
+    await gateCall('gate.GateService', 'UndoScan', { name, revision, requestId: newRequestId() });
     await this.renew();
   }
 }

@@ -14,8 +14,11 @@ export function ScanInput({ onText }) {
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
   useEffect(() => {
     /** @param {KeyboardEvent} event */
-    const catchTyping = ({ key, ctrlKey, metaKey }) => {
-      if (/^\w$/.test(key) && !ctrlKey && !metaKey && !document.querySelector('dialog[open]')) input.current?.focus();
+    const catchTyping = ({ key, ctrlKey, metaKey, target }) => {
+      if (!/^\w$/.test(key) || ctrlKey || metaKey || (target instanceof HTMLInputElement && target.type !== 'checkbox')) return;
+      // The scanner's Enter would press one of its buttons.
+      /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
+      input.current?.focus();
     };
     addEventListener('keydown', catchTyping);
     return () => removeEventListener('keydown', catchTyping);

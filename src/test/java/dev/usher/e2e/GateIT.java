@@ -98,6 +98,7 @@ class GateIT {
       admitByNumber(gate, party);
       undoInTheOffice(office, late);
       gate.awaitCount(3, 4);
+      scanInGermanWithALogin(office, party);
       assertThat(gate.scriptErrors).isEmpty();
     }
     assertThat(
@@ -179,6 +180,10 @@ class GateIT {
     gate.type(party.getNumber().toLowerCase(Locale.ROOT));
     gate.button("Let in").waitFor();
     assertFits(gate.page);
+    // The next visitor is scanned while the booking is open.
+    gate.type(code(party, 3));
+    gate.awaitVerdict("Returned", "seat 4");
+    gate.type(party.getNumber());
     gate.button("Let in").click();
     gate.awaitVerdict("Come in", "seat 3");
     gate.awaitCount(4, 4);
@@ -190,6 +195,20 @@ class GateIT {
     office.locator("tr:has-text('%s')".formatted(booking.getNumber())).getByText("Undo").click();
     office.locator("dialog .primary").click();
     office.getByText("The scan is undone.").waitFor();
+  }
+
+  private void scanInGermanWithALogin(Page page, Booking party) {
+    page.setViewportSize(320, 640);
+    page.navigate(site + "/gate");
+    page.getByText("Deutsch").click();
+    page.getByText("Huis <b>clos</b>").waitFor();
+    assertFits(page);
+    page.getByText("Huis <b>clos</b>").click();
+    page.getByText("3 von 4 im Haus").waitFor();
+    page.getByLabel("Code oder Buchungsnr.").fill(code(party, 0));
+    page.keyboard().press("Tab");
+    page.getByText("Schon benutzt").waitFor();
+    assertFits(page);
   }
 
   private Booking book(String... seats) {

@@ -42,6 +42,19 @@ class ScanHandlerTest {
   }
 
   @Test
+  void aScanNamesAKindThatNeedsProof() {
+    var priced = SeatGroupStateFixture.withEvent(TestPrices.event());
+    priced.done(TestPrices.ofKinds(SeatGroupStateFixture.commit("b1", "alice", 1500, "a-1"), "reduced"));
+    priced.done(SeatGroupStateFixture.captured("b1", 1500));
+
+    var end = priced.done(apply(scan("s1", "b1", "a-1", false))).getScanEnds(0);
+
+    assertThat(end.getKind()).isEqualTo(Kind.KIND_ADMITTED);
+    assertThat(end.getTicket().getKindDisplayName()).isEqualTo("reduced");
+    assertThat(end.getTicket().getNeedsProof()).isTrue();
+  }
+
+  @Test
   void aBuyerCanCancelOnceTheScanIsUndone() {
     upload("s1", "a-1");
     group.refused(ErrorReason.TICKET_ALREADY_REDEEMED, SeatGroupStateFixture.cancel("b1", "alice"));
