@@ -182,7 +182,10 @@ export class Entrance {
     unsent.sort((a, b) => Date.parse(a.scan.scanTime ?? '') - Date.parse(b.scan.scanTime ?? ''));
     while (unsent.length > 0) {
       const part = unsent.splice(0, SCANS_PER_UPLOAD);
-      const { results = [] } = await gateCall('gate.GateService', 'RecordScans', { parent, scans: part.map(({ scan }) => scan) });
+      const { results = [] } = await gateCall('gate.GateService', 'RecordScans', {
+        parent,
+        scans: part.map(({ scan }) => scan),
+      });
       for (const { outcome, ticket } of results) {
         if (outcome === 'OUTCOME_ADMITTED') this.#revisions.set(ticket?.name, ticket?.admission?.revision);
       }

@@ -15,7 +15,8 @@ export function ScanInput({ onText }) {
   useEffect(() => {
     /** @param {KeyboardEvent} event */
     const catchTyping = ({ key, ctrlKey, metaKey, target }) => {
-      if (!/^\w$/.test(key) || ctrlKey || metaKey || (target instanceof HTMLInputElement && target.type !== 'checkbox')) return;
+      if (!/^\w$/.test(key) || ctrlKey || metaKey || (target instanceof HTMLInputElement && target.type !== 'checkbox'))
+        return;
       // The scanner's Enter would press one of its buttons.
       /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
       input.current?.focus();

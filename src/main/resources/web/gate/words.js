@@ -123,7 +123,10 @@ export const t = ownWords({
     undoTitle: 'Diesen Scan zurücknehmen?',
     undoText: 'Das Ticket gilt als unbenutzt und berechtigt wieder zum Einlass.',
     undone: 'Der Scan ist zurückgenommen.',
-    otherScan: ['Nichts wurde zurückgenommen', 'Das Ticket gilt durch einen anderen Scan als benutzt. Suchen Sie es über die Buchungsnummer.'],
+    otherScan: [
+      'Nichts wurde zurückgenommen',
+      'Das Ticket gilt durch einen anderen Scan als benutzt. Suchen Sie es über die Buchungsnummer.',
+    ],
     conflicts: 'Konflikte',
     conflictsText: 'Diese Personen wurden ohne Netz eingelassen und wären mit Netz abgewiesen worden.',
     noConflicts: 'Keine Konflikte.',

@@ -69,7 +69,10 @@ public interface SeatGroupView {
   EventSeatList seats(String eventId);
 
   /** Costs no pass over the seats. */
-  Optional<SeatNames> seatNames(String eventId);
+  default Optional<SeatNames> seatNames(String eventId) {
+    return planOfEvent(eventId)
+        .map(plan -> new SeatNames(plan.rowsBySection(), plan.definition().getCategoriesList()));
+  }
 
   Optional<Seat> seat(String eventId, String seatId);
 

@@ -38,7 +38,6 @@ import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
-import dev.usher.seats.state.EventTable.LiveEvent;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
@@ -552,14 +551,6 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public EventSeatList seats(String eventId) {
       return events.find(eventId).map(event -> event.seats().all()).orElse(EventSeatList.NONE);
-    }
-
-    @Override
-    public Optional<SeatNames> seatNames(String eventId) {
-      return events
-          .find(eventId)
-          .map(LiveEvent::plan)
-          .map(plan -> new SeatNames(plan.rowsBySection(), plan.definition().getCategoriesList()));
     }
 
     @Override

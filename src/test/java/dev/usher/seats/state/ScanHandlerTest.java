@@ -44,7 +44,8 @@ class ScanHandlerTest {
   @Test
   void aScanNamesAKindThatNeedsProof() {
     var priced = SeatGroupStateFixture.withEvent(TestPrices.event());
-    priced.done(TestPrices.ofKinds(SeatGroupStateFixture.commit("b1", "alice", 1500, "a-1"), "reduced"));
+    priced.done(
+        TestPrices.ofKinds(SeatGroupStateFixture.commit("b1", "alice", 1500, "a-1"), "reduced"));
     priced.done(SeatGroupStateFixture.captured("b1", 1500));
 
     var end = priced.done(apply(scan("s1", "b1", "a-1", false))).getScanEnds(0);
