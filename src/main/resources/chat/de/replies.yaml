@@ -286,6 +286,7 @@ refusals:
   ACCOUNT_REQUIRED: "Karten für diese Veranstaltung gibt es nur mit einem Konto. Bitte melden Sie sich an oder legen Sie eines an, und fragen Sie mich dann noch einmal."
   GUEST_HOLD_LIMIT: "Gäste halten im Moment viele Plätze dieser Veranstaltung. Bitte versuchen Sie es in ein paar Minuten noch einmal, oder melden Sie sich an und fragen Sie mich wieder."
   RATE_LIMITED: "Das waren zu viele Anfragen auf einmal. Sagen Sie gleich noch einmal Ja: Nichts geschieht je doppelt."
+  TICKET_LOCKED: "Die Theaterkasse tauscht gerade eine Karte dieser Buchung um. Bitte fragen Sie mich in einer Minute noch einmal."
   TICKET_TRANSFERRED: "Eine Karte dieser Buchung wurde weitergegeben, deshalb kann ich sie nicht stornieren. Die anderen Karten können Sie auf der Seite der Buchung zurückgeben, oder fragen Sie die Theaterkasse."
   TICKET_ALREADY_REDEEMED: "Eine Karte dieser Buchung wurde schon benutzt, deshalb kann ich sie nicht stornieren. Bitte fragen Sie die Theaterkasse."
   SEAT_LIMIT_PER_BOOKING: "Das sind mehr, als auf einmal gebucht werden können. Abgebucht wurde nichts. Bitte wählen Sie weniger Karten."

@@ -286,6 +286,7 @@ refusals:
   ACCOUNT_REQUIRED: "Tickets for this event are sold to accounts only. Please log in or create an account, and ask me again."
   GUEST_HOLD_LIMIT: "Guests are holding many seats for this event at the moment. Please try again in a few minutes, or log in and ask me again."
   RATE_LIMITED: "Those were too many requests at once. Say yes again in a moment: nothing is ever done twice."
+  TICKET_LOCKED: "The box office is exchanging a ticket of this booking just now. Please ask me again in a minute."
   TICKET_TRANSFERRED: "A ticket of this booking was sent to somebody else, so I can't cancel it. You can return the other tickets on the booking's page, or ask the box office."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."
   SEAT_LIMIT_PER_BOOKING: "That is more than can be booked at once. Nothing was charged. Please choose fewer tickets."

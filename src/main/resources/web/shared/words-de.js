@@ -362,6 +362,7 @@ export const de = {
       title: 'Zum Stornieren ist es zu spät',
       text: 'Die Theaterkasse hilft Ihnen weiter.',
     },
+    TICKET_LOCKED: { title: 'Die Theaterkasse tauscht gerade eine Karte um', text: 'Bitte versuchen Sie es in einer Minute noch einmal.' },
     TICKET_TRANSFERRED: {
       title: 'Eine Karte wurde weitergegeben',
       text: 'Ihre anderen Karten können Sie zurückgeben. Die Theaterkasse kann die Weitergabe rückgängig machen.',

@@ -345,6 +345,7 @@ export const en = {
       title: 'It is too late to cancel',
       text: 'The box office can help you.',
     },
+    TICKET_LOCKED: { title: 'The box office is exchanging a ticket', text: 'Please try again in a minute.' },
     TICKET_TRANSFERRED: {
       title: 'A ticket was sent to somebody else',
       text: 'You can still return your other tickets. The box office can undo the transfer.',

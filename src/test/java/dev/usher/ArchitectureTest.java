@@ -69,6 +69,7 @@ class ArchitectureTest {
     allow(
         "seats",
         "seats.gate",
+        "seats.exchange",
         "seats.counter",
         "seats.waitlist",
         "seats.mail",
@@ -86,7 +87,7 @@ class ArchitectureTest {
         "seats.storage");
     allow("seats.counter", "seats.proto", "seats.table");
     allow("seats.event", "seats.proto");
-    allow("seats.exchange", "seats", "seats.holder", "seats.ledger", "seats.table");
+    allow("seats.exchange", "seats.proto", "seats.holder", "seats.ledger", "seats.table");
     allow("seats.holder", "seats.proto");
     allow("seats.gate", "seats.proto", "seats.table");
     allow("seats.price", "seats.proto");
@@ -182,6 +183,7 @@ class ArchitectureTest {
     allow("payment.sandbox", "payment", "payment.stripe");
     allow(
         "booking",
+        "booking.exchange",
         "raft",
         "replica..",
         "sharding",
@@ -193,6 +195,8 @@ class ArchitectureTest {
         "payment.stripe");
     allow(
         "booking.recovery",
+        "booking.exchange",
+        "seats.exchange",
         "directory",
         "seats.waitlist",
         "raft..",
@@ -205,6 +209,7 @@ class ArchitectureTest {
         "booking.audit",
         "directory..",
         "seats.counter",
+        "seats.exchange",
         "seats.holder",
         "seats.gate",
         "seats.mail",
@@ -216,6 +221,7 @@ class ArchitectureTest {
         "payment",
         "booking",
         "booking.recovery");
+    allow("booking.exchange", "seats", "seats.exchange");
     allow("chat.language");
     allow("chat.model", "chat.language");
     allow("chat.understanding", "chat.language", "chat.model", "seats");
@@ -265,6 +271,7 @@ class ArchitectureTest {
         "grpc.policy");
     allow(
         "grpc.booking",
+        "seats.exchange",
         "seats.event",
         "seats.counter",
         "seats.promo",
@@ -314,7 +321,16 @@ class ArchitectureTest {
         "ticket",
         "grpc",
         "grpc.booking");
-    allow("grpc.exchange", "raft", "replica", "seats..", "booking..", "grpc", "grpc.booking");
+    allow(
+        "grpc.exchange",
+        "raft",
+        "replica",
+        "seats..",
+        "booking..",
+        "directory",
+        "grpc",
+        "grpc.booking",
+        "grpc.counter");
     allow(
         "grpc.waitlist",
         "seats.plan",

@@ -1,5 +1,6 @@
 package dev.usher.booking;
 
+import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.LookupFailed;
@@ -55,11 +56,23 @@ public final class PendingSettlementExecutor {
     if (booking.getVoidPending()) {
       return voidAuthorization(booking);
     }
+    if (booking.getRefundPending() && booking.getCounter().hasOrigin()) {
+      return handBack(booking);
+    }
     return booking.getRefundsCount() == 0
             && booking.getRefundPending()
             && !booking.getRefundFailed()
         ? refundAsSum(booking)
         : refund(booking, true);
+  }
+
+  /** What old tickets have paid goes back through their booking, whose refund is tried once. */
+  private CompletionStage<Optional<BookingRecord>> handBack(BookingRecord booking) {
+    return new ExchangeSaga(seats, timeout)
+        .handBack(booking)
+        .thenCompose(
+            both -> settle(both.oldBooking()).thenApply(old -> Optional.of(both.newBooking())))
+        .exceptionallyCompose(failure -> pending(booking, String.valueOf(failure.getMessage())));
   }
 
   /** Captures the payment and records it (T5, T6). */

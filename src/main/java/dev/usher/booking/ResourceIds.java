@@ -27,6 +27,12 @@ public final class ResourceIds {
     return "c" + digest("counter request", staffUserId, requestId);
   }
 
+  /** The new booking of an exchange: {@code b} and 32 hex digits. */
+  public static String exchangeId(
+      String userId, String oldBookingId, String newEventId, String requestId) {
+    return "b" + digest("exchange", userId, oldBookingId, newEventId, requestId);
+  }
+
   /** {@code h} and 32 hex digits. */
   public static String holdId(String userId, String requestId) {
     return "h" + digest("hold", userId, requestId);

@@ -1,6 +1,7 @@
 package dev.usher.cli;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingExchange;
 import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.cli.term.Amounts;
@@ -26,7 +27,12 @@ final class BookingText {
     if (redeemed > 0) {
       parts.add(redeemed + " redeemed");
     }
-    long returned = booking.getLinesList().stream().filter(BookingLine::getReturned).count();
+    long returned =
+        booking.getLinesList().stream().filter(BookingLine::getReturned).count()
+            - booking.getExchangesList().stream()
+                .filter(each -> !each.getLocked())
+                .mapToInt(BookingExchange::getSeatsCount)
+                .sum();
     if (returned > 0 && booking.getState() == Booking.State.STATE_CONFIRMED) {
       parts.add(returned + " returned");
     }
@@ -45,6 +51,10 @@ final class BookingText {
     }
     if (booking.getCounter().hasPayoutDue()) {
       parts.add(Amounts.text(booking.getCounter().getPayoutDue()) + " owed at the counter");
+    }
+    for (var exchange : booking.getExchangesList()) {
+      parts.add(
+          exchange.getSeatsCount() + (exchange.getLocked() ? " being exchanged" : " exchanged"));
     }
     if (booking.getCounter().getLapsed()) {
       parts.add("reservation lapsed");
@@ -81,6 +91,14 @@ final class BookingText {
                   receipt.getCreditNote() ? "Credit note" : "Receipt",
                   receipt.getNumber(),
                   Amounts.text(receipt.getAmount())));
+    }
+    if (!booking.getExchangedFrom().isEmpty()) {
+      lines.add("Exchanged from " + booking.getExchangedFrom());
+    }
+    for (var exchange : booking.getExchangesList()) {
+      lines.add(
+          "Exchanged for %s, which has %s"
+              .formatted(exchange.getNewBooking(), Amounts.text(exchange.getCarried())));
     }
     for (var refund : booking.getRefundsList()) {
       lines.add(

@@ -113,6 +113,12 @@ public enum ErrorReason {
   TICKET_TRANSFERRED(Code.FAILED_PRECONDITION),
   /** The ticket or its booking was transferred or reissued too often; name, limit. */
   TRANSFER_LIMIT(Code.FAILED_PRECONDITION),
+  /** An exchange of the ticket is under way; name. */
+  TICKET_LOCKED(Code.FAILED_PRECONDITION),
+  /** The new tickets cost more than the old ones, and the rest is neither paid nor waived. */
+  EXCHANGE_UNPAID(Code.FAILED_PRECONDITION),
+  /** The old and the new tickets are in different currencies. */
+  EXCHANGE_CURRENCY(Code.FAILED_PRECONDITION),
   TICKET_FORGED(Code.FAILED_PRECONDITION),
   TICKET_OF_OTHER_EVENT(Code.FAILED_PRECONDITION),
   /** The booking id was fenced, so it can never be committed; name. */
@@ -254,6 +260,7 @@ public enum ErrorReason {
           REFUND_LIMIT,
           TICKET_ALREADY_REDEEMED,
           TICKET_CANCELLED,
+          TICKET_LOCKED,
           TICKET_TRANSFERRED,
           TICKET_UNPAID,
           BOOKING_FENCED,

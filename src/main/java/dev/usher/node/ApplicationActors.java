@@ -15,6 +15,7 @@ import dev.usher.booking.PersistentSaga;
 import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
+import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.booking.recovery.GuestErasure;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanSearchSchedule;
@@ -170,6 +171,7 @@ final class ApplicationActors {
                     new SagaRecovery(
                         pendingSagas, store, bookings, settings.self(), replication::liveNodes),
                     new SettlementRecovery(seats, settlements, settlementTiming()),
+                    new ExchangeRecovery(seats, System::currentTimeMillis),
                     orphans,
                     reversals,
                     new WishErasure(directory, seats),

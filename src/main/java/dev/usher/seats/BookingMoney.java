@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
@@ -52,9 +53,10 @@ public final class BookingMoney {
         - sum(booking, State.STATE_DISPUTE_LOST);
   }
 
-  /** What the buyer has paid and has not got back in any way. */
+  /** What the buyer has paid and has not got back in any way, new tickets included. */
   public static long refundable(BookingRecordOrBuilder booking) {
-    return Math.max(0, leftAtProvider(booking) - booking.getWrittenOffMinor());
+    return Math.max(
+        0, leftAtProvider(booking) - booking.getWrittenOffMinor() - Exchanges.carriedOut(booking));
   }
 
   /**
@@ -65,6 +67,7 @@ public final class BookingMoney {
   public static long surplus(BookingRecordOrBuilder booking) {
     return leftAtProvider(booking)
         - booking.getWrittenOffMinor()
+        - Exchanges.carriedOut(booking)
         - outstandingMinor(booking)
         - Math.min(value(booking), booking.getCapturedMinor());
   }
@@ -144,7 +147,8 @@ public final class BookingMoney {
   }
 
   private static boolean needsReview(BookingRecordOrBuilder booking, ReversalRecord refund) {
-    return booking.getState() == BookingRecord.State.STATE_CONFIRMED
+    return (booking.getState() == BookingRecord.State.STATE_CONFIRMED
+            || Exchanges.carriedOut(booking) > 0)
         && !refund.getReviewed()
         && !isOwn(booking, refund);
   }

@@ -3,6 +3,7 @@ package dev.usher.seats;
 import com.google.protobuf.ByteString;
 import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.exchange.ExchangeView;
 import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
@@ -196,6 +197,8 @@ public interface SeatGroupView {
   CounterView counter();
 
   WaitlistView waitlist();
+
+  ExchangeView exchanges();
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

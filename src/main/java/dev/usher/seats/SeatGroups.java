@@ -185,6 +185,7 @@ public final class SeatGroups {
           ADOPT_HOLDS,
           APPLY_SCANS,
           TRANSFER_TICKETS,
+          EXCHANGE,
           SHORTEN_HOLD,
           RECORD_FAILED_REFUND,
           RECORD_REVERSALS,
@@ -265,6 +266,7 @@ public final class SeatGroups {
       case REFUSE_BOOKING -> command.getRefuseBooking().getOrder().getEventId();
       case FENCE -> command.getFence().getEventId();
       case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
+      case EXCHANGE -> command.getExchange().getBooking().getEventId();
       case MOVE_TICKETS -> command.getMoveTickets().getEventId();
       case TRANSFER_TICKETS -> command.getTransferTickets().getEventId();
       case REISSUE_TICKETS -> command.getReissueTickets().getEventId();

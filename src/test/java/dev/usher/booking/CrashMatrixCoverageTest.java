@@ -69,7 +69,10 @@ class CrashMatrixCoverageTest {
           Row.in(
               26,
               NumberedRefundsTest.class,
-              "row26ARefundThatAnOldLeaderMadeButCouldNotRecordIsNotMadeAgain"));
+              "row26ARefundThatAnOldLeaderMadeButCouldNotRecordIsNotMadeAgain"),
+          Row.in(27, ExchangeCrashMatrixTest.class, "row27ARepeatedCallMakesTheExchangeOnce"),
+          Row.in(28, ExchangeCrashMatrixTest.class, "row28RecoveryEndsALockAsItsSaleHasEnded"),
+          Row.in(29, ExchangeCrashMatrixTest.class, "row29ValueIsHandedBackOnce"));
 
   /**
    * Row 18 is about the log: {@code ReplicationTest.logTimeNeverDecreases}. Row 20 is about the
@@ -79,7 +82,7 @@ class CrashMatrixCoverageTest {
 
   @Test
   void everyRowIsTestedSomewhere() {
-    assertThat(IntStream.rangeClosed(1, 26).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
+    assertThat(IntStream.rangeClosed(1, 29).filter(row -> !NOT_OF_A_SAGA.contains(row)).boxed())
         .allMatch(number -> ROWS.stream().anyMatch(row -> row.number() == number));
     assertThat(ROWS.stream().flatMap(row -> row.elsewhere().stream()))
         .allSatisfy(

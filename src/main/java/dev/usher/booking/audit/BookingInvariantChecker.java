@@ -45,6 +45,7 @@ public final class BookingInvariantChecker {
     SEATS_AND_PRICES_STAY("G14", "the count of an event's seats or a booking's price has changed"),
     CANCELLED_MEANS_CREDITED("G15", "a cancelled event has a valid ticket, or has kept money"),
     SHIFTS_ADD_UP("G17", "a closed shift does not have the sums of its records"),
+    EXCHANGES_ADD_UP("G16", "the two bookings of an exchange disagree"),
     NO_MAIL_IS_LOST(
         "G19", "the mails that were dealt with are not those that the ledger calls for");
 

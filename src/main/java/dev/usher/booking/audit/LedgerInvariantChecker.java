@@ -5,6 +5,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.ledger.TicketLines;
@@ -152,6 +153,7 @@ final class LedgerInvariantChecker {
         booking.getCapturedMinor()
             - booking.getRefundedMinor()
             - booking.getWrittenOffMinor()
+            - Exchanges.carriedOut(booking)
             - BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST),
         records.stream()
             .flatMap(record -> record.getMoneyList().stream())

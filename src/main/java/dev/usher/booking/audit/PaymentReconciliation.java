@@ -267,6 +267,7 @@ public final class PaymentReconciliation {
     /** Bookings that changed after their group's ledger was read. */
     private final Set<String> changed = new HashSet<>();
 
+    private final ExchangeInvariantChecker exchanges = new ExchangeInvariantChecker();
     private int paymentCount;
     private int bookingCount;
     private int bookedSeatCount;
@@ -412,6 +413,7 @@ public final class PaymentReconciliation {
 
     private void addBooking(BookingRecord booking) {
       file.add(booking);
+      exchanges.add(booking);
       bookingCount++;
       if (BookingInvariantChecker.hasPendingSettlement(booking)) {
         pendingSettlementCount++;
@@ -449,6 +451,7 @@ public final class PaymentReconciliation {
       var pendingSagas = new HashSet<>(savedSagas);
       pendingSagas.addAll(runningSagas);
       addDifferences(shifts.end());
+      addDifferences(exchanges.end());
       file.parts().forEach(part -> comparePart(part, pendingSagas, sinceMs));
       return new Report(
           paymentCount,

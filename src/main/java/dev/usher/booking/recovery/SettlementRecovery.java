@@ -38,9 +38,9 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
   /** Captures and voids come first, so that they do not wait for a cancelled event's refunds. */
   @Override
   public CompletionStage<List<BookingRecord>> find(Set<String> waiting) {
-    return readLed(view -> view.pendingCapturesAndVoids(waiting, MAX_SETTLEMENTS_PER_READ))
+    return readLed(seats, view -> view.pendingCapturesAndVoids(waiting, MAX_SETTLEMENTS_PER_READ))
         .thenCombine(
-            readLed(view -> view.pendingSettlements(waiting, MAX_SETTLEMENTS_PER_READ)),
+            readLed(seats, view -> view.pendingSettlements(waiting, MAX_SETTLEMENTS_PER_READ)),
             (urgent, oldest) -> {
               var byKey = new LinkedHashMap<String, BookingRecord>();
               Stream.concat(urgent.stream(), oldest.stream())
@@ -50,9 +50,9 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
   }
 
   /** Reads the groups that this node leads. */
-  private CompletionStage<List<BookingRecord>> readLed(
-      Function<SeatGroupView, List<BookingRecord>> query) {
-    CompletionStage<List<BookingRecord>> all = CompletableFuture.completedFuture(List.of());
+  static <T> CompletionStage<List<T>> readLed(
+      SeatGroups seats, Function<SeatGroupView, List<T>> query) {
+    CompletionStage<List<T>> all = CompletableFuture.completedFuture(List.of());
     for (var group : seats.all()) {
       if (group.isLeader()) {
         all =

@@ -97,6 +97,12 @@ public record ErrorExplanation(
               "Name only the tickets that you still have, or ask the box office to undo the"
                   + " transfer"),
           Map.entry("TRANSFER_LIMIT", "The last code stays valid; ask the box office for help"),
+          Map.entry(
+              "TICKET_LOCKED", "Try again in a minute, when the exchange is made or given up"),
+          Map.entry(
+              "EXCHANGE_UNPAID",
+              "See the sums with --dry-run, then add --cash, --terminal or --waive"),
+          Map.entry("EXCHANGE_CURRENCY", "Return the old tickets and sell the new ones"),
           Map.entry("TICKET_FORGED", "Send the visitor to the box office"),
           Map.entry("TICKET_OF_OTHER_EVENT", "Send the visitor to the entrance of that event"),
           Map.entry("SEAT_LIMIT_PER_BOOKING", "Book fewer seats at a time"),

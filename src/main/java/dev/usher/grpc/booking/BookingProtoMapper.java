@@ -3,6 +3,7 @@ package dev.usher.grpc.booking;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingExchange;
 import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.CounterDetails;
 import dev.usher.api.booking.v1.Hold;
@@ -21,10 +22,12 @@ import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.counter.CounterMoney;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.mail.MailView;
 import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.RefundRecord;
@@ -280,6 +283,10 @@ public final class BookingProtoMapper {
     if (record.hasCounter()) {
       message.setCounter(counter(record));
     }
+    if (record.getCounter().hasOrigin()) {
+      message.setExchangedFrom(Exchanges.name(record.getCounter().getOrigin().getOldBooking()));
+    }
+    record.getExchangesList().forEach(exchange -> message.addExchanges(exchange(record, exchange)));
     if (record.getCounter().getNoCustomer()) {
       message.clearUser();
     }
@@ -304,6 +311,19 @@ public final class BookingProtoMapper {
       details.setPayoutDue(MoneyCodec.toProto(CounterMoney.payoutDue(record), currency));
     }
     return details.build();
+  }
+
+  private static BookingExchange.Builder exchange(BookingRecord record, ExchangeRecord exchange) {
+    long carried = exchange.getCarriedMinor() - exchange.getHandedBackMinor();
+    var message =
+        BookingExchange.newBuilder()
+            .setNewBooking(Exchanges.name(exchange.getNewBooking()))
+            .setLocked(exchange.getLocked())
+            .setCarried(MoneyCodec.toProto(carried, record.getCurrency()));
+    exchange
+        .getSeatIdsList()
+        .forEach(id -> message.addSeats(ResourceNames.seat(record.getEventId(), id)));
+    return message;
   }
 
   private static BookingLine line(String eventId, String currency, TicketLine line) {

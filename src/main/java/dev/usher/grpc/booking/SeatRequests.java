@@ -39,6 +39,28 @@ public final class SeatRequests {
     return count;
   }
 
+  /**
+   * The seats that the caller sells at the counter.
+   *
+   * @param holdName empty for those of {@code choice}
+   */
+  public static CreateHold.Builder ofSale(
+      String eventId, SeatChoice choice, String holdName, CallContext call, Violations violations) {
+    var seats = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
+    if (holdName.isEmpty()) {
+      parse(choice, "choice.seats", seats, violations);
+      return seats;
+    }
+    var hold = ResourceNames.parseEventResource(holdName, "holds", "hold", violations);
+    if (!hold.eventId().equals(eventId)) {
+      violations.add("hold", "must be a hold of the same event");
+    }
+    if (!choice.equals(SeatChoice.getDefaultInstance())) {
+      violations.add("hold", "give either choice or hold");
+    }
+    return seats.setHoldId(hold.id());
+  }
+
   private static BestSeats parseBest(SeatChoice choice, String seatsField, Violations violations) {
     var best = choice.getBestAvailable();
     if (choice.getSeatsCount() > 0) {

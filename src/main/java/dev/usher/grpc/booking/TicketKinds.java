@@ -13,7 +13,7 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.List;
 
 /** Converts the kinds of tickets between the public API and the log. */
-final class TicketKinds {
+public final class TicketKinds {
   private TicketKinds() {}
 
   /** For a request that says how many seats it is for. */
@@ -45,7 +45,7 @@ final class TicketKinds {
     return ids;
   }
 
-  static TicketPrice toProto(String eventId, String currency, TicketLine line) {
+  public static TicketPrice toProto(String eventId, String currency, TicketLine line) {
     var price =
         TicketPrice.newBuilder()
             .setSeat(ResourceNames.seat(eventId, line.getSeatId()))

@@ -127,37 +127,18 @@ record CounterSaleRpcHandler(
   /** Reads the seats and the request id. */
   private static SellTickets.Builder parseSale(
       SellTicketsRequest in, CallContext call, Violations violations) {
-    CreateHold.Builder seats;
-    if (in.getHold().isEmpty()) {
-      seats = parseChoice(in.getParent(), in.getChoice(), call, violations);
-    } else {
-      var hold = ResourceNames.parseEventResource(in.getHold(), "holds", "hold", violations);
-      seats = seatsOf(in.getParent(), call, violations).setHoldId(hold.id());
-      if (!hold.eventId().equals(seats.getEventId())) {
-        violations.add("hold", "must be a hold of the parent");
-      }
-      if (!in.getChoice().equals(SeatChoice.getDefaultInstance())) {
-        violations.add("hold", "give either choice or hold");
-      }
-    }
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var seats = SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call, violations);
     var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     return SellTickets.newBuilder()
         .setSeats(seats)
         .setBookingId(ResourceIds.counterBookingId(call.userId(), seats.getEventId(), requestId));
   }
 
-  private static CreateHold.Builder seatsOf(
-      String parent, CallContext call, Violations violations) {
-    return CreateHold.newBuilder()
-        .setEventId(ResourceNames.parse(parent, "events", "parent", violations))
-        .setUserId(call.userId());
-  }
-
   private static CreateHold.Builder parseChoice(
       String parent, SeatChoice choice, CallContext call, Violations violations) {
-    var seats = seatsOf(parent, call, violations);
-    SeatRequests.parse(choice, "choice.seats", seats, violations);
-    return seats;
+    var eventId = ResourceNames.parse(parent, "events", "parent", violations);
+    return SeatRequests.ofSale(eventId, choice, "", call, violations);
   }
 
   private CompletionStage<Booking> propose(

@@ -2,6 +2,8 @@ package dev.usher.grpc.exchange;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.exchange.v1.ExchangeServicePowerApi;
+import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -18,21 +20,41 @@ import dev.usher.seats.proto.SeatCommand;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
-/** ExchangeService. */
+/** ExchangeService: seat moves are here, exchanges in {@link ExchangeRpcHandler}. */
 public final class ExchangeGrpcService implements ExchangeServicePowerApi {
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
   private final RequestIds requestIds;
+  private final ExchangeRpcHandler exchanges;
 
-  public ExchangeGrpcService(CallAuthorizer authorizer, SeatGroups seats, RequestIds requestIds) {
+  public ExchangeGrpcService(
+      CallAuthorizer authorizer,
+      SeatGroups seats,
+      RequestIds requestIds,
+      ExchangeRpcHandler exchanges) {
     this.authorizer = authorizer;
     this.seats = seats;
     this.requestIds = requestIds;
+    this.exchanges = exchanges;
   }
 
   @Override
   public CompletionStage<Booking> moveTicket(MoveTicketRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> move(in, call));
+    return authorizer.unary(in, metadata, call -> move(in, requireVersion(call)));
+  }
+
+  @Override
+  public CompletionStage<ExchangeTicketsResponse> exchangeTickets(
+      ExchangeTicketsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> exchanges.exchange(in, requireVersion(call)));
+  }
+
+  private CallContext requireVersion(CallContext call) {
+    if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    return call;
   }
 
   private CompletionStage<Booking> move(MoveTicketRequest in, CallContext call) {
@@ -58,10 +80,6 @@ public final class ExchangeGrpcService implements ExchangeServicePowerApi {
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
     var group = seats.groupOf(eventId);
-    if (group.clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
     return seats
         .propose(
             RequestIds.idempotencyKey(call.userId(), "MoveTicket", requestId),

@@ -47,6 +47,7 @@ public final class LedgerMapper {
             .setEvent(event(event, clusterZone))
             .setActor(label(record.getActor()))
             .setReason(record.getReason())
+            .setExchangeBooking(record.getExchangeBooking())
             .addAllLines(lines(record))
             .addAllMoney(money(record))
             .addAllChangedFields(record.getChange().getFieldsList());

@@ -80,6 +80,7 @@ import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.counter.CounterGrpcService;
 import dev.usher.grpc.exchange.ExchangeGrpcService;
+import dev.usher.grpc.exchange.ExchangeRpcHandler;
 import dev.usher.grpc.gate.GateGrpcService;
 import dev.usher.grpc.integration.ApiKeyGrpcService;
 import dev.usher.grpc.integration.WebhookGrpcService;
@@ -476,7 +477,10 @@ public final class EdgeServices {
   }
 
   private ExchangeGrpcService exchanges() {
-    return new ExchangeGrpcService(authorizer(), deps.seats(), requestIds);
+    var handler =
+        new ExchangeRpcHandler(
+            deps.seats(), deps.payments().directory(), deps.bookings(), ticketCodes());
+    return new ExchangeGrpcService(authorizer(), deps.seats(), requestIds, handler);
   }
 
   private WebhookGrpcService webhooks() {

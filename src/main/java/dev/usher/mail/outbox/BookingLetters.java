@@ -56,8 +56,7 @@ final class BookingLetters {
                   || job.getPreviousStartTimeMillis() == papers.event().getStartTimeMillis()
               ? Optional.empty()
               : Optional.of(moved(job.getPreviousStartTimeMillis()));
-      case KIND_CANCELLED ->
-          papers.stored().isReceived() ? cancelledForFriend() : Optional.of(cancelled());
+      case KIND_CANCELLED -> papers.stored().isReceived() ? cancelledForFriend() : cancelled();
       case KIND_MESSAGE -> notice.map(this::message);
       case KIND_SEAT_MOVE -> newCodes("seat-move");
       case KIND_TRANSFER -> newCodes("transfer");
@@ -194,7 +193,8 @@ final class BookingLetters {
     return withTickets(letter, List.of());
   }
 
-  private Letter cancelled() {
+  /** Empty if an exchange that was under way has taken all tickets. */
+  private Optional<Letter> cancelled() {
     var letter =
         begin("cancelled")
             .paragraph(words.say("cancelled.text", words.dayAndTime(papers.start())))
@@ -202,11 +202,13 @@ final class BookingLetters {
     var credit = creditOf(each -> each.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION);
     if (credit.isPresent()) {
       withCredit(letter, credit.get());
+    } else if (papers.booking().getExchangesCount() > 0) {
+      return Optional.empty();
     } else if (papers.booking().getTotalMinor() > 0) {
       letter.paragraph(
           words.say(papers.booking().hasCounter() ? "cancelled.reserved" : "cancelled.unpaid"));
     }
-    return letter.facts(List.of(number())).button(words.say("booking.button"), link);
+    return Optional.of(letter.facts(List.of(number())).button(words.say("booking.button"), link));
   }
 
   private Letter message(MailNotice notice) {
@@ -234,6 +236,7 @@ final class BookingLetters {
   private Letter withCredit(Letter letter, LedgerRecord credit) {
     long payout = credit.getRefund().getPayoutMinor();
     long refund = credit.getRefund().getAmountMinor() - payout;
+    var way = papers.booking().getCounter().hasOrigin() ? "refund.exchange" : "refund.card";
     var notes =
         papers.receipts().stream()
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
@@ -241,7 +244,7 @@ final class BookingLetters {
     letter.paragraph(
         join(
             " ",
-            refund == 0 ? "" : words.say("refund.card", papers.money(refund)),
+            refund == 0 ? "" : words.say(way, papers.money(refund)),
             payout == 0 ? "" : words.say("refund.counter", papers.money(payout)),
             notes.isEmpty() ? "" : words.say("refund.note")));
     return notes.isEmpty()

@@ -9,7 +9,8 @@ import java.util.List;
 /** Read access to a seat group's counter. Use it only inside a query of a {@code Replica}. */
 public interface CounterView {
   /**
-   * The hold that these seats would be at a time, without an id; or the refusal.
+   * The hold that these seats would be at a time, without an id unless they name one; or the
+   * refusal.
    *
    * @param revision the group's, as is the time
    */

@@ -79,6 +79,10 @@ public final class SeatMove {
     var moved = booking.toBuilder().clearSeatIds();
     booking.getSeatIdsList().forEach(id -> moved.addSeatIds(newSeat(id)));
     moved.getLinesBuilderList().forEach(line -> line.setSeatId(newSeat(line.getSeatId())));
+    for (var exchange : moved.getExchangesBuilderList()) {
+      var seatIds = exchange.getSeatIdsList().stream().map(this::newSeat).toList();
+      exchange.clearSeatIds().addAllSeatIds(seatIds);
+    }
     for (var issue : issues()) {
       moved.addIssues(issue.toBuilder().setTimeMillis(timeMs).setRevision(index));
     }

@@ -52,7 +52,8 @@ public final class TicketLines {
     return lines.stream().mapToLong(TicketLines::left).sum();
   }
 
-  private static long feeLeft(TicketLine line) {
+  /** The part of the fee that has not been credited. */
+  public static long feeLeft(TicketLine line) {
     return Math.min(line.getFeeMinor(), left(line));
   }
 

@@ -20,6 +20,12 @@ public final class MailRules {
     if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
       return Optional.empty();
     }
+    if (record.getType() == LedgerRecord.Type.TYPE_RETURN
+        && !record.getExchangeBooking().isEmpty()
+        && !record.hasRefund()) {
+      // The new tickets say it all.
+      return Optional.empty();
+    }
     return switch (record.getType()) {
       case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
       case TYPE_SEAT_MOVE -> Optional.of(job(Kind.KIND_SEAT_MOVE, record));

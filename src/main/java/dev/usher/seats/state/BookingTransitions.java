@@ -415,6 +415,10 @@ final class BookingTransitions {
                   SeatResourceName.ticket(BookingTable.keyOf(booking), command.getSeatId()),
                   earlier.get()));
     }
+    var locked = SeatResults.ticketLocked(booking, List.of(command.getSeatId()));
+    if (locked.isPresent()) {
+      return SeatResults.refused(locked.get());
+    }
     var block = BookingMoney.ticketBlock(booking);
     if (block.isPresent()) {
       var ticket = SeatResourceName.ticket(BookingTable.keyOf(booking), command.getSeatId());

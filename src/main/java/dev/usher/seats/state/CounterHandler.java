@@ -7,6 +7,8 @@ import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.counter.CounterMoney;
 import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.counter.ShiftTotalsTable;
+import dev.usher.seats.exchange.ExchangeSale;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -19,7 +21,6 @@ import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
-import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.RefundRecord;
@@ -114,8 +115,16 @@ final class CounterHandler implements CounterView {
     var found = seats.ofSale(index, timeMs, command.getSeats());
     var hold = found.getDone().getHold();
     var booking = draft(index, timeMs, order, hold, command);
+    var exchange =
+        Optional.of(command)
+            .filter(SellTickets::hasExchange)
+            .map(sale -> new ExchangeSale(hold, sale));
+    exchange.ifPresent(sale -> sale.reprice(booking));
+    var terms = exchange.map(ExchangeSale::terms).orElse(command);
     var refusal =
-        found.hasRefusal() ? Optional.of(found.getRefusal()) : check(timeMs, booking, command);
+        found.hasRefusal()
+            ? Optional.of(found.getRefusal())
+            : exchange.flatMap(ExchangeSale::check).or(() -> check(timeMs, booking, terms));
     if (refusal.isPresent()) {
       rejections.reject(index, timeMs, order, List.of(), refusal.get());
       return SeatResults.refused(refusal.get());
@@ -127,8 +136,9 @@ final class CounterHandler implements CounterView {
     var staff =
         StaffAction.newBuilder()
             .setUserId(command.getSeats().getUserId())
-            .setReason(command.getFreeReason());
-    return confirm(index, timeMs, booking, command.getPaymentsList(), command.getShift(), staff);
+            .setReason(
+                exchange.isPresent() ? command.getExchange().getReason() : command.getFreeReason());
+    return confirm(index, timeMs, booking, terms.getPaymentsList(), command.getShift(), staff);
   }
 
   private SeatResult repeat(BookingRecord existing, CommitBooking order) {
@@ -196,8 +206,7 @@ final class CounterHandler implements CounterView {
             && payments.stream()
                 .allMatch(
                     each ->
-                        (CounterMoney.isAtTill(each.getMethod())
-                                || each.getMethod() == Method.METHOD_EXCHANGE)
+                        CounterMoney.isAtTill(each.getMethod())
                             && each.getAmountMinor() >= 0
                             && each.getAmountMinor() <= MAX_PAYMENT_MINOR
                             && each.getTillId().isEmpty()
@@ -205,7 +214,7 @@ final class CounterHandler implements CounterView {
     return isValid
         ? Optional.empty()
         : SeatCommandChecks.malformed(
-            "payments", "at most " + MAX_PAYMENTS + ", each by cash, terminal or exchange");
+            "payments", "at most " + MAX_PAYMENTS + ", each by cash or terminal");
   }
 
   private static Optional<Refusal> checkExpected(
@@ -271,6 +280,9 @@ final class CounterHandler implements CounterView {
     booking.setState(State.STATE_CONFIRMED).setCapturedMinor(CounterMoney.sum(payments));
     booking.getCounterBuilder().addAllPayments(payments);
     var sale = Bookkeeper.byStaff(books.sale(unpaid), staff.build()).clearMoney();
+    if (unpaid.getCounter().hasOrigin()) {
+      sale.setExchangeBooking(Exchanges.name(unpaid.getCounter().getOrigin().getOldBooking()));
+    }
     return SeatResults.done(
         books.put(index, timeMs, unpaid, booking, List.of(sale.addAllMoney(payments))));
   }
@@ -420,7 +432,7 @@ final class CounterHandler implements CounterView {
 
   @Override
   public SeatResult quote(CreateHold choice, long revision, long nowMs) {
-    return seats.quote(revision, nowMs, choice);
+    return seats.ofSale(revision, nowMs, choice);
   }
 
   @Override

@@ -52,6 +52,9 @@ final class CreditHandler {
       LedgerRecord record,
       CreditSummary summary) {}
 
+  /** The last two are kept for the cancellations of the booking and of its event. */
+  private static final int MAX_PARTIAL_REFUNDS = SeatLimits.MAX_REFUNDS - 2;
+
   private final EventTable events;
   private final Bookkeeper books;
   private final CompanionRule companions;
@@ -111,6 +114,24 @@ final class CreditHandler {
     return plan.summary();
   }
 
+  /**
+   * Returns tickets with their fees. Refunds what the booking has not carried into their exchange.
+   *
+   * @param record says who acts, and has the value that is carried
+   */
+  BookingRecord returnExchanged(
+      long index,
+      long timeMs,
+      BookingRecord booking,
+      List<String> seatIds,
+      LedgerRecord.Builder record) {
+    return execute(index, timeMs, plan(timeMs, booking, returning(seatIds, false), record));
+  }
+
+  private static UnaryOperator<TicketLine> returning(List<String> seatIds, boolean keepsFee) {
+    return line -> seatIds.contains(line.getSeatId()) ? TicketLines.returned(line, keepsFee) : line;
+  }
+
   /** What {@link #creditAll} would give back. */
   CreditSummary previewAll(BookingRecord booking) {
     return planAll(0, booking, StaffAction.getDefaultInstance()).summary();
@@ -162,6 +183,7 @@ final class CreditHandler {
           var refusal =
               checkSeats(booking, command.getSeatIdsList())
                   .or(() -> checkNotReturned(booking, seatIds))
+                  .or(() -> SeatResults.ticketLocked(booking, seatIds))
                   .or(() -> command.hasStaff() ? Optional.empty() : checkNotSent(booking, seatIds))
                   .or(() -> takesRedeemed ? Optional.empty() : checkNotRedeemed(booking, seatIds))
                   .or(() -> checkInTime(timeMs, booking, command.hasStaff()))
@@ -178,15 +200,7 @@ final class CreditHandler {
           boolean keepsFee =
               booking.getState() == State.STATE_CONFIRMED
                   && (command.hasStaff() ? command.getKeepFee() : buyerLosesFee(timeMs, booking));
-          return then.apply(
-              plan(
-                  timeMs,
-                  booking,
-                  line ->
-                      seatIds.contains(line.getSeatId())
-                          ? TicketLines.returned(line, keepsFee)
-                          : line,
-                  cause));
+          return then.apply(plan(timeMs, booking, returning(seatIds, keepsFee), cause));
         });
   }
 
@@ -231,7 +245,7 @@ final class CreditHandler {
         .map(name -> refusal(ErrorReason.TICKET_CANCELLED, name, " was already returned."));
   }
 
-  private static Optional<Refusal> checkNotSent(BookingRecord booking, List<String> seatIds) {
+  static Optional<Refusal> checkNotSent(BookingRecord booking, List<String> seatIds) {
     return seatIds.stream()
         .filter(seatId -> TicketHolders.isTransferred(booking, seatId))
         .findFirst()
@@ -240,7 +254,8 @@ final class CreditHandler {
                 refusal(
                     ErrorReason.TICKET_TRANSFERRED,
                     ticketName(booking, seatId),
-                    " was sent to somebody else, so only the box office can take it back."));
+                    " was sent to somebody else, and only the box office can take it back or undo"
+                        + " that."));
   }
 
   private static Optional<Refusal> checkNotRedeemed(BookingRecord booking, List<String> seatIds) {
@@ -302,12 +317,15 @@ final class CreditHandler {
                 " is not paid yet; try again when it is confirmed, or cancel it."));
   }
 
-  /** The last two are kept for the cancellations of the booking and of its event. */
-  private static Optional<Refusal> checkLimit(BookingRecord booking) {
-    int limit = SeatLimits.MAX_REFUNDS - 2;
+  static boolean hasRoomForRefund(BookingRecord booking) {
     long creditNotes =
         booking.getReceiptsList().stream().filter(each -> each.getAmountMinor() < 0).count();
-    return Math.max(creditNotes, booking.getRefundsCount()) < limit
+    return Math.max(creditNotes, booking.getRefundsCount()) < MAX_PARTIAL_REFUNDS;
+  }
+
+  private static Optional<Refusal> checkLimit(BookingRecord booking) {
+    int limit = MAX_PARTIAL_REFUNDS;
+    return hasRoomForRefund(booking)
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
@@ -333,6 +351,7 @@ final class CreditHandler {
           var refusal =
               checkSeats(booking, command.getSeatIdsList())
                   .or(() -> checkPaid(booking))
+                  .or(() -> SeatResults.ticketLocked(booking, seatIds))
                   .or(() -> checkAmount(booking, seatIds, command))
                   .or(() -> checkLimit(booking));
           if (refusal.isPresent()) {

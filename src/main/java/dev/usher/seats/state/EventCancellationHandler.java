@@ -4,6 +4,8 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.CancellationPage;
 import dev.usher.seats.SeatGroupView.CancellationPreview;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.exchange.ExchangeLocks;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
@@ -27,6 +29,10 @@ import java.util.Optional;
  * <p>The walk visits the bookings in the heap by id, then the event's blocks in the archive. It
  * misses none that moves in between: a booking that leaves the heap is appended to the archive, and
  * one that returns to the heap stays in its block. A second visit finds nothing left to credit.
+ *
+ * <p>It passes over a booking with tickets that an exchange has locked, since they may have paid
+ * for new ones. That booking is credited when its locks end, and the cancellation is complete only
+ * then.
  */
 final class EventCancellationHandler {
   /** Limits the work for one log entry. */
@@ -36,6 +42,7 @@ final class EventCancellationHandler {
   private static final int MAX_PREVIEW_BOOKINGS = 500;
 
   private final RowTable<String, CancellationWalk> walks;
+  private final ExchangeLocks locks;
   private final EventTable events;
   private final EventUpdateHandler updates;
   private final AttemptHandler unfinished;
@@ -58,6 +65,7 @@ final class EventCancellationHandler {
             CancellationWalk.parser(),
             CancellationWalk::getEventId,
             new Tables.Limit(SeatLimits.MAX_EVENTS_PER_GROUP, Long.MAX_VALUE));
+    this.locks = new ExchangeLocks(tables);
     this.events = events;
     this.updates = updates;
     this.unfinished = unfinished;
@@ -81,17 +89,13 @@ final class EventCancellationHandler {
     var cancellation =
         EventCancellationRecord.newBuilder()
             .setReason(command.getReason())
+            .setStaffUserId(command.getStaffUserId())
             .setCancelTimeMillis(timeMs);
     events.put(index, event.row().toBuilder().setCancellation(cancellation).build());
     unfinished.endAll(index, timeMs, event.id(), event.checkNotCancelled().orElseThrow());
-    var walk =
-        CancellationWalk.newBuilder()
-            .setEventId(event.id())
-            .setStaffUserId(command.getStaffUserId())
-            .build();
-    walks.put(walk);
+    walks.put(CancellationWalk.newBuilder().setEventId(event.id()).build());
     var record = Bookkeeper.record(LedgerRecord.Type.TYPE_EVENT_CANCELLED);
-    books.append(index, timeMs, event, Bookkeeper.byStaff(record, staffOf(walk)));
+    books.append(index, timeMs, event, Bookkeeper.byStaff(record, staffOf(event.id())));
     return SeatResults.done();
   }
 
@@ -109,19 +113,25 @@ final class EventCancellationHandler {
     return events.find(eventId).filter(event -> event.row().hasCancellation()).isPresent();
   }
 
-  private StaffAction staffOf(CancellationWalk walk) {
+  private StaffAction staffOf(String eventId) {
+    var cancellation = events.get(eventId).row().getCancellation();
     return StaffAction.newBuilder()
-        .setUserId(walk.getStaffUserId())
-        .setReason(events.get(walk.getEventId()).row().getCancellation().getReason())
+        .setUserId(cancellation.getStaffUserId())
+        .setReason(cancellation.getReason())
         .build();
+  }
+
+  ExchangeLocks locks() {
+    return locks;
   }
 
   boolean hasWalks() {
     return walks.size() > 0;
   }
 
-  boolean hasWalk(String eventId) {
-    return walks.find(eventId).isPresent();
+  /** Whether a walk or an exchange will still credit bookings of the event. */
+  boolean isCrediting(String eventId) {
+    return walks.find(eventId).isPresent() || locks.hasAny(eventId);
   }
 
   /** Takes one step of the first walk, if there is one. */
@@ -136,15 +146,34 @@ final class EventCancellationHandler {
       return;
     }
     var step = walk.hasNextBlock() ? stepInArchive(walk) : stepInHeap(walk);
-    var staff = staffOf(walk);
-    var row = events.get(walk.getEventId()).row().toBuilder();
-    var cancellation = row.getCancellationBuilder();
-    for (var key : step.bookings()) {
-      var booking = bookings.get(key);
-      add(cancellation.getSumsBuilder(), booking, credits.creditAll(index, timeMs, booking, staff));
-    }
     step.next().ifPresentOrElse(walks::put, () -> walks.remove(walk.getEventId()));
-    cancellation.setComplete(step.next().isEmpty());
+    credit(index, timeMs, walk.getEventId(), step.bookings());
+  }
+
+  /** Call it when a lock of a booking has ended. Returns the booking as it is afterwards. */
+  BookingRecord afterLock(long index, long timeMs, BookingRecord booking) {
+    if (!isCancelled(booking.getEventId())) {
+      return booking;
+    }
+    var key = BookingTable.keyOf(booking);
+    credit(index, timeMs, key.eventId(), List.of(key));
+    return bookings.get(key);
+  }
+
+  private void credit(long index, long timeMs, String eventId, List<ResourceKey> keys) {
+    var staff = staffOf(eventId);
+    var row = events.get(eventId).row().toBuilder();
+    var cancellation = row.getCancellationBuilder();
+    for (var key : keys) {
+      var booking = bookings.get(key);
+      if (!Exchanges.hasLock(booking)) {
+        add(
+            cancellation.getSumsBuilder(),
+            booking,
+            credits.creditAll(index, timeMs, booking, staff));
+      }
+    }
+    cancellation.setComplete(!isCrediting(eventId));
     events.put(index, row.build());
   }
 

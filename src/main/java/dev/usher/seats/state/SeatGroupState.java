@@ -13,6 +13,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.exchange.ExchangeView;
 import dev.usher.seats.gate.ScanTable;
 import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.Ledger;
@@ -97,6 +98,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private final EventCancellationHandler cancellations;
   private final WaitlistOffers offers;
   private final WaitlistHandler waitlist;
+  private final ExchangeHandler exchanges;
   private final int maxSettledBookings;
   private final SeatGroupView view = new View();
 
@@ -154,6 +156,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
     this.offers = new WaitlistOffers(tables, events, holds, blocks, books);
     this.waitlist = new WaitlistHandler(events, holds.table(), unfinished, books, offers);
+    this.exchanges =
+        new ExchangeHandler(cancellations.locks(), books, credits, transfers, cancellations);
     this.mail = new MailTables(tables, ledger);
     this.webhooks = new WebhookCursors(tables, ledger);
     this.counter = new CounterHandler(tables, events, holds, bookings, rejections, books);
@@ -205,7 +209,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (clusterVersion >= ClusterVersion.V2) {
       events
           .findArchivable(timeMs)
-          .filter(event -> !cancellations.hasWalk(event.id()))
+          .filter(event -> !cancellations.isCrediting(event.id()))
           .ifPresent(
               event -> {
                 blocks.removeAll(index, event);
@@ -314,6 +318,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
               .fence(index, timeMs, command.getFence())
               .orElseGet(() -> transitions.fence(index, timeMs, command.getFence()));
       case RELEASE_UNPAID -> transitions.release(index, timeMs, command.getReleaseUnpaid());
+      case EXCHANGE -> exchanges.apply(index, timeMs, command.getExchange());
       case MOVE_TICKETS -> transfers.move(index, timeMs, command.getMoveTickets());
       case TRANSFER_TICKETS -> transfers.transfer(index, timeMs, command.getTransferTickets());
       case REISSUE_TICKETS -> transfers.reissue(index, timeMs, command.getReissueTickets());
@@ -719,6 +724,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     @Override
     public List<WebhookCursor> webhookCursors() {
       return webhooks.all();
+    }
+
+    @Override
+    public ExchangeView exchanges() {
+      return exchanges;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.HoldRecord;
@@ -11,6 +12,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TicketRedemption;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Results of seat commands, and the refusals that more than one command gives. */
@@ -149,6 +151,21 @@ final class SeatResults {
         Long.toString(totalMinor),
         "currency",
         currency);
+  }
+
+  /** For the first of these tickets that an exchange has locked. */
+  static Optional<Refusal> ticketLocked(BookingRecord booking, List<String> seatIds) {
+    return seatIds.stream()
+        .filter(seatId -> Exchanges.isLocked(booking, seatId))
+        .findFirst()
+        .map(seatId -> SeatResourceName.ticket(BookingTable.keyOf(booking), seatId))
+        .map(
+            name ->
+                refusal(
+                    ErrorReason.TICKET_LOCKED,
+                    name + " is being exchanged at the box office.",
+                    "name",
+                    name));
   }
 
   static Refusal ticketRedeemed(String ticketName, TicketRedemption earlier) {

@@ -216,7 +216,8 @@ final class TransferHandler {
                     : SeatResults.notFound(ticketName(booking, seatId)));
   }
 
-  private Optional<Refusal> checkValid(BookingRecord booking, List<String> seatIds) {
+  /** Refuses tickets that are used, returned, unpaid or locked, or whose event is off. */
+  Optional<Refusal> checkValid(BookingRecord booking, List<String> seatIds) {
     var event = events.get(booking.getEventId());
     if (event.isArchived()) {
       return Optional.of(
@@ -224,7 +225,8 @@ final class TransferHandler {
     }
     return event
         .checkNotCancelled()
-        .or(() -> seatIds.stream().flatMap(id -> checkValid(booking, id).stream()).findFirst());
+        .or(() -> seatIds.stream().flatMap(id -> checkValid(booking, id).stream()).findFirst())
+        .or(() -> SeatResults.ticketLocked(booking, seatIds));
   }
 
   private static Optional<Refusal> checkValid(BookingRecord booking, String seatId) {
@@ -254,9 +256,9 @@ final class TransferHandler {
         .map(redemption -> SeatResults.ticketRedeemed(ticketName(booking, seatId), redemption));
   }
 
-  private static Optional<Refusal> checkNotBlocked(BookingRecord booking) {
+  static Optional<Refusal> checkNotBlocked(BookingRecord booking) {
     return BookingMoney.ticketBlock(booking)
-        .map(reason -> refusal(reason, nameOf(booking), " has no valid tickets to send."));
+        .map(reason -> refusal(reason, nameOf(booking), " has no valid tickets."));
   }
 
   private static Optional<Refusal> checkLimits(

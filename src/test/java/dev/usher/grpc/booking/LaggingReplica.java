@@ -10,6 +10,7 @@ import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.exchange.ExchangeView;
 import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.mail.MailView;
@@ -129,6 +130,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<WebhookCursor> webhookCursors() {
       return now.webhookCursors();
+    }
+
+    @Override
+    public ExchangeView exchanges() {
+      return now.exchanges();
     }
 
     @Override

@@ -5,7 +5,6 @@ import static dev.usher.seats.state.SeatGroupStateFixture.START_MS;
 import static dev.usher.seats.state.TestCounter.TILL;
 import static dev.usher.seats.state.TestCounter.cash;
 import static dev.usher.seats.state.TestCounter.fence;
-import static dev.usher.seats.state.TestCounter.money;
 import static dev.usher.seats.state.TestCounter.pay;
 import static dev.usher.seats.state.TestCounter.payOut;
 import static dev.usher.seats.state.TestCounter.reserve;
@@ -25,7 +24,6 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.PriceList;
-import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
@@ -231,23 +229,6 @@ class CounterHandlerTest {
     assertThat(sums.getRefundMinor()).isZero();
     assertThat(group.view().pendingSettlements(10)).isEmpty();
     assertThat(group.view().counter().reservations(ALL)).isEmpty();
-  }
-
-  @Test
-  void moneyFromAnExchangeGoesBackFirst() {
-    var payments = List.of(money(Method.METHOD_EXCHANGE, 3000), money(Method.METHOD_CASH, 0));
-    group.done(sale("b1", sale -> sale.addAllPayments(payments), "a-1", "a-2"));
-    group.done(TestCredits.takeBack("b1", false, "a-1"));
-
-    var second = group.done(TestCredits.takeBack("b1", false, "a-2"));
-
-    assertThat(second.getCredit().getRefundMinor()).isEqualTo(PRICE);
-    assertThat(second.getBooking().getRefundsList())
-        .extracting(RefundRecord::getMethod, RefundRecord::getAmountMinor)
-        .containsExactly(
-            tuple(Method.METHOD_EXCHANGE, PRICE),
-            tuple(Method.METHOD_EXCHANGE, 650L),
-            tuple(Method.METHOD_CASH, 1700L));
   }
 
   @Test

@@ -1,0 +1,108 @@
+package dev.usher.booking.audit;
+
+import dev.usher.booking.audit.BookingInvariantChecker.Difference;
+import dev.usher.booking.audit.BookingInvariantChecker.Promise;
+import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Checks that both bookings of each exchange agree (G16). Takes the bookings of all groups in any
+ * order, and keeps one side of an exchange only until it has seen the other. Amounts in the
+ * descriptions are in minor units.
+ */
+public final class ExchangeInvariantChecker {
+  private record Pair(BookingRef oldBooking, BookingRef newBooking) {}
+
+  /**
+   * What a new booking says.
+   *
+   * @param handedBack recorded as accepted by the old booking
+   * @param underWay due, and perhaps accepted
+   */
+  private record Received(long carried, long handedBack, long underWay) {}
+
+  private final Map<Pair, ExchangeRecord> given = new LinkedHashMap<>();
+  private final Map<Pair, Received> received = new LinkedHashMap<>();
+  private final List<Difference> differences = new ArrayList<>();
+
+  public void add(BookingRecord booking) {
+    for (var exchange : booking.getExchangesList()) {
+      var pair = new Pair(Exchanges.refOf(booking), exchange.getNewBooking());
+      if (!exchange.getLocked()
+          && !Exchanges.lines(booking, exchange).stream().allMatch(TicketLine::getReturned)) {
+        report(pair, "an old ticket is still valid");
+      }
+      given.put(pair, exchange);
+      match(pair);
+    }
+    if (booking.getCounter().hasOrigin()) {
+      var pair =
+          new Pair(booking.getCounter().getOrigin().getOldBooking(), Exchanges.refOf(booking));
+      received.put(
+          pair,
+          new Received(
+              Exchanges.carriedIn(booking),
+              sum(booking, RefundRecord.State.STATE_MADE),
+              sum(booking, RefundRecord.State.STATE_DUE)));
+      match(pair);
+    }
+  }
+
+  private static long sum(BookingRecord booking, RefundRecord.State state) {
+    return Exchanges.handBacks(booking, state).stream()
+        .mapToLong(RefundRecord::getAmountMinor)
+        .sum();
+  }
+
+  private void match(Pair pair) {
+    var out = given.get(pair);
+    var in = received.get(pair);
+    if (out != null && in != null) {
+      given.remove(pair);
+      received.remove(pair);
+      compare(out, in).ifPresent(problem -> report(pair, problem));
+    }
+  }
+
+  private static Optional<String> compare(ExchangeRecord out, Received in) {
+    if (out.getLocked()
+        ? in.carried() > out.getValueMinor()
+        : in.carried() != out.getCarriedMinor()) {
+      long minor = out.getLocked() ? out.getValueMinor() : out.getCarriedMinor();
+      return Optional.of("carried out %s, carried in %s".formatted(minor, in.carried()));
+    }
+    long accepted = out.getHandedBackMinor();
+    return accepted < in.handedBack() || accepted > in.handedBack() + in.underWay()
+        ? Optional.of("handed back %s, accepted %s".formatted(in.handedBack(), accepted))
+        : Optional.empty();
+  }
+
+  /** Call it once, after the last booking. */
+  public List<Difference> end() {
+    given.forEach(
+        (pair, exchange) -> {
+          if (!exchange.getLocked()) {
+            report(pair, "the old tickets are returned, but there is no new booking");
+          }
+        });
+    received.keySet().forEach(pair -> report(pair, "the old booking has not given its tickets"));
+    return differences;
+  }
+
+  private void report(Pair pair, String problem) {
+    differences.add(
+        new Difference(
+            Promise.EXCHANGES_ADD_UP,
+            Exchanges.name(pair.oldBooking()),
+            "exchange for " + Exchanges.name(pair.newBooking()) + ": " + problem));
+  }
+}

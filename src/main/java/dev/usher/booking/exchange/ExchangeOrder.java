@@ -1,0 +1,43 @@
+package dev.usher.booking.exchange;
+
+import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.proto.SellTickets;
+
+/**
+ * What staff ask of an exchange.
+ *
+ * @param lock locks the old tickets
+ * @param terms the new seats, the tender and its shift, and whether a shortfall is waived; the rest
+ *     of the sale follows from the lock
+ */
+public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
+  public BookingRef oldBooking() {
+    return lock.getBooking();
+  }
+
+  public BookingRef newBooking() {
+    return lock.getLock().getNewBooking();
+  }
+
+  /**
+   * @param locked the old booking after the lock
+   */
+  public SellTickets sale(BookingRecord locked) {
+    var exchange = Exchanges.find(locked, newBooking()).orElseThrow();
+    var sale =
+        terms.toBuilder()
+            .setBookingId(newBooking().getBookingId())
+            .setUserId(locked.getUserId())
+            .setNoCustomer(locked.getCounter().getNoCustomer())
+            .setOrderDigest(exchange.getOrderDigest());
+    sale.getExchangeBuilder()
+        .setOldBooking(oldBooking())
+        .addAllLines(Exchanges.lines(locked, exchange))
+        .setCurrency(locked.getCurrency())
+        .setReason(exchange.getReason());
+    return sale.build();
+  }
+}

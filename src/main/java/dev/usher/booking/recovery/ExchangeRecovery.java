@@ -1,0 +1,70 @@
+package dev.usher.booking.recovery;
+
+import dev.usher.booking.exchange.ExchangeSaga;
+import dev.usher.retry.Backoff;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.exchange.ExchangeLocks;
+import dev.usher.seats.proto.ExchangeLock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+
+/** Decides the exchanges whose tickets stay locked, on the leader of those tickets' group. */
+public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
+  /** For this long a repeated call can still make the sale. */
+  public static final Duration MAX_LOCK_AGE = Duration.ofSeconds(60);
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Timing TIMING =
+      new Timing(
+          Duration.ofSeconds(2),
+          MAX_LOCK_AGE,
+          new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30)),
+          32);
+
+  private final SeatGroups seats;
+  private final LongSupplier nowMs;
+
+  /**
+   * @param nowMs since 1970. If it is behind, a lock's age counts from when this node first sees it
+   */
+  public ExchangeRecovery(SeatGroups seats, LongSupplier nowMs) {
+    this.seats = seats;
+    this.nowMs = nowMs;
+  }
+
+  @Override
+  public Timing timing() {
+    return TIMING;
+  }
+
+  @Override
+  public Duration grace(ExchangeLock lock) {
+    long ageMs = Math.clamp(nowMs.getAsLong() - lock.getTimeMillis(), 0, MAX_LOCK_AGE.toMillis());
+    return MAX_LOCK_AGE.minusMillis(ageMs);
+  }
+
+  @Override
+  public CompletionStage<List<ExchangeLock>> find(Set<String> waiting) {
+    return SettlementRecovery.readLed(
+        seats,
+        view ->
+            view.exchanges().locks().stream()
+                .filter(lock -> !waiting.contains(key(lock)))
+                .toList());
+  }
+
+  @Override
+  public String key(ExchangeLock lock) {
+    return ExchangeLocks.key(lock.getOldBooking(), lock.getNewBooking());
+  }
+
+  @Override
+  public CompletionStage<Boolean> complete(ExchangeLock lock) {
+    return new ExchangeSaga(seats, TIMEOUT)
+        .decide(lock.getOldBooking(), lock.getNewBooking())
+        .thenApply(old -> true);
+  }
+}

@@ -1,0 +1,240 @@
+package dev.usher.grpc.exchange;
+
+import com.google.protobuf.ByteString;
+import com.google.type.Money;
+import dev.usher.api.exchange.v1.ExchangeSums;
+import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.ResourceIds;
+import dev.usher.booking.exchange.ExchangeOrder;
+import dev.usher.booking.exchange.ExchangeSaga;
+import dev.usher.booking.exchange.ExchangeSaga.Exchanged;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.HolderViews;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.grpc.booking.TicketKinds;
+import dev.usher.grpc.counter.TillPayment;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.counter.CounterMoney;
+import dev.usher.seats.exchange.ExchangePrice;
+import dev.usher.seats.exchange.ExchangeSale;
+import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SellTickets;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Exchanges tickets. */
+public record ExchangeRpcHandler(
+    SeatGroups seats,
+    AccountDirectoryClient directory,
+    BookingCoordinator bookings,
+    TicketCodeService ticketCodes) {
+
+  CompletionStage<ExchangeTicketsResponse> exchange(ExchangeTicketsRequest in, CallContext call) {
+    var violations = new Violations();
+    var lock = parseLock(in, call, violations);
+    var terms = parseTerms(in, lock.getLock().getNewBooking().getEventId(), call, violations);
+    var payment =
+        Optional.of(in)
+            .filter(ExchangeTicketsRequest::hasTender)
+            .map(paid -> TillPayment.parse(paid.getTender(), violations));
+    violations.check();
+    var shift =
+        payment
+            .map(
+                paid ->
+                    paid.findShift(directory, call)
+                        .thenAccept(ref -> terms.addPayments(paid.money()).setShift(ref)))
+            .orElseGet(() -> CompletableFuture.completedStage(null));
+    return shift
+        .thenCompose(found -> SeatRequests.spell(terms.getSeats().toBuilder(), seats, call))
+        .thenApply(spelled -> new ExchangeOrder(lock, terms.setSeats(spelled).build()))
+        .thenCompose(order -> in.getValidateOnly() ? preview(order, call) : run(order, call));
+  }
+
+  private static ExchangeCommand parseLock(
+      ExchangeTicketsRequest in, CallContext call, Violations violations) {
+    var old = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var newEventId = ResourceNames.parse(in.getNewEvent(), "events", "new_event", violations);
+    // No exchange has the empty request id, so a preview never finds an earlier one.
+    var requestId =
+        in.getValidateOnly()
+            ? ""
+            : violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    byte[] digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
+    var command = ExchangeCommand.newBuilder().setBooking(Exchanges.ref(old.eventId(), old.id()));
+    var lock =
+        command
+            .getLockBuilder()
+            .setNewBooking(
+                Exchanges.ref(
+                    newEventId,
+                    ResourceIds.exchangeId(call.userId(), old.id(), newEventId, requestId)))
+            .setStaffUserId(call.userId())
+            .setReason(violations.lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
+            .setOrderDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
+    if (in.getSeatsCount() > 0) {
+      lock.addAllSeatIds(
+          ResourceNames.parseSeats(in.getSeatsList(), old.eventId(), "seats", violations));
+    }
+    if (in.getWaive() && lock.getReason().isEmpty() && !in.getValidateOnly()) {
+      violations.add("reason", "is required to waive a difference");
+    }
+    return command.build();
+  }
+
+  private static SellTickets.Builder parseTerms(
+      ExchangeTicketsRequest in, String eventId, CallContext call, Violations violations) {
+    var terms =
+        SellTickets.newBuilder()
+            .setSeats(SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call, violations));
+    var offer = terms.getExchangeBuilder().setWaive(in.getWaive());
+    if (in.getWaive() && in.hasTender()) {
+      violations.add("waive", "give either tender or waive");
+    }
+    if (in.hasExpectedDifference()) {
+      offer.setExpectedDifferenceMinor(parseSigned(in.getExpectedDifference(), violations));
+    }
+    return terms;
+  }
+
+  private static long parseSigned(Money money, Violations violations) {
+    int sign = money.getUnits() < 0 || money.getNanos() < 0 ? -1 : 1;
+    var size =
+        money.toBuilder().setUnits(sign * money.getUnits()).setNanos(sign * money.getNanos());
+    return MoneyCodec.parse(size.build(), "expected_difference", violations)
+        .map(amount -> sign * amount.minor())
+        .orElse(0L);
+  }
+
+  private CompletionStage<ExchangeTicketsResponse> preview(ExchangeOrder order, CallContext call) {
+    return read(
+            order.oldBooking().getEventId(),
+            view -> view.exchanges().previewLock(order.lock()),
+            call)
+        .thenCompose(locked -> preview(locked.getBooking(), order.sale(locked.getBooking()), call))
+        .thenApply(sums -> ExchangeTicketsResponse.newBuilder().setSums(sums).build());
+  }
+
+  private CompletionStage<ExchangeSums> preview(
+      BookingRecord old, SellTickets command, CallContext call) {
+    var choice = command.getSeats();
+    return read(
+            choice.getEventId(),
+            view -> view.counter().quote(choice, view.revision(), view.timeMs()),
+            call)
+        .thenApply(
+            quote -> {
+              var sale = new ExchangeSale(quote.getHold(), command);
+              var refusal = sale.checkPrice();
+              if (refusal.isPresent()) {
+                throw ApiErrors.refusal(refusal.get());
+              }
+              return sums(sale.price(), choice.getEventId(), old, laterPayout(old, sale.price()));
+            });
+  }
+
+  private CompletionStage<Done> read(
+      String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {
+    return seats
+        .groupOf(eventId)
+        .read(query, call.timeout())
+        .thenApply(
+            result -> {
+              if (result.hasRefusal()) {
+                throw ApiErrors.refusal(result.getRefusal());
+              }
+              return result.getDone();
+            });
+  }
+
+  private CompletionStage<ExchangeTicketsResponse> run(ExchangeOrder order, CallContext call) {
+    return new ExchangeSaga(seats, call.timeout().dividedBy(2))
+        .run(order)
+        .exceptionallyCompose(this::asApiError)
+        .thenCompose(
+            both ->
+                refund(both.oldBooking(), call)
+                    .thenApply(old -> new Exchanged(old, both.newBooking())))
+        .thenCompose(both -> answer(both, call));
+  }
+
+  private CompletionStage<Exchanged> asApiError(Throwable failure) {
+    if (failure.getCause() instanceof ExchangeSaga.StepException step) {
+      // Throws, since the step was not applied.
+      ApiErrors.requireApplied(step.outcome(), seats.groupOf(step.eventId()).leader());
+    }
+    return CompletableFuture.failedStage(failure);
+  }
+
+  /** Tries the refund of a surplus once, and leaves it to recovery if that takes long. */
+  private CompletionStage<BookingRecord> refund(BookingRecord old, CallContext call) {
+    return bookings
+        .refund(old)
+        .toCompletableFuture()
+        .completeOnTimeout(old, call.timeout().toMillis() / 2, TimeUnit.MILLISECONDS);
+  }
+
+  private CompletionStage<ExchangeTicketsResponse> answer(Exchanged both, CallContext call) {
+    var old = both.oldBooking();
+    var sold = both.newBooking();
+    var exchange = Exchanges.find(old, Exchanges.refOf(sold)).orElseThrow();
+    var price = ExchangePrice.asSold(sold, exchange);
+    long payout =
+        exchange.getLocked()
+            ? laterPayout(old, price)
+            : Math.min(price.refundMinor(), CounterMoney.payoutDue(old));
+    var response =
+        ExchangeTicketsResponse.newBuilder()
+            .setOldBooking(HolderViews.of(old, call.userId(), true).orElseThrow())
+            .setSums(sums(price, sold.getEventId(), old, payout));
+    return ticketCodes
+        .sign(HolderViews.of(sold, call.userId(), true).orElseThrow(), call.timeout())
+        .thenApply(signed -> response.setNewBooking(signed).build());
+  }
+
+  /** What the old booking will owe at the counter once its tickets are returned. */
+  private static long laterPayout(BookingRecord old, ExchangePrice price) {
+    return !old.hasCounter()
+        ? 0
+        : CounterMoney.refunds(old, price.refundMinor()).stream()
+            .filter(refund -> refund.getState() == RefundRecord.State.STATE_AT_COUNTER)
+            .mapToLong(RefundRecord.Builder::getAmountMinor)
+            .sum();
+  }
+
+  private static ExchangeSums sums(
+      ExchangePrice price, String eventId, BookingRecord old, long payoutMinor) {
+    var currency = old.getCurrency();
+    var sums =
+        ExchangeSums.newBuilder()
+            .setOldValue(MoneyCodec.toProto(price.valueMinor(), currency))
+            .setNewTotal(MoneyCodec.toProto(price.totalMinor(), currency))
+            .setDifference(MoneyCodec.toProto(price.differenceMinor(), currency))
+            .setPayment(MoneyCodec.toProto(price.paymentMinor(), currency))
+            .setWaived(MoneyCodec.toProto(price.waivedMinor(), currency))
+            .setRefund(MoneyCodec.toProto(price.refundMinor(), currency))
+            .setPayout(MoneyCodec.toProto(payoutMinor, currency));
+    price.lines().forEach(line -> sums.addNewPrices(TicketKinds.toProto(eventId, currency, line)));
+    return sums.build();
+  }
+}

@@ -1,0 +1,99 @@
+package dev.usher.seats.exchange;
+
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ExchangeOffer;
+import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What the new tickets of an exchange cost, in minor units.
+ *
+ * @param lines with the fees of the old tickets, and without what is waived
+ * @param valueMinor of the old tickets
+ */
+public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waivedMinor) {
+  /**
+   * @param atCounter the new tickets as the counter sells them, without a fee
+   */
+  public static ExchangePrice of(List<TicketLine> atCounter, ExchangeOffer offer) {
+    var lines = withFees(atCounter, offer.getLinesList());
+    long value = TicketLines.left(offer.getLinesList());
+    long waived = offer.getWaive() ? Math.max(0, TicketLines.left(lines) - value) : 0;
+    return new ExchangePrice(lowered(lines, waived), value, waived);
+  }
+
+  /** Of an exchange that is made, whatever was credited since. */
+  public static ExchangePrice asSold(BookingRecord newBooking, ExchangeRecord exchange) {
+    return new ExchangePrice(
+        newBooking.getLinesList().stream()
+            .map(line -> line.toBuilder().clearCreditedMinor().build())
+            .toList(),
+        exchange.getValueMinor(),
+        newBooking.getCounter().getOrigin().getWaivedMinor());
+  }
+
+  /** Each old fee goes to the next ticket that is not free. One that finds none is refunded. */
+  private static List<TicketLine> withFees(List<TicketLine> atCounter, List<TicketLine> old) {
+    var fees = old.stream().filter(line -> TicketLines.feeLeft(line) > 0).iterator();
+    var lines = new ArrayList<TicketLine>();
+    for (var line : atCounter) {
+      lines.add(line.getPriceMinor() > 0 && fees.hasNext() ? withFeeOf(fees.next(), line) : line);
+    }
+    return lines;
+  }
+
+  private static TicketLine withFeeOf(TicketLine old, TicketLine line) {
+    long fee = TicketLines.feeLeft(old);
+    var withFee = line.toBuilder().setPriceMinor(line.getPriceMinor() + fee).setFeeMinor(fee);
+    if (old.hasFeeVatRate()) {
+      withFee.setFeeVatRate(old.getFeeVatRate());
+    }
+    return withFee.build();
+  }
+
+  /** Takes an amount off the tickets in equal parts, as far as their prices allow. Fees stay. */
+  private static List<TicketLine> lowered(List<TicketLine> lines, long minor) {
+    var lowered = new ArrayList<TicketLine>();
+    long rest = minor;
+    long roomAfter = lines.stream().mapToLong(ExchangePrice::withoutFee).sum();
+    for (var line : lines) {
+      roomAfter -= withoutFee(line);
+      long share = Math.max(rest / (lines.size() - lowered.size()), rest - roomAfter);
+      long cut = Math.min(withoutFee(line), share);
+      lowered.add(line.toBuilder().setPriceMinor(line.getPriceMinor() - cut).build());
+      rest -= cut;
+    }
+    return lowered;
+  }
+
+  private static long withoutFee(TicketLine line) {
+    return line.getPriceMinor() - line.getFeeMinor();
+  }
+
+  public long totalMinor() {
+    return TicketLines.left(lines);
+  }
+
+  /** Negative if the old tickets are worth more. Includes what is waived. */
+  public long differenceMinor() {
+    return totalMinor() + waivedMinor - valueMinor;
+  }
+
+  /** What the old tickets pay. */
+  public long carriedMinor() {
+    return Math.min(totalMinor(), valueMinor);
+  }
+
+  /** What the customer pays at the counter. */
+  public long paymentMinor() {
+    return totalMinor() - carriedMinor();
+  }
+
+  /** What the old booking refunds. */
+  public long refundMinor() {
+    return valueMinor - carriedMinor();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.usher.seats.exchange;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ExchangeOffer;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.SellTickets;
+import java.util.Optional;
+
+/** Makes a sale at the counter the new booking of an exchange. */
+public final class ExchangeSale {
+  private final SellTickets command;
+  private final ExchangeOffer offer;
+  private final String currency;
+  private final ExchangePrice price;
+
+  /**
+   * @param seats the new seats at the counter's prices
+   */
+  public ExchangeSale(HoldRecord seats, SellTickets command) {
+    this.command = command;
+    this.offer = command.getExchange();
+    this.currency = seats.getCurrency();
+    this.price = ExchangePrice.of(seats.getLinesList(), offer);
+  }
+
+  public ExchangePrice price() {
+    return price;
+  }
+
+  public Optional<Refusal> check() {
+    if (command.hasPayByMillis() || !command.getFreeReason().isEmpty()) {
+      return refusal(ErrorReason.MALFORMED_COMMAND, "An exchange is neither reserved nor free.");
+    }
+    return checkPrice().or(this::checkPaid);
+  }
+
+  /** The checks that do not depend on how a shortfall is paid. */
+  public Optional<Refusal> checkPrice() {
+    if (!currency.equals(offer.getCurrency())) {
+      var message =
+          "The old tickets are in %s, and the new ones in %s."
+              .formatted(offer.getCurrency(), currency);
+      return refusal(ErrorReason.EXCHANGE_CURRENCY, message);
+    }
+    if (offer.hasExpectedDifferenceMinor()
+        && offer.getExpectedDifferenceMinor() != price.differenceMinor()) {
+      return refusal(
+          ErrorReason.PRICE_CHANGED,
+          "The difference between old and new tickets is not the expected one; look at the sums"
+              + " again.");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<Refusal> checkPaid() {
+    return price.paymentMinor() == 0 || command.getPaymentsCount() > 0
+        ? Optional.empty()
+        : refusal(
+            ErrorReason.EXCHANGE_UNPAID,
+            "The new tickets cost more than the old ones; take the difference, or waive it.");
+  }
+
+  private Optional<Refusal> refusal(ErrorReason reason, String message) {
+    return Optional.of(
+        Refusal.newBuilder()
+            .setReason(reason.name())
+            .setMessage(message)
+            .addDetails(detail("total", Long.toString(price.totalMinor())))
+            .addDetails(detail("currency", currency))
+            .build());
+  }
+
+  private static RefusalDetail.Builder detail(String key, String value) {
+    return RefusalDetail.newBuilder().setKey(key).setValue(value);
+  }
+
+  /** Sets the prices and the origin of the booking. */
+  public void reprice(BookingRecord.Builder booking) {
+    booking.clearLines().addAllLines(price.lines()).setTotalMinor(price.totalMinor());
+    booking
+        .getCounterBuilder()
+        .getOriginBuilder()
+        .setOldBooking(offer.getOldBooking())
+        .setWaivedMinor(price.waivedMinor());
+  }
+
+  /** The command with the old tickets as its first payment. */
+  public SellTickets terms() {
+    var tickets =
+        MoneyMovement.newBuilder()
+            .setMethod(MoneyMovement.Method.METHOD_EXCHANGE)
+            .setAmountMinor(price.carriedMinor());
+    return price.carriedMinor() == 0
+        ? command
+        : command.toBuilder().addPayments(0, tickets).build();
+  }
+}

@@ -1,0 +1,101 @@
+package dev.usher.booking.exchange;
+
+import dev.usher.raft.GroupId;
+import dev.usher.raft.NodeId;
+import dev.usher.replica.Proposal;
+import dev.usher.replica.ProposalOutcome;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** The network between a node and seat groups that answer at once. The test delivers proposals. */
+public final class HeldProposals {
+  private record Held(
+      Supplier<CompletionStage<ProposalOutcome>> send, CompletableFuture<ProposalOutcome> answer) {}
+
+  public final SeatGroups seats;
+  private final List<Held> held = new ArrayList<>();
+
+  public HeldProposals(SeatGroups groups) {
+    seats =
+        new SeatGroups(groups.all().stream().<Replica<SeatGroupView>>map(Holding::new).toList());
+  }
+
+  public int size() {
+    return held.size();
+  }
+
+  /** Its sender gets the outcome, and may make its next proposal. */
+  public void deliver(int position) {
+    var next = held.remove(position);
+    next.send().get().thenAccept(next.answer()::complete);
+  }
+
+  public void deliverAll() {
+    while (!held.isEmpty()) {
+      deliver(0);
+    }
+  }
+
+  /** Its sender does not learn whether it was applied. */
+  public void leaveUnanswered(int position, boolean isApplied) {
+    var next = held.remove(position);
+    if (isApplied) {
+      next.send().get().toCompletableFuture().join();
+    }
+    next.answer().complete(new ProposalOutcome.Unknown());
+  }
+
+  private final class Holding implements Replica<SeatGroupView> {
+    private final Replica<SeatGroupView> log;
+
+    Holding(Replica<SeatGroupView> log) {
+      this.log = log;
+    }
+
+    @Override
+    public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
+      var answer = new CompletableFuture<ProposalOutcome>();
+      held.add(new Held(() -> log.propose(proposal, timeout), answer));
+      return answer;
+    }
+
+    @Override
+    public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
+      return log.read(query, timeout);
+    }
+
+    @Override
+    public <R> CompletionStage<R> readStale(Function<SeatGroupView, R> query) {
+      return log.readStale(query);
+    }
+
+    @Override
+    public GroupId group() {
+      return log.group();
+    }
+
+    @Override
+    public int clusterVersion() {
+      return log.clusterVersion();
+    }
+
+    @Override
+    public boolean isLeader() {
+      return log.isLeader();
+    }
+
+    @Override
+    public Optional<NodeId> leader() {
+      return log.leader();
+    }
+  }
+}
