@@ -234,6 +234,12 @@
       <version>3.1.1</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>1.6.30</version>
+      <scope>runtime</scope>
+    </dependency>
 
     <!-- lists of seats and reports as CSV and xlsx -->
     <dependency>

@@ -52,14 +52,19 @@ export const sum = (amounts) =>
 
 export const difference = (whole, part) => amountOf(nanos(whole) - nanos(part), whole?.currencyCode);
 
-export const money = (amount) =>
+const formatMoney = (amount, trailingZeroDisplay) =>
   formatter('NumberFormat', {
     style: 'currency',
     currency: amount.currencyCode || 'EUR',
-    trailingZeroDisplay: 'stripIfInteger',
+    trailingZeroDisplay,
     // Browsers round some currencies to fewer decimals than are charged.
     maximumFractionDigits: 4,
   }).format(nanos(amount) / 1e9);
+
+export const money = (amount) => formatMoney(amount, 'stripIfInteger');
+
+/** With all decimals, for the books. */
+export const exactMoney = (amount) => formatMoney(amount, 'auto');
 
 /** The price of seats: the amount, or "Free". */
 export const price = (amount) => (isFree(amount) ? w.free : money(amount));

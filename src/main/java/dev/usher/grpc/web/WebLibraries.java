@@ -9,14 +9,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 
-/** The modules of Preact and htm, read from their jars. Their versions are in {@code pom.xml}. */
+/**
+ * The files of Preact, htm and uPlot, read from their jars. Their versions are in {@code pom.xml}.
+ */
 final class WebLibraries {
   private WebLibraries() {}
 
-  /** The content of each module, by its name among the pages' files. */
+  /** The content of each file, by its name among the pages' files. */
   static Map<String, byte[]> modules() {
     var preact = "META-INF/resources/webjars/preact/" + version("org.webjars.npm/preact");
     var htm = "META-INF/resources/_static/htm/" + version("org.mvnpm/htm");
+    var uplot = "META-INF/resources/webjars/uplot/" + version("org.webjars.npm/uplot");
     // A browser resolves a bare name only with an import map, which must be an inline script. The
     // Content-Security-Policy forbids those.
     var hooks =
@@ -25,7 +28,9 @@ final class WebLibraries {
     return Map.of(
         "vendor/preact.js", text(preact + "/dist/preact.module.js").getBytes(UTF_8),
         "vendor/hooks.js", hooks.getBytes(UTF_8),
-        "vendor/htm.js", text(htm + "/dist/htm.module.js").getBytes(UTF_8));
+        "vendor/htm.js", text(htm + "/dist/htm.module.js").getBytes(UTF_8),
+        "vendor/uplot.js", text(uplot + "/dist/uPlot.esm.js").getBytes(UTF_8),
+        "office/uplot.css", text(uplot + "/dist/uPlot.min.css").getBytes(UTF_8));
   }
 
   private static String version(String artifact) {

@@ -1,0 +1,177 @@
+/** What staff can do to a booking. A second click, or a second try after a lost answer, changes nothing twice. */
+import { Waiting } from '../shared/parts.js';
+import { html } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { difference, exactMoney, isFree, sum } from '../shared/words.js';
+import { api, useRequestId } from '../staff/api.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
+import { AmountField, CheckField, Form, TextField, useValues } from '../staff/fields.js';
+import { Facts } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { seatText, ticketOf } from './booking-parts.js';
+import { b } from './booking-words.js';
+
+/** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { Money } from '../shared/words.js' */
+/** @import { Content } from '../staff/layout.js' */
+/** @import { Shown } from './booking-page.js' */
+
+/** @typedef {Shown & { onDone: (notice: string) => void, onClose: () => void }} DialogProps */
+
+const BOOKINGS = 'booking.BookingService';
+
+/** The tickets that have not been let in. @param {BookingJson} booking */
+export const unusedSeats = (booking) => (booking.seats ?? []).filter((seat) => !ticketOf(booking, seat)?.redeemTime);
+
+/**
+ * @param {{ booking: BookingJson, seats: string[], value: string[], onChange: (seats: string[]) => void,
+ *   hint?: (seat: string) => Content }} props
+ */
+export const TicketChoice = ({ booking, seats, value, onChange, hint }) => html`
+  <fieldset class="field">
+    <legend>${b.tickets}</legend>
+    ${seats.map(
+      (seat) => html`
+      <${CheckField} label=${seatText(booking, seat)} hint=${hint?.(seat)} value=${value.includes(seat)}
+        onChange=${(/** @type {boolean} */ isOn) => onChange(seats.filter((each) => (each === seat ? isOn : value.includes(each))))} />`,
+    )}
+    ${value.length === 0 && html`<small>${b.chooseTicket}</small>`}
+  </fieldset>`;
+
+/** @param {{ value: string }} props */
+const ReasonField = (props) =>
+  html`<${TextField} label=${b.reason} hint=${b.reasonHint} required maxlength="500" ...${props} />`;
+
+/**
+ * Shows what the node says that `request` would do, and sends it only while that is in sight.
+ *
+ * @template {{ seats: string[] }} Request
+ * @param {Pick<DialogProps, 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
+ *   send: (request: Request) => Promise<{ credit?: CreditJson }>, children: Content }} props
+ */
+function MoneyDialog({ title, text, request, reason, send, onDone, onClose, children }) {
+  const once = useRequestId();
+  const isEmpty = request.seats.length === 0;
+  const preview = useLoaded(
+    async () => (isEmpty ? undefined : send({ ...request, reason: title, validateOnly: true })),
+    [JSON.stringify(request)],
+  );
+  const credit = preview.value?.credit;
+  const action = async () => onDone(b.done((await once({ ...request, reason }, send)).credit?.creditNote ?? ''));
+  /** @param {CreditJson} credit */
+  const rowsOf = ({ amount, keptFee, refund, payout }) => [
+    [b.creditAmount, exactMoney(amount)],
+    [b.keptFee, !isFree(keptFee) && exactMoney(keptFee)],
+    [b.toCard, exactMoney(refund)],
+    [b.atCounter, payout && exactMoney(payout)],
+  ];
+  return html`
+    <${Dialog} title=${title} onClose=${onClose}>
+      <${Form} isDanger label=${title} action=${action} disabled=${!credit} onCancel=${onClose} texts=${b.problems}>
+        <p>${text}</p>
+        ${children}
+        <div aria-live="polite">
+          ${credit ? html`<${Facts} kind="sums" rows=${rowsOf(credit)} />` : !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
+        </div>
+        <${Problem} error=${preview.error} texts=${b.problems} />
+      <//>
+    <//>`;
+}
+
+/** @param {DialogProps} props */
+export function ReturnDialog({ booking, onDone, onClose }) {
+  const { values, field } = useValues({ seats: unusedSeats(booking), keepFee: false, reason: '' });
+  const { reason, ...request } = values;
+  /** @param {typeof request} chosen */
+  const send = (chosen) => api(BOOKINGS, 'ReturnTickets', { name: booking.name, ...chosen });
+  const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
+  return html`
+    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ request, reason, send, onDone, onClose }}>
+      <${TicketChoice} booking=${booking} seats=${booking.seats} ...${field('seats')}
+        hint=${(/** @type {string} */ seat) => ticketOf(booking, seat)?.redeemTime && b.letIn} />
+      ${hasFees && html`<${CheckField} label=${b.keepFee} ...${field('keepFee')} />`}
+      <${ReasonField} ...${field('reason')} />
+    <//>`;
+}
+
+/** @param {DialogProps} props */
+export function CreditDialog({ booking, onDone, onClose }) {
+  const left = new Map(
+    (booking.lines ?? []).map(({ sold, credited }) => [sold?.seat ?? '', difference(sold?.price, credited)]),
+  );
+  const seats = booking.lines ? [...left.keys()].filter((seat) => !isFree(left.get(seat))) : (booking.seats ?? []);
+  const { values, field } = useValues({
+    seats: seats.filter((seat) => booking.seats?.includes(seat)),
+    amount: /** @type {Money | undefined} */ (undefined),
+    reason: '',
+  });
+  const { reason, ...request } = values;
+  /** @param {typeof request} chosen */
+  const send = (chosen) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...chosen });
+  return html`
+    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ request, reason, send, onDone, onClose }}>
+      <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}
+        hint=${(/** @type {string} */ seat) => left.has(seat) && exactMoney(left.get(seat))} />
+      <${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />
+      <${ReasonField} ...${field('reason')} />
+    <//>`;
+}
+
+/** Only the refunds that have failed: others may still be under way. @param {DialogProps} props */
+export function WriteOffDialog({ booking, onDone, onClose }) {
+  const { values, field } = useValues({ reason: '' });
+  const failed = (booking.refunds ?? []).filter(({ state }) => state === 'STATE_FAILED');
+  // One that staff made at the provider has no number.
+  const refunds = failed.length > 0 ? failed : [{ number: 0, amount: booking.refundPending }];
+  const action = async () => {
+    for (const { number } of refunds) {
+      await api('payment.PaymentService', 'WriteOffSettlement', {
+        booking: booking.name,
+        refundNumber: number,
+        ...values,
+      });
+    }
+    onDone(b.done(''));
+  };
+  return html`
+    <${Confirm} title=${b.writeOff} text=${b.writeOffText} label=${b.writeOff} action=${action} onClose=${onClose}
+      sums=${[[b.paidBack, exactMoney(sum(refunds.map(({ amount }) => amount ?? {})))]]}>
+      <${ReasonField} ...${field('reason')} />
+    <//>`;
+}
+
+/** @param {DialogProps} props */
+export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
+  const once = useRequestId();
+  const { values, field } = useValues({ email: buyer.email ?? '' });
+  const action = async () => {
+    if (values.email !== buyer.email) await api('auth.AuthService', 'UpdateContact', { name: buyer.user, ...values });
+    const { email = '' } = await once({ name: booking.name }, (request) =>
+      api('mail.MailService', 'ResendTickets', request),
+    );
+    onDone(b.resent(email));
+  };
+  return html`
+    <${Confirm} title=${b.resend} label=${b.resend} action=${action} onClose=${onClose} texts=${b.problems}>
+      <${TextField} label=${b.email} hint=${buyer.guest ? b.correctHint : b.accountHint} inputmode="email" required
+        readonly=${!buyer.guest} ...${field('email')} />
+    <//>`;
+}
+
+/** @param {DialogProps} props */
+export function ReissueDialog({ booking, onDone, onClose }) {
+  const once = useRequestId();
+  const { values, field } = useValues({ seats: unusedSeats(booking), toBuyer: false });
+  const action = async () => {
+    await once({ name: booking.name, ...values }, (request) => api(BOOKINGS, 'ReissueTicket', request));
+    onDone(b.reissued);
+  };
+  return html`
+    <${Dialog} title=${b.reissueTitle} onClose=${onClose}>
+      <${Form} label=${b.reissueTitle} action=${action} disabled=${values.seats.length === 0} onCancel=${onClose} texts=${b.problems}>
+        <p>${b.reissueText}</p>
+        <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} ...${field('seats')} />
+        ${booking.tickets?.some(({ transferred }) => transferred) && html`<${CheckField} label=${b.toBuyer} ...${field('toBuyer')} />`}
+      <//>
+    <//>`;
+}

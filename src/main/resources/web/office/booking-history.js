@@ -1,0 +1,52 @@
+/** A booking's records in the ledger, the newest first. */
+import { html } from '../shared/preact.js';
+import { dateAndTime, exactMoney, isFree, sum } from '../shared/words.js';
+import { Badge, Empty } from '../staff/layout.js';
+import { houseZone, when } from '../staff/words.js';
+import { nameOf, seatText } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { methodName } from './report-words.js';
+
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { HistoryEntryJson } from '@api/report/v1/report_service_pb.js' */
+
+/** @param {{ booking: BookingJson, entries?: HistoryEntryJson[] }} props */
+export const History = ({ booking, entries = [] }) =>
+  entries.length === 0
+    ? html`<${Empty} text=${b.noHistory} />`
+    : html`<ol class="history">${entries.toReversed().map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
+
+/** @param {HistoryEntryJson & { booking: BookingJson }} props */
+function Entry({ booking, record = {}, staff, holder, mailQueued }) {
+  const { type = '', lines = [], money = [], actor = '', event } = record;
+  const seats = lines.map(({ seat }) => seatText(booking, seat));
+  const value = sum(lines.flatMap(({ ticket, fee }) => [ticket?.gross ?? [], fee?.gross ?? []].flat()));
+  const amount = !isFree(value)
+    ? value
+    : money.length > 0
+      ? sum(money.map((each) => each.amount ?? {}))
+      : record.refund;
+  const actors = { buyer: b.byBuyer, staff: b.byStaff, event_cancellation: b.byCancellation };
+  const facts = [
+    when(record.createTime, houseZone()),
+    staff && actor === 'staff' ? b.by(nameOf(staff)) : Reflect.get(actors, actor),
+    ...money.map(({ method }) => methodName(method)),
+    record.receipt,
+  ];
+  const what = [
+    type === 'seat_move' ? seats.flatMap((seat, i) => (i % 2 ? `${seats[i - 1]} → ${seat}` : [])) : seats,
+    type === 'transfer' && b.sentTo(nameOf(holder)),
+    type === 'event_moved' && dateAndTime(event?.startTime ?? 0, event?.timeZone),
+  ].flat();
+  return html`
+    <li>
+      <div>
+        <strong>${Reflect.get(b.types, type) ?? type.replaceAll('_', ' ')}</strong> ${mailQueued && html`<${Badge}>${b.mailQueued}<//>`}
+        <p>${what.filter(Boolean).join(' · ')}</p>
+        ${record.reason && html`<p><q><bdi>${record.reason}</bdi></q></p>`}
+        ${record.exchangeBooking && html`<p><a href="/office/${record.exchangeBooking}">${b.otherOfExchange}</a></p>`}
+        <p class="hint">${facts.filter(Boolean).join(' · ')}</p>
+      </div>
+      ${amount && html`<span>${exactMoney(amount)}</span>`}
+    </li>`;
+}

@@ -1,0 +1,213 @@
+/** One booking: who bought what, its money, mail and history, and what staff can do with it. */
+import { useAction } from '../shared/action.js';
+import { savePdf } from '../shared/download.js';
+import { Note } from '../shared/parts.js';
+import { html, useEffect, useState } from '../shared/preact.js';
+import { Sale } from '../shared/sale.js';
+import { useLoaded } from '../shared/store.js';
+import { dateAndTime, exactMoney, isFree, language } from '../shared/words.js';
+import { api, hasRole } from '../staff/api.js';
+import { Icon } from '../staff/icons.js';
+import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
+import { notify, Problem } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
+import { houseZone, when } from '../staff/words.js';
+import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog } from './booking-dialogs.js';
+import { History } from './booking-history.js';
+import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { REPORTS } from './report-parts.js';
+import { t } from './report-words.js';
+import { search } from './search.js';
+
+/** @import { BookingLineJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingHistoryJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { PlacedBooking } from './booking-parts.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {BookingHistoryJson & { booking: PlacedBooking }} Shown */
+/** @typedef {Shown & { open: (dialog: keyof typeof DIALOGS) => () => void }} Part */
+
+const DIALOGS = {
+  giveBack: ReturnDialog,
+  credit: CreditDialog,
+  writeOff: WriteOffDialog,
+  resend: ResendDialog,
+  reissue: ReissueDialog,
+};
+
+/** A ticket names only its present seat, and the history also has former ones. @param {string} event */
+async function loadPlaces(event) {
+  const sale = new Sale(event);
+  const { plan } = await sale.ready.finally(() => sale.close());
+  return new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat]));
+}
+
+/** @type {(name: string) => Promise<Shown>} */
+async function load(name) {
+  const [history, booking] = await Promise.all([
+    api(REPORTS, 'GetBookingHistory', { name }),
+    api('booking.BookingService', 'GetBooking', { name, includeSeats: true }),
+  ]);
+  return { ...history, booking };
+}
+
+/** @param {{ event: string, booking: string }} props */
+export function BookingPage({ event, booking }) {
+  const { value: places } = useLoaded(() => loadPlaces(`events/${event}`), []);
+  const state = useLoaded(() => load(`events/${event}/bookings/${booking}`), []);
+  // The page stays in sight while it loads again, so that the focus stays too.
+  const [last, setLast] = useState(state.value);
+  useEffect(() => state.value && setLast(state.value), [state.value]);
+  const show = (/** @type {Shown} */ shown) =>
+    html`<${Booking} shown=${{ ...shown, booking: { ...shown.booking, places } }} reload=${state.reload} />`;
+  return html`<${Loaded} state=${{ ...state, value: state.value ?? last }}>${show}<//>`;
+}
+
+/** @param {{ shown: Shown, reload: () => void }} props */
+function Booking({ shown, reload }) {
+  const { booking, event = {}, entries } = shown;
+  const [dialog, setDialog] = useState(/** @type {keyof typeof DIALOGS | ''} */ (''));
+  /** @type {Part} */
+  const part = { ...shown, open: (name) => () => setDialog(name) };
+  /** @param {string} text */
+  const onDone = (text) => {
+    setDialog('');
+    notify(text);
+    reload();
+  };
+  const start = event.startTime && dateAndTime(event.startTime, event.timeZone);
+  return html`
+    <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
+      back=${{ href: `/office/${event.name}/bookings`, text: event.displayName }}
+      text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
+      <${Actions} ...${part} />
+    <//>
+    ${
+      booking.refundFailed &&
+      html`
+      <${Note} title=${b.refundFailed}>
+        <p>${b.refundFailedText}</p>
+        ${hasRole('FINANCE') && html`<button class="quiet" onClick=${part.open('writeOff')}>${b.writeOff}</button>`}
+      <//>`
+    }
+    <div class="columns booking">
+      <div class="stack">
+        <${Card} title=${b.tickets}><${Tickets} ...${part} /><//>
+        <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
+      </div>
+      <div class="stack"><${Buyer} ...${part} /><${Money} ...${part} /><${Mail} ...${part} /></div>
+    </div>
+    ${dialog && html`<${DIALOGS[dialog]} ...${shown} onDone=${onDone} onClose=${() => setDialog('')} />`}`;
+}
+
+/** @param {Part} props */
+function Actions({ booking: { state, captured }, open }) {
+  const isValid = state === 'STATE_CONFIRMED';
+  /** @type {['reissue' | 'credit' | 'giveBack', boolean][]} */
+  const all = [
+    ['reissue', isValid && hasRole('BOX_OFFICE')],
+    ['credit', !isFree(captured) && hasRole('FINANCE')],
+    ['giveBack', isValid || state === 'STATE_RESERVED' || state === 'STATE_COMMITTED'],
+  ];
+  return all.map(
+    ([name, isOffered]) => isOffered && html`<button class="quiet" onClick=${open(name)}>${b[name]}</button>`,
+  );
+}
+
+/** @param {Part} props */
+function Tickets({ booking, event }) {
+  /** @param {BookingLineJson} line */
+  const stateOf = ({ sold, returned }) => {
+    const ticket = ticketOf(booking, sold?.seat);
+    if (returned) return html`<${Badge}>${b.returned}<//>`;
+    if (ticket?.redeemTime)
+      return html`<${Badge} tone="accent">${b.letInAt(when(ticket.redeemTime, event?.timeZone))}<//>`;
+    const admits = ticket && !booking.ticketBlock;
+    return html`
+      <${Badge} tone=${admits ? 'good' : 'warn'}>${admits ? b.valid : b.notValid}<//>
+      ${ticket?.transferred && html`<small>${b.sentTo(ticket.recipientEmail ?? b.erased)}</small>`}`;
+  };
+  /** @type {Column<BookingLineJson>[]} */
+  const columns = [
+    {
+      title: b.seat,
+      cell: ({ sold = {} }) =>
+        html`${seatText(booking, sold.seat)}<small>${sold.kindDisplayName ?? t.fullPrice}${sold.needsProof && `, ${b.needsProof}`}</small>`,
+    },
+    { title: b.state, cell: stateOf },
+    {
+      title: b.price,
+      kind: 'number',
+      cell: ({ sold, credited }) =>
+        html`${sold?.price && exactMoney(sold.price)}${!isFree(credited) && html`<small>${b.credited(exactMoney(credited))}</small>`}`,
+    },
+  ];
+  // A booking from before the ledger may have no lines.
+  const rows = booking.lines ?? (booking.seats ?? []).map((seat) => ({ sold: { seat } }));
+  return html`<${Table} label=${b.tickets} rows=${rows} columns=${columns} />`;
+}
+
+/** @param {Part} props */
+function Buyer({ buyer = {}, booking }) {
+  const isKnown = buyer.user && !buyer.erased;
+  return html`
+    <${Card} title=${b.buyer}>
+      <div>
+        <strong><bdi>${nameOf(buyer)}</bdi></strong> ${isKnown && html`<${Badge}>${buyer.guest ? b.guest : b.account}<//>`}
+        ${buyer.displayName && html`<p>${buyer.email}</p>`}
+        <p class="hint">${b.booked}: ${when(booking.createTime, houseZone())}</p>
+      </div>
+      ${buyer.email && html`<button class="link" onClick=${() => search(buyer.email ?? '')}>${b.othersOf}</button>`}
+    <//>`;
+}
+
+/** @param {Part} props */
+function Money({ booking }) {
+  const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
+  const pdf = useAction(async () =>
+    savePdf(
+      await api('booking.BookingService', 'GetBookingPdf', { name, language: language.value }, { attemptMs: 25_000 }),
+    ),
+  );
+  /** @param {typeof total} amount */
+  const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
+  const documents = receipts.map(({ number, creditNote, amount }) => [
+    `${creditNote ? b.creditNote : b.receipt} ${number}`,
+    `${creditNote ? '−' : ''}${exactMoney(amount)}`,
+  ]);
+  return html`
+    <${Card} title=${b.money}>
+      <${Facts} rows=${[
+        [b.total, total && exactMoney(total)],
+        [b.promoCode, promoCode],
+        [b.paid, unlessZero(captured)],
+        [b.paidBack, unlessZero(refunded)],
+        [b.stillOwed, unlessZero(refundPending)],
+        [b.toPay, unlessZero(counter.paymentDue)],
+        [b.payBy, counter.paymentDue && when(counter.payByTime, houseZone())],
+      ]} />
+      ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
+      ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
+      ${
+        (documents.length > 0 || booking.tickets) &&
+        html`<button class="quiet" aria-busy=${pdf.isBusy} onClick=${pdf.run}><${Icon} name="download" />${b.pdf}</button>`
+      }
+      <${Problem} error=${pdf.error} />
+    <//>`;
+}
+
+/** @param {Part} props */
+function Mail({ booking: { mailProblem, state }, buyer = {}, open }) {
+  const { failed, status = '', problemTime } = mailProblem ?? {};
+  const canSend = state === 'STATE_CONFIRMED' && hasRole('BOX_OFFICE') && (buyer.email || buyer.guest);
+  return html`
+    <${Card} title=${b.mail}>
+      ${
+        mailProblem
+          ? html`<${Note} title=${(failed ? b.mailFailed : b.mailDeferred)(status)}><p>${when(problemTime, houseZone())}</p><//>`
+          : html`<p class="hint">${buyer.email ? b.mailFine : b.noAddress}</p>`
+      }
+      ${canSend && html`<button class="quiet" onClick=${open('resend')}><${Icon} name="mail" />${b.resend}</button>`}
+    <//>`;
+}

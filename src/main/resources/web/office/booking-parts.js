@@ -1,0 +1,77 @@
+/** How lists and pages of the office show people, events and bookings. */
+import { lastPart } from '../shared/ids.js';
+import { html } from '../shared/preact.js';
+import { describeSeats, exactMoney, isFree } from '../shared/words.js';
+import { Badge } from '../staff/layout.js';
+import { when } from '../staff/words.js';
+import { b } from './booking-words.js';
+
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { RecordedEventJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { PersonJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {BookingJson & { places?: Map<string | undefined, object> }} PlacedBooking with its plan's seats by id */
+
+const MAX_LISTED_SEATS = 3;
+
+/** @param {PersonJson} [person] */
+export const nameOf = ({ displayName, email, erased } = {}) => displayName || email || (erased ? b.erased : b.unknown);
+
+/** @param {{ person?: PersonJson }} props */
+export const PersonName = ({ person = {} }) =>
+  person.displayName || person.email
+    ? html`<bdi>${nameOf(person)}</bdi>${person.displayName && html`<small>${person.email}</small>`}`
+    : html`<span class="hint">${nameOf(person)}</span>`;
+
+/** @param {{ event?: RecordedEventJson }} props */
+export const EventName = ({ event = {} }) =>
+  html`<bdi>${event.displayName}</bdi><small>${when(event.startTime, event.timeZone)}</small>`;
+
+/**
+ * "Stalls, row D, seat 7"; its id if the plan does not have it.
+ *
+ * @param {PlacedBooking} booking
+ * @param {string} [seat] its name
+ */
+export function seatText(booking, seat = '') {
+  const place = booking.places?.get(lastPart(seat));
+  return place ? describeSeats([place])[0] : lastPart(seat);
+}
+
+/** @type {(booking: BookingJson, seat?: string) => NonNullable<BookingJson['tickets']>[number] | undefined} */
+export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name }) => lastPart(name) === lastPart(seat));
+
+/** @param {{ booking: BookingJson }} props */
+export function BookingBadge({ booking: { state = 'STATE_UNSPECIFIED', lines = [], total, ticketBlock } }) {
+  if (ticketBlock)
+    return html`<${Badge} tone="bad">${ticketBlock === 'TICKET_BLOCK_DISPUTED' ? b.disputed : b.paidBack}<//>`;
+  if (state !== 'STATE_CONFIRMED') {
+    const isOver = state === 'STATE_CANCELLED' || state === 'STATE_PAYMENT_FAILED';
+    return html`<${Badge} tone=${isOver ? undefined : 'warn'}>${Reflect.get(b.states, state) ?? b.states.STATE_COMMITTED}<//>`;
+  }
+  const text = lines.some(({ returned }) => returned) ? b.partlyReturned : isFree(total) ? b.given : b.states[state];
+  return html`<${Badge} tone="good">${text}<//>`;
+}
+
+/** @returns {Record<'number' | 'seats' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */
+export const bookingColumns = () => ({
+  number: { title: b.number, cell: ({ booking }) => html`<span class="booking-number">${booking?.number}</span>` },
+  seats: {
+    title: b.seats,
+    isMinor: true,
+    cell: ({ booking: { seats = [] } = {} }) =>
+      seats.slice(0, MAX_LISTED_SEATS).map(lastPart).join(', ') +
+      (seats.length > MAX_LISTED_SEATS ? ` +${seats.length - MAX_LISTED_SEATS}` : ''),
+  },
+  total: {
+    title: b.total,
+    kind: 'number',
+    isMinor: true,
+    cell: ({ booking }) => booking?.total && exactMoney(booking.total),
+  },
+  state: { title: b.state, cell: ({ booking = {} }) => html`<${BookingBadge} booking=${booking} />` },
+});
+
+/** @param {{ booking?: BookingJson }} row */
+export const bookingPath = ({ booking }) => `/office/${booking?.name}`;

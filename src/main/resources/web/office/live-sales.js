@@ -1,0 +1,122 @@
+/** Sales as they happen: of the house, and of one event. */
+import { html } from '../shared/preact.js';
+import { clock, exactMoney, nanos, number } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
+import { houseZone } from '../staff/words.js';
+import { Chart } from './chart.js';
+import { Downloads } from './downloads.js';
+import { addDays, periods, pointsOf, today } from './report-days.js';
+import { figuresOf, getSales, SalesTable, Share, useLive } from './report-parts.js';
+import { t } from './report-words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { LedgerTotalsJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { SalesReportJson, SalesRowJson } from '@api/report/v1/report_service_pb.js' */
+
+const DAYS = 30;
+const BEST_EVENTS = 8;
+
+/** @param {string} [name] */
+const getEvent = (name) => api('catalog.CatalogService', 'GetEvent', { name });
+
+/** @type {(report: SalesReportJson, currencyCode?: string) => NonNullable<SalesReportJson['currencies']>[number]} */
+const inCurrency = ({ currencies = [] }, currencyCode) =>
+  currencies.find((each) => each.currencyCode === currencyCode) ?? { currencyCode };
+
+/** @param {SalesRowJson[]} [rows] */
+const best = (rows = []) =>
+  rows.toSorted((a, b) => nanos(b.totals?.sales) - nanos(a.totals?.sales)).slice(0, BEST_EVENTS);
+
+/** Sold, held and blocked. @param {EventJson} [event] */
+function taken({ seatCount = 0, freeSeatCount = 0 } = {}) {
+  const count = seatCount - freeSeatCount;
+  return { count, seatCount, text: `${number(count)} / ${number(seatCount)}` };
+}
+
+/** All reports end with the same records, so that they agree. */
+async function loadHouse() {
+  const days = { firstDay: addDays(today(), 1 - DAYS), lastDay: today() };
+  const byDay = await getSales({ grouping: 'GROUPING_DAY', saleDays: days });
+  const { ends } = byDay;
+  const byHour = await getSales({ grouping: 'GROUPING_HOUR', saleDays: periods().today, ends });
+  const byEvent = await getSales({ grouping: 'GROUPING_EVENT', saleDays: days, ends });
+  const shown = (byEvent.currencies ?? []).flatMap(({ rows }) => best(rows));
+  const events = await Promise.all(shown.map(({ event }) => getEvent(event?.name)));
+  return { days, byDay, byHour, byEvent, events };
+}
+
+export function LiveSalesPage() {
+  const state = useLive(loadHouse, []);
+  /** @param {Awaited<ReturnType<typeof loadHouse>>} house */
+  const show = (house) =>
+    house.byDay.currencies?.map(({ currencyCode }) => html`<${HouseSales} ...${house} currency=${currencyCode} />`) ??
+    html`<${Empty} title=${t.last30} text=${t.noSalesText} />`;
+  return html`
+    <${PageHeader} title=${t.live} text=${state.value && t.liveText(clock(state.value.time, houseZone()))} />
+    <${Loaded} state=${state}>${show}<//>`;
+}
+
+/** @param {Awaited<ReturnType<typeof loadHouse>> & { currency: string }} props */
+function HouseSales({ days, byDay, byHour, byEvent, events, currency }) {
+  const [daily, hourly, ofEvents] = [byDay, byHour, byEvent].map((report) => inCurrency(report, currency));
+  /** @type {(label: string, totals?: LedgerTotalsJson) => object} */
+  const figure = (label, { sales = { currencyCode: currency }, ticketCount = '0' } = {}) => ({
+    label,
+    value: exactMoney(sales),
+    hint: t.ticketCount(number(ticketCount)),
+  });
+  const yesterday = daily.rows?.find(({ period }) => period === periods().yesterday.firstDay);
+  /** @param {SalesRowJson} row */
+  const seats = (row) => {
+    const { count, seatCount, text } = taken(events.find(({ name }) => name === row.event?.name));
+    return html`<${Share} value=${count} max=${seatCount} /><span class="share-figure">${text}</span>`;
+  };
+  return html`
+    <${Figures} figures=${[
+      figure(t.periods.today, hourly.totals),
+      figure(t.periods.yesterday, yesterday?.totals),
+      figure(t.last30, daily.totals),
+    ]} />
+    <div class="halves">
+      <${Card} title=${t.todayByHour}>
+        <${Chart} label=${t.todayByHour} currency=${currency} points=${pointsOf(hourly, { step: 'GROUPING_HOUR' })} />
+      <//>
+      <${Card} title=${t.last30}>
+        <${Chart} label=${t.last30} currency=${currency} points=${pointsOf(daily, { step: 'GROUPING_DAY', days })} />
+      <//>
+    </div>
+    <${Card} title=${t.bestSelling}>
+      <${SalesTable} title=${t.groupings.event} report=${ofEvents} rows=${best(ofEvents.rows)}
+        extra=${{ title: t.taken, kind: 'number', isMinor: true, cell: seats }} />
+    <//>`;
+}
+
+/** @param {string} [event] */
+async function loadEvent(event) {
+  const byDay = await getSales({ grouping: 'GROUPING_DAY', event });
+  /** @type {Parameters<typeof getSales>[0]} */
+  const request = { grouping: 'GROUPING_CATEGORY', event, ends: byDay.ends };
+  return { byDay, request, byCategory: await getSales(request), now: await getEvent(event) };
+}
+
+/** @param {{ event: EventJson }} props */
+export function EventSales({ event }) {
+  const state = useLive(() => loadEvent(event.name), [event.name]);
+  /** @param {Awaited<ReturnType<typeof loadEvent>>} sales */
+  const show = ({ byDay, byCategory, request, now }) => {
+    const [daily] = byDay.currencies ?? [];
+    if (!daily?.rows) return html`<${Empty} title=${t.noSales} text=${t.noSalesYet} />`;
+    const days = { firstDay: addDays(daily.rows[0].period ?? '', -1) };
+    return html`
+      <${Figures} figures=${[...figuresOf(daily.totals ?? {}), { label: t.taken, value: taken(now).text }]} />
+      <${Card} title=${t.salesSoFar}>
+        <${Chart} isLine label=${t.salesSoFar} currency=${daily.currencyCode}
+          points=${pointsOf(daily, { step: 'GROUPING_DAY', days, isSummed: true })} />
+      <//>
+      <${Card} title=${t.byCategory} actions=${html`<${Downloads} what=${t.sales} request=${{ sales: request }} />`}>
+        <${SalesTable} title=${t.groupings.category} report=${inCurrency(byCategory, daily.currencyCode)} />
+      <//>`;
+  };
+  return html`<${Loaded} state=${state}>${show}<//>`;
+}

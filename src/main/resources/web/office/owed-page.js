@@ -1,0 +1,106 @@
+/** What buyers are owed, and whether the books agree with the payment provider. */
+import { useAction } from '../shared/action.js';
+import { Note } from '../shared/parts.js';
+import { html, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { exactMoney, number } from '../shared/words.js';
+import { api, hasRole } from '../staff/api.js';
+import { Badge, Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
+import { EventName, PersonName } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { Downloads } from './downloads.js';
+import { REPORTS, SCAN } from './report-parts.js';
+import { t } from './report-words.js';
+
+/** @import { ReconcilePaymentsResponse_DifferenceJson, ReconcilePaymentsResponseJson } from '@api/payment/v1/payment_service_pb.js' */
+/** @import { OwedItemJson, OwedReportJson, OwedTotalsJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {keyof typeof t.kinds} Kind */
+
+const RECONCILE_MS = 3_600_000;
+const TONES = { KIND_RETURNED_BY_BANK: 'bad', KIND_AT_COUNTER: 'warn' };
+
+/** @param {OwedTotalsJson} totals */
+function figuresOf({ total, pending, returnedByBank, atCounter }) {
+  /** @type {[Kind, typeof total][]} */
+  const parts = [
+    ['KIND_PENDING', pending],
+    ['KIND_RETURNED_BY_BANK', returnedByBank],
+    ['KIND_AT_COUNTER', atCounter],
+  ];
+  return [
+    { label: t.total, value: exactMoney(total) },
+    ...parts.map(([kind, amount]) => ({ label: t.kinds[kind], value: exactMoney(amount), hint: t.kindHints[kind] })),
+  ];
+}
+
+export function OwedPage() {
+  const state = useLoaded(() => api(REPORTS, 'GetOwedReport', {}, SCAN), []);
+  /** @type {Column<OwedItemJson>[]} */
+  const columns = [
+    { title: b.number, cell: (item) => html`<span class="booking-number">${item.bookingNumber}</span>` },
+    { title: b.buyer, cell: (item) => html`<${PersonName} person=${item.buyer} />` },
+    { title: b.event, isMinor: true, cell: (item) => html`<${EventName} event=${item.event} />` },
+    {
+      title: t.why,
+      cell: ({ kind = '' }) => html`<${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//>`,
+    },
+    { title: t.amount, kind: 'number', cell: (item) => exactMoney(item.amount) },
+  ];
+  /** @param {OwedReportJson} report */
+  const show = ({ totals = [], items = [], omittedCount }) => html`
+    ${totals.map((each) => html`<${Figures} figures=${figuresOf(each)} />`)}
+    <${Table} label=${t.owed} rows=${items} columns=${columns} href=${(/** @type {OwedItemJson} */ item) => `/office/${item.booking}`}
+      empty=${html`<${Empty} title=${t.nothingOwed} text=${t.nothingOwedText} />`} />
+    ${omittedCount && html`<p class="hint">${t.omitted(number(omittedCount))}</p>`}`;
+  return html`
+    <${PageHeader} title=${t.owed} text=${t.owedText}><${Downloads} what=${t.owed} request=${{ owed: {} }} /><//>
+    <${Loaded} state=${state}>${show}<//>
+    ${hasRole('FINANCE') && html`<${Reconciliation} />`}`;
+}
+
+function Reconciliation() {
+  const [result, setResult] = useState(/** @type {ReconcilePaymentsResponseJson | undefined} */ (undefined));
+  const { run, isBusy, error } = useAction(async () => {
+    setResult(undefined);
+    const limits = { timeoutMs: RECONCILE_MS, attemptMs: RECONCILE_MS, isOnce: true };
+    setResult(await api('payment.PaymentService', 'ReconcilePayments', {}, limits));
+  });
+  return html`
+    <${Card} title=${t.reconcile} text=${t.reconcileText}
+      actions=${html`<button class="primary" aria-busy=${isBusy} onClick=${run}>${t.reconcile}</button>`}>
+      ${isBusy && html`<p class="hint" role="status">${t.reconciling}</p>`}
+      <${Problem} error=${error} />
+      ${result && html`<${Findings} ...${result} />`}
+    <//>`;
+}
+
+/** @param {ReconcilePaymentsResponseJson} result */
+function Findings({
+  paymentCount = 0,
+  bookingCount = 0,
+  bookedSeatCount = 0,
+  differences = [],
+  omittedDifferenceCount = 0,
+}) {
+  const count = differences.length + omittedDifferenceCount;
+  /** @type {Column<ReconcilePaymentsResponse_DifferenceJson>[]} */
+  const columns = [
+    {
+      title: t.finding,
+      cell: (each) => html`<span lang="en">${each.description}<small>${each.meaning}</small></span>`,
+    },
+    {
+      title: t.subject,
+      cell: ({ name = '' }) => (name.includes('/bookings/') ? html`<a href="/office/${name}">${name}</a>` : name),
+    },
+  ];
+  return html`
+    <${Note} tone=${count === 0 ? 'question' : undefined} title=${count === 0 ? t.agrees : t.differences(number(count))}>
+      <p>${t.compared(number(paymentCount), number(bookingCount), number(bookedSeatCount))}</p>
+    <//>
+    ${count > 0 && html`<${Table} label=${t.finding} rows=${differences} columns=${columns} />`}`;
+}

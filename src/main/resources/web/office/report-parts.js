@@ -1,0 +1,105 @@
+/** What the pages of sales have in common. */
+import { html, useEffect, useState } from '../shared/preact.js';
+import { serverNow } from '../shared/rpc.js';
+import { useLoaded } from '../shared/store.js';
+import { exactMoney, nanos, number } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { Table } from '../staff/table.js';
+import { when } from '../staff/words.js';
+import { periodText } from './report-days.js';
+import { t } from './report-words.js';
+
+/** @import { LedgerTotalsJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { CurrencyReportJson, GetSalesReportRequestJson, SalesRowJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+export const REPORTS = 'report.ReportService';
+
+/** The most that a node allows. A scan of many years takes seconds, and another node would be no faster. */
+export const SCAN = { timeoutMs: 60_000, attemptMs: 60_000 };
+
+const REFRESH_MS = 10_000;
+
+/** @param {GetSalesReportRequestJson} request */
+export const getSales = (request) => api(REPORTS, 'GetSalesReport', request, SCAN);
+
+/**
+ * As `useLoaded`, and loads again while the page is in sight. After a failure the figures stay, with their `time`.
+ *
+ * @template Value
+ * @param {() => Promise<Value>} load
+ * @param {unknown[]} inputs
+ */
+export function useLive(load, inputs) {
+  const timed = async () => ({ ...(await load()), time: serverNow() });
+  const first = useLoaded(timed, inputs);
+  const [later, setLater] = useState(first.value);
+  useEffect(() => {
+    setLater(undefined);
+    if (!first.value) return undefined;
+    let isShown = true;
+    const refresh = async () => {
+      if (!isShown) return;
+      const value = document.hidden ? undefined : await timed().catch(() => undefined);
+      if (value && isShown) setLater(value);
+      setTimeout(refresh, REFRESH_MS);
+    };
+    setTimeout(refresh, REFRESH_MS);
+    return () => {
+      isShown = false;
+    };
+  }, [first.value]);
+  return { ...first, value: first.value && (later ?? first.value) };
+}
+
+/** @param {LedgerTotalsJson} totals */
+export const figuresOf = ({ sales, fees, ticketCount = '0', soldCount = '0', returnedCount = '0', kept }) => [
+  { label: t.sales, value: exactMoney(sales), hint: nanos(fees) !== 0 && t.withFees(exactMoney(fees)) },
+  { label: t.tickets, value: number(ticketCount), hint: t.soldAndReturned(number(soldCount), number(returnedCount)) },
+  { label: t.kept, value: exactMoney(kept), hint: t.keptHint },
+];
+
+/** @param {{ value: number, max: number }} props only a picture of the figure beside it */
+export const Share = ({ value, max }) =>
+  html`<progress class="share" aria-hidden="true" value=${Math.max(0, value)} max=${max || 1}></progress>`;
+
+/** @param {SalesRowJson} row */
+function rowName({ event, category, kindDisplayName, period }) {
+  if (event) return html`<bdi>${event.displayName}</bdi><small>${when(event.startTime, event.timeZone)}</small>`;
+  if (category === undefined) return periodText(period);
+  return html`<bdi>${category}</bdi><small>${kindDisplayName || t.fullPrice}</small>`;
+}
+
+/**
+ * The rows of a report in one currency.
+ *
+ * @param {{ title: string, report: CurrencyReportJson, rows?: SalesRowJson[], extra?: Column<SalesRowJson> }} props
+ *   with `rows` it shows only those, and no totals
+ */
+export function SalesTable({ title, report, rows, extra }) {
+  const shown = rows ?? report.rows ?? [];
+  const max = Math.max(...shown.map((row) => nanos(row.totals?.sales)));
+  /** @type {(title: string, figure: (totals: LedgerTotalsJson) => string, isMinor?: boolean) => Column<SalesRowJson>} */
+  const column = (title, figure, isMinor) => ({
+    title,
+    kind: 'number',
+    isMinor,
+    cell: (row) => figure(row.totals ?? {}),
+    total: rows ? undefined : figure(report.totals ?? {}),
+  });
+  /** @type {(Column<SalesRowJson> | false)[]} */
+  const columns = [
+    { title, cell: rowName, total: rows ? undefined : t.total },
+    column(t.sold, ({ soldCount = '0' }) => number(soldCount)),
+    column(t.returned, ({ returnedCount = '0' }) => number(returnedCount), true),
+    nanos(report.totals?.discounts) !== 0 && column(t.discounts, ({ discounts }) => exactMoney(discounts), true),
+    {
+      ...column(t.sales, ({ sales }) => exactMoney(sales)),
+      cell: ({ totals: { sales } = {} }) =>
+        html`${!extra && html`<${Share} value=${nanos(sales)} max=${max} />`}<span class="share-figure">${exactMoney(sales)}</span>`,
+    },
+    extra ?? false,
+  ];
+  const href = shown[0]?.event && ((/** @type {SalesRowJson} */ row) => `/office/${row.event?.name}/sales`);
+  return html`<${Table} label="${t.sales}: ${title}, ${report.currencyCode}" rows=${shown} columns=${columns} href=${href} />`;
+}

@@ -1,0 +1,141 @@
+/** The books of a day or a longer period. */
+import { html, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { difference, exactMoney, nanos, number, sum } from '../shared/words.js';
+import { hasRole } from '../staff/api.js';
+import { SelectField, Switch, TextField } from '../staff/fields.js';
+import { Card, Empty, Facts, Figures, Loaded, PageHeader } from '../staff/layout.js';
+import { Table } from '../staff/table.js';
+import { Chart } from './chart.js';
+import { Downloads } from './downloads.js';
+import { daysText, periods, pointsOf, stepFor } from './report-days.js';
+import { figuresOf, getSales, SalesTable } from './report-parts.js';
+import { ShiftsCard } from './report-shifts.js';
+import { methodName, t } from './report-words.js';
+
+/** @import { LedgerTotalsJson, MethodTotalsJson, TaxedAmountJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { CurrencyReportJson, DayRangeJson, GetSalesReportRequestJson, SalesReportJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { Money } from '../shared/words.js' */
+/** @import { Content } from '../staff/layout.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {keyof typeof t.groupings} Rows */
+
+/** @type {(rows: Rows, days: DayRangeJson) => GetSalesReportRequestJson} */
+function requestOf(rows, days) {
+  if (rows === 'performance') return { grouping: 'GROUPING_PERFORMANCE_DAY', performanceDays: days };
+  if (rows === 'time') return { grouping: stepFor(days), saleDays: days };
+  return { grouping: rows === 'event' ? 'GROUPING_EVENT' : 'GROUPING_CATEGORY', saleDays: days };
+}
+
+/** While a year is typed, a date field passes through the years 2, 20 and 202. */
+const isTyped = (day = '') => !day || /^[12]\d{3}-/.test(day);
+
+export function ReportsPage() {
+  const [days, setDays] = useState(periods().today);
+  const [rows, setRows] = useState(/** @type {Rows} */ ('time'));
+  const { firstDay = '', lastDay = '' } = days;
+  const isValid = isTyped(firstDay) && isTyped(lastDay) && (!lastDay || firstDay <= lastDay);
+  const [period = 'own'] =
+    Object.entries(periods()).find(([, each]) => each.firstDay === firstDay && each.lastDay === lastDay) ?? [];
+  /** @type {(label: string, name: keyof DayRangeJson) => unknown} */
+  const dayField = (label, name) => html`
+    <${TextField} type="date" name=${name} max="2999-12-31" label=${label} value=${days[name]}
+      onChange=${(/** @type {string} */ day) => setDays({ ...days, [name]: day })} />`;
+  return html`
+    <${PageHeader} title=${t.reports} text=${isValid && (daysText(days) || t.periods[period === 'all' ? 'all' : 'own'])} />
+    <div class="report-choice">
+      <${SelectField} name="period" label=${t.period} value=${period}
+        options=${Object.entries(t.periods).filter(([key]) => key !== 'own' || key === period)}
+        onChange=${(/** @type {string} */ key) => setDays(periods()[key])} />
+      ${dayField(t.from, 'firstDay')}
+      ${dayField(t.to, 'lastDay')}
+      <${Switch} label=${t.rows} value=${rows} onChange=${setRows} options=${Object.entries(t.groupings)} />
+    </div>
+    ${isValid ? html`<${Report} key=${JSON.stringify([rows, days])} rows=${rows} days=${days} />` : html`<${Empty} text=${t.badPeriod} />`}`;
+}
+
+/** @param {{ rows: Rows, days: DayRangeJson }} props */
+function Report({ rows, days }) {
+  const asked = requestOf(rows, days);
+  const state = useLoaded(() => getSales(asked), []);
+  /** @param {SalesReportJson} report */
+  const show = ({ currencies = [], ends = [], timeZone = '' }) => {
+    // The files have the figures that are on the screen.
+    const request = { ...asked, ends, timeZone };
+    const records = ends.map(({ group, number: last = '0' }) => `${group}/${last}`).join(', ');
+    return html`
+      ${currencies.length === 0 && html`<${Empty} title=${t.noSales} text=${t.noSalesText} />`}
+      ${currencies.map((report) => html`<${CurrencyReport} ...${{ report, request, rows, days }} />`)}
+      ${request.saleDays && hasRole('BOX_OFFICE', 'FINANCE') && html`<${ShiftsCard} days=${days} />`}
+      <div class="card-header">
+        <p class="hint">${t.ends(records, timeZone)}</p>
+        ${request.saleDays && hasRole('FINANCE') && html`<${Downloads} isNamed what=${t.ledger} request=${{ ledger: request }} />`}
+      </div>`;
+  };
+  return html`<${Loaded} state=${state}>${show}<//>`;
+}
+
+/** @param {{ report: CurrencyReportJson, request: GetSalesReportRequestJson, rows: Rows, days: DayRangeJson }} props */
+function CurrencyReport({ report, request, rows, days }) {
+  const { totals = {}, currencyCode } = report;
+  const vat = (totals.vatTotals ?? []).flatMap((rate) => rate.vat ?? []);
+  const figures = [...figuresOf(totals), { label: t.vat, value: exactMoney({ ...sum(vat), currencyCode }) }];
+  const step = rows === 'time' ? stepFor(days) : 'GROUPING_DAY';
+  const hasChart = rows === 'time' || (rows === 'performance' && (report.rows?.length ?? 0) > 1);
+  return html`
+    <div class="stack" data-currency=${currencyCode}>
+      <${Figures} figures=${figures} />
+      <${Card} title=${t.sales} text=${rows === 'performance' && t.ofPerformances}
+        actions=${html`<${Downloads} what=${t.sales} request=${{ sales: request }} />`}>
+        ${hasChart && html`<${Chart} label=${t.sales} currency=${currencyCode} points=${pointsOf(report, { step, days })} />`}
+        <${SalesTable} title=${t.groupings[rows]} report=${report} />
+        ${totals.opening && html`<p class="hint">${t.opening(exactMoney(totals.opening))}</p>`}
+      <//>
+      <div class="halves">
+        <${Card} title=${t.methods} actions=${html`<${Downloads} what=${t.methods} request=${{ methods: request }} />`}>
+          <${MethodTable} totals=${totals} />
+        <//>
+        <${Card} title=${t.vat} actions=${html`<${Downloads} what=${t.vat} request=${{ vat: request }} />`}>
+          <${VatTable} totals=${totals} />
+          <${Facts} rows=${(totals.receipts ?? []).map(
+            ({ firstNumber, lastNumber, receiptCount = '0', creditNoteCount = '0' }) => [
+              `${firstNumber} – ${lastNumber}`,
+              t.documentCounts(number(receiptCount), number(creditNoteCount)),
+            ],
+          )} />
+        <//>
+      </div>
+    </div>`;
+}
+
+/** @param {{ totals: LedgerTotalsJson }} props */
+function MethodTable({ totals: { methods = [], kept } }) {
+  /** @type {(amount?: Money, count?: string) => Content} */
+  const counted = (amount, count = '0') => html`${exactMoney(amount)}<small>${number(count)} ×</small>`;
+  /** @type {(Column<MethodTotalsJson> | false)[]} */
+  const columns = [
+    { title: t.method, cell: ({ method }) => methodName(method), total: t.total },
+    { title: t.received, kind: 'number', cell: (row) => counted(row.received, row.paymentCount) },
+    { title: t.refunded, kind: 'number', cell: (row) => counted(row.refunded, row.refundCount) },
+    methods.some(({ disputed }) => nanos(disputed) !== 0) && {
+      title: t.disputed,
+      kind: 'number',
+      cell: (row) => exactMoney(row.disputed),
+    },
+    { title: t.kept, kind: 'number', cell: (row) => exactMoney(row.kept), total: exactMoney(kept) },
+  ];
+  return html`<${Table} label="${t.methods}, ${kept?.currencyCode}" rows=${methods} columns=${columns} />`;
+}
+
+/** @param {{ totals: LedgerTotalsJson }} props */
+function VatTable({ totals: { vatTotals = [], sales } }) {
+  /** @type {Column<TaxedAmountJson>[]} */
+  const columns = [
+    { title: t.rate, cell: ({ vatPercent }) => (vatPercent ? `${number(vatPercent)} %` : t.noRate), total: t.total },
+    { title: t.net, kind: 'number', cell: ({ gross, vat }) => vat && exactMoney(difference(gross, vat)) },
+    { title: t.vat, kind: 'number', cell: ({ vat }) => vat && exactMoney(vat) },
+    { title: t.gross, kind: 'number', cell: ({ gross }) => exactMoney(gross), total: exactMoney(sales) },
+  ];
+  return html`<${Table} label="${t.vat}, ${sales?.currencyCode}" rows=${vatTotals} columns=${columns} />`;
+}
