@@ -449,6 +449,9 @@ class ArchitectureTest {
     allow("cli.gate", "cli.client", "cli.command", "cli.term");
     allow("cli.report", "cli.client", "cli.command", "cli.term", "sheet");
     allow("cli.books", "sheet", "cli.client", "cli.command", "cli.term", "picture");
+    allow("cli.seat", "cli.command", "cli.event", "cli.term");
+    allow("cli.counter", "cli.client", "cli.command", "cli.event", "cli.seat", "cli.term");
+    allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "sheet", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");

@@ -1,5 +1,8 @@
 package dev.usher.cli;
 
+import dev.usher.cli.seat.BestSeatsOptions;
+import dev.usher.cli.seat.KindOption;
+import dev.usher.cli.seat.NamedSeatsOptions;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
@@ -532,52 +535,4 @@ final class BookingCommands {
     return names.stream().map(ShortNames::id).collect(Collectors.joining(separator));
   }
 
-  /** Options that let the cluster choose the seats. */
-  static final class BestSeatsOptions {
-    @Option(
-        names = "--best",
-        required = true,
-        paramLabel = "N",
-        description = "The best N free seats next to each other.",
-        order = 3)
-    int count;
-
-    @Option(
-        names = "--section",
-        paramLabel = "NAME",
-        description = "With --best: only in this section.",
-        order = 4)
-    String section = "";
-
-    @Option(
-        names = "--row",
-        paramLabel = "NAME",
-        description = "With --best: only in this row.",
-        order = 5)
-    String row = "";
-
-    @Option(
-        names = "--category",
-        paramLabel = "NAME",
-        description = "With --best: only in this price category.",
-        order = 6)
-    String category = "";
-
-    @Option(
-        names = "--split",
-        description = "With --best: accept separate seats if no N are next to each other.",
-        order = 7)
-    boolean split;
-
-    BestAvailable toProto(SeatLookup lookup) {
-      var inSection = lookup.section(section);
-      return BestAvailable.newBuilder()
-          .setCount(count)
-          .setSection(inSection)
-          .setRow(lookup.row(inSection, row))
-          .setCategory(lookup.category(category))
-          .setAllowSplit(split)
-          .build();
-    }
-  }
 }

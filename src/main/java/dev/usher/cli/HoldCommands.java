@@ -3,6 +3,9 @@ package dev.usher.cli;
 import static dev.usher.cli.BookingCommands.isFree;
 import static dev.usher.cli.BookingCommands.price;
 
+import dev.usher.cli.seat.BestSeatsOptions;
+import dev.usher.cli.seat.KindOption;
+import dev.usher.cli.seat.NamedSeatsOptions;
 import com.google.protobuf.Duration;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateHoldRequest;
@@ -11,7 +14,6 @@ import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListHoldsRequest;
 import dev.usher.api.booking.v1.ListHoldsResponse;
-import dev.usher.cli.BookingCommands.BestSeatsOptions;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;

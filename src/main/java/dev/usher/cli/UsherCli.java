@@ -1,5 +1,7 @@
 package dev.usher.cli;
 
+import dev.usher.cli.counter.CounterCommands;
+import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.books.HouseCommands;
 import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
@@ -229,6 +231,8 @@ public final class UsherCli {
             CatalogCommands.block(cli),
             CatalogCommands.unblock(cli),
             CatalogCommands.codeGroup(cli),
+            CounterCommands.group(cli),
+            ShiftCommands.group(cli),
             new TicketCommands.Redeem(cli),
             GateCommands.group(cli),
             TicketCommands.group(cli),

@@ -56,7 +56,11 @@ public final class EventClock {
 
   /** As {@link #text(Timestamp, String)}, but not formatted. */
   public ZonedDateTime inZone(Timestamp time, String resource) {
-    return Times.instant(time).atZone(zone(event(resource).map(Event::getTimeZone).orElse("")));
+    return Times.instant(time).atZone(zoneOf(resource));
+  }
+
+  public ZoneId zoneOf(String resource) {
+    return zone(event(resource).map(Event::getTimeZone).orElse(""));
   }
 
   /** Empty if the event cannot be read. */

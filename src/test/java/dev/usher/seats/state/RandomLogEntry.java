@@ -1,5 +1,7 @@
 package dev.usher.seats.state;
 
+import java.util.Random;
+import java.util.stream.Stream;
 import dev.usher.seats.mail.TestMailCommands;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.PriceList;
@@ -79,6 +81,22 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
             Arbitraries.of(Kind.class),
             Arbitraries.of(
                 Kind.PROMO_CODE, Kind.WITH_PROMO_CODE, Kind.WITH_PROMO_CODE, Kind.COMMIT_HOLD)));
+  }
+
+  /** Every other entry is from the counter. */
+  static Arbitrary<List<RandomLogEntry>> logsWithCounter() {
+    return Combinators.combine(logs(), Arbitraries.longs())
+        .as(
+            (log, seed) -> {
+              var random = new Random(seed);
+              return log.stream()
+                  .flatMap(
+                      entry ->
+                          Stream.of(
+                              new RandomLogEntry(TestCounter.any(random).build(), Duration.ZERO),
+                              entry))
+                  .toList();
+            });
   }
 
   private static Arbitrary<List<RandomLogEntry>> logs(Arbitrary<Kind> kinds) {

@@ -1,4 +1,4 @@
-package dev.usher.cli;
+package dev.usher.cli.seat;
 
 import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.cli.command.CliException;
@@ -7,7 +7,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 
 /** Seats by name and standing places by count, for a hold or booking. */
-final class NamedSeatsOptions {
+public final class NamedSeatsOptions {
   @Option(
       names = "--seats",
       split = ",",
@@ -36,16 +36,16 @@ final class NamedSeatsOptions {
   /**
    * @param seats full names
    */
-  record Wanted(List<String> seats, List<StandingPlaces> standing) {
-    static final Wanted NONE = new Wanted(List.of(), List.of());
+  public record Wanted(List<String> seats, List<StandingPlaces> standing) {
+    public static final Wanted NONE = new Wanted(List.of(), List.of());
 
-    int count() {
+    public int count() {
       long places = standing.stream().mapToLong(StandingPlaces::getCount).sum();
       return Math.clamp(seats.size() + places, 0, Integer.MAX_VALUE);
     }
   }
 
-  Wanted resolve(SeatLookup lookup) {
+  public Wanted resolve(SeatLookup lookup) {
     if (!block.isEmpty() && standing.isEmpty()) {
       throw CliException.usage("--from-block needs --standing; blocked seats are sold by name");
     }

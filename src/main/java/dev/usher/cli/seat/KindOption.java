@@ -1,4 +1,4 @@
-package dev.usher.cli;
+package dev.usher.cli.seat;
 
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.cli.command.CliException;
@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The kinds of ticket for the seats of a hold or booking. */
-final class KindOption {
+public final class KindOption {
   /** The cluster refuses more seats, and says why. */
   private static final int MAX_SEATS = 100;
 
@@ -26,12 +26,12 @@ final class KindOption {
       order = 15)
   List<String> kindIds = List.of();
 
-  boolean isPresent() {
+  public boolean isPresent() {
     return !kindIds.isEmpty();
   }
 
   /** One for each seat, or none if the option is not given. */
-  List<String> forSeats(int count) {
+  public List<String> forSeats(int count) {
     if (kindIds.size() == 1) {
       return Collections.nCopies(Math.clamp(count, 0, MAX_SEATS), KindIds.of(kindIds.getFirst()));
     }
@@ -44,7 +44,7 @@ final class KindOption {
   }
 
   /** A line for each ticket, each after a line break; nothing if all have the full price. */
-  static String text(List<TicketPrice> tickets) {
+  public static String text(List<TicketPrice> tickets) {
     if (tickets.stream().allMatch(ticket -> ticket.getKindDisplayName().isEmpty())) {
       return "";
     }

@@ -1,0 +1,331 @@
+package dev.usher.cli.counter;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.ReceiptSummary;
+import dev.usher.api.counter.v1.CounterBooking;
+import dev.usher.api.counter.v1.CounterServiceGrpc;
+import dev.usher.api.counter.v1.ListPayoutsDueRequest;
+import dev.usher.api.counter.v1.ListPayoutsDueResponse;
+import dev.usher.api.counter.v1.ListReservationsRequest;
+import dev.usher.api.counter.v1.ListReservationsResponse;
+import dev.usher.api.counter.v1.PayBookingRequest;
+import dev.usher.api.counter.v1.QuoteSeatsRequest;
+import dev.usher.api.counter.v1.RecordPayoutRequest;
+import dev.usher.api.counter.v1.ReserveTicketsRequest;
+import dev.usher.api.counter.v1.SellTicketsRequest;
+import dev.usher.api.counter.v1.Tender;
+import dev.usher.cli.client.PageFetcher;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
+import dev.usher.cli.command.CatalogLookup;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
+import dev.usher.cli.event.EventClock;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher counter}. */
+public final class CounterCommands {
+  private CounterCommands() {}
+
+  public static CommandGroup group(CliContext cli) {
+    return CommandGroup.of(
+        "counter",
+        "Sell for cash, by terminal or free; reserve; pay out.",
+        new SellAtCounter(cli),
+        new ReserveAtCounter(cli),
+        new ListReserved(cli),
+        new TakePayment(cli),
+        new ListOwed(cli),
+        new PayOut(cli));
+  }
+
+  /** How money changes hands, and at which till. */
+  static final class TenderOptions {
+    @Option(names = "--cash", description = "In cash.", order = 10)
+    boolean cash;
+
+    @Option(
+        names = "--terminal",
+        paramLabel = "SLIP",
+        description = "By the card terminal, with the number on its slip.",
+        order = 11)
+    Optional<String> slip = Optional.empty();
+
+    @Mixin final TillOption till = new TillOption();
+
+    Tender tender(UsherClient client) {
+      if (cash == slip.isPresent()) {
+        throw CliException.usage("give either --cash or --terminal SLIP");
+      }
+      return Tender.newBuilder()
+          .setMethod(cash ? Tender.Method.METHOD_CASH : Tender.Method.METHOD_TERMINAL)
+          .setSlipNumber(slip.orElse(""))
+          .setShift(till.shift(client).getName())
+          .build();
+    }
+  }
+
+  @Command(
+      name = "sell",
+      header = "Sell tickets without the fee, also blocked seats and after the online sale.",
+      footer = {
+        "",
+        "Examples:",
+        "  usher counter sell hamlet --best 2 --kind full,reduced --cash",
+        "  usher counter sell hamlet --standing Yard=3 --terminal 4711",
+        "  usher counter sell hamlet --seats stalls-a-1 --free press --email ada@example.org"
+      })
+  static final class SellAtCounter extends ApiCommand {
+    @Mixin final CounterSaleOptions sale = new CounterSaleOptions();
+    @Mixin final TenderOptions payment = new TenderOptions();
+
+    @Option(
+        names = "--free",
+        paramLabel = "REASON",
+        description = "Give the tickets away. The reason is kept for good, so name no person.",
+        order = 12)
+    Optional<String> freeReason = Optional.empty();
+
+    @Option(names = "--dry-run", description = "Only show the seats and their price.", order = 21)
+    boolean dryRun;
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    SellAtCounter(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var parent = CatalogLookup.event(client, sale.event);
+      var lookup = new SeatLookup(client, parent);
+      var choice = sale.choice(lookup);
+      if (dryRun) {
+        var request = QuoteSeatsRequest.newBuilder().setParent(parent).setChoice(choice).build();
+        var quote = client.call(CounterServiceGrpc.getQuoteSeatsMethod(), request);
+        var seats = lookup.text(quote.getSeatsList());
+        return print(quote, () -> seats + " would cost " + Amounts.text(quote.getTotal()));
+      }
+      if (Stream.of(payment.cash, payment.slip.isPresent(), freeReason.isPresent())
+              .filter(given -> given)
+              .count()
+          != 1) {
+        throw CliException.usage("give one of --cash, --terminal SLIP and --free REASON");
+      }
+      var request =
+          SellTicketsRequest.newBuilder()
+              .setParent(parent)
+              .setChoice(choice)
+              .setCustomer(sale.customer())
+              .setRequestId(requestId.id());
+      freeReason.ifPresentOrElse(
+          request::setFreeReason, () -> request.setTender(payment.tender(client)));
+      var booking =
+          requestId.call(cli, client, CounterServiceGrpc.getSellTicketsMethod(), request.build());
+      return print(booking, () -> sold(booking, lookup));
+    }
+  }
+
+  private static String sold(Booking booking, SeatLookup lookup) {
+    return "Sold %s for %s\nBooking: %s%s\n→ Print them: usher tickets %s --pdf"
+        .formatted(
+            lookup.text(booking.getSeatsList()),
+            Amounts.text(booking.getCaptured()),
+            booking.getNumber(),
+            booking.getReceiptsCount() == 0 ? "" : "\nReceipt: " + booking.getReceipts(0).getNumber(),
+            booking.getName());
+  }
+
+  @Command(
+      name = "reserve",
+      header = "Reserve seats to be paid at the counter.",
+      footer = {"", "Example:", "  usher counter reserve hamlet --best 2 --name 'Ada Lovelace'"})
+  static final class ReserveAtCounter extends ApiCommand {
+    @Mixin final CounterSaleOptions sale = new CounterSaleOptions();
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "When the seats go back on sale, in the event's zone (default: 30 minutes before its start).",
+        order = 19)
+    Optional<String> until = Optional.empty();
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    ReserveAtCounter(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var parent = CatalogLookup.event(client, sale.event);
+      var lookup = new SeatLookup(client, parent);
+      var clock = new EventClock(client);
+      var request =
+          ReserveTicketsRequest.newBuilder()
+              .setParent(parent)
+              .setChoice(sale.choice(lookup))
+              .setCustomer(sale.customer())
+              .setRequestId(requestId.id());
+      try {
+        until.ifPresent(typed -> request.setPayByTime(Times.parse(typed, clock.zoneOf(parent))));
+      } catch (IllegalArgumentException e) {
+        throw CliException.usage("--until: " + e.getMessage());
+      }
+      var booking =
+          requestId.call(cli, client, CounterServiceGrpc.getReserveTicketsMethod(), request.build());
+      var details = booking.getCounter();
+      return print(
+          booking,
+          () ->
+              !details.hasPayByTime()
+                  ? booking.getName() + " was reserved by this request, and is no longer."
+                  : "Reserved %s for %s until %s\nBooking: %s\n→ Take the payment: usher counter pay %s --cash"
+                      .formatted(
+                          lookup.text(booking.getSeatsList()),
+                          Amounts.text(details.getPaymentDue()),
+                          clock.text(details.getPayByTime(), parent),
+                          booking.getNumber(),
+                          booking.getName()));
+    }
+  }
+
+  @Command(name = "pay", header = "Take the payment of a reservation.")
+  static final class TakePayment extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+    @Mixin final TenderOptions payment = new TenderOptions();
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    TakePayment(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          PayBookingRequest.newBuilder()
+              .setName(booking.validated())
+              .setTender(payment.tender(client))
+              .setRequestId(requestId.id())
+              .build();
+      var paid = requestId.call(cli, client, CounterServiceGrpc.getPayBookingMethod(), request);
+      return print(paid, () -> sold(paid, new SeatLookup(client, paid.getName())));
+    }
+  }
+
+  @Command(
+      name = "payout",
+      header = "Record that a booking got all that it is owed at the counter.",
+      description = {"", "`usher return` and a cancelled event make it owed."})
+  static final class PayOut extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+    @Mixin final TenderOptions payment = new TenderOptions();
+
+    @Option(
+        names = "--amount",
+        required = true,
+        paramLabel = "AMOUNT",
+        description = "What you pay. It must be what `usher counter owed` shows.")
+    String amount = "";
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    PayOut(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var name = booking.validated();
+      var currency = payment.till.shift(client).getOpeningFloat().getCurrencyCode();
+      var request =
+          RecordPayoutRequest.newBuilder()
+              .setName(name)
+              .setTender(payment.tender(client))
+              .setExpectedTotal(ShiftCommands.amount("--amount", amount, currency))
+              .setRequestId(requestId.id())
+              .build();
+      var paid = requestId.call(cli, client, CounterServiceGrpc.getRecordPayoutMethod(), request);
+      return print(
+          paid,
+          () -> "Paid out " + Amounts.text(request.getExpectedTotal()) + " for " + paid.getNumber());
+    }
+  }
+
+  abstract static class ListWaiting extends ApiCommand {
+    @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only those of this event.")
+    Optional<String> event = Optional.empty();
+
+    ListWaiting(CliContext cli) {
+      super(cli);
+    }
+
+    abstract List<CounterBooking> fetch(UsherClient client, String parent);
+
+    @Override
+    protected int run(UsherClient client) {
+      var found = fetch(client, CatalogLookup.event(client, event.orElse("-")));
+      var clock = new EventClock(client);
+      var table = Table.of("NUMBER", "CUSTOMER", "AMOUNT", "PAY BY", "BOOKING");
+      for (var each : found) {
+        var booking = each.getBooking();
+        var details = booking.getCounter();
+        table.row(
+            booking.getNumber(),
+            (each.getCustomerDisplayName() + " " + each.getCustomerEmail()).strip(),
+            Amounts.text(details.hasPayByTime() ? details.getPaymentDue() : details.getPayoutDue()),
+            details.hasPayByTime() ? clock.text(details.getPayByTime(), booking.getName()) : "-",
+            booking.getName());
+      }
+      return print(found, () -> found.isEmpty() ? "None." : table.render());
+    }
+  }
+
+  @Command(name = "reservations", header = "List the reservations that are not paid yet.")
+  static final class ListReserved extends ListWaiting {
+    ListReserved(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    List<CounterBooking> fetch(UsherClient client, String parent) {
+      var request = ListReservationsRequest.newBuilder().setParent(parent);
+      var method = CounterServiceGrpc.getListReservationsMethod();
+      return PageFetcher.all(
+          page -> client.call(method, request.setPageToken(page).build()),
+          ListReservationsResponse::getBookingsList,
+          ListReservationsResponse::getNextPageToken);
+    }
+  }
+
+  @Command(name = "owed", header = "List the bookings that are owed money at the counter.")
+  static final class ListOwed extends ListWaiting {
+    ListOwed(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    List<CounterBooking> fetch(UsherClient client, String parent) {
+      var request = ListPayoutsDueRequest.newBuilder().setParent(parent);
+      var method = CounterServiceGrpc.getListPayoutsDueMethod();
+      return PageFetcher.all(
+          page -> client.call(method, request.setPageToken(page).build()),
+          ListPayoutsDueResponse::getBookingsList,
+          ListPayoutsDueResponse::getNextPageToken);
+    }
+  }
+}

@@ -1,0 +1,207 @@
+package dev.usher.cli.counter;
+
+import com.google.type.Money;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.ListEventsRequest;
+import dev.usher.api.counter.v1.CloseShiftRequest;
+import dev.usher.api.counter.v1.CounterServiceGrpc;
+import dev.usher.api.counter.v1.ListShiftsRequest;
+import dev.usher.api.counter.v1.ListShiftsResponse;
+import dev.usher.api.counter.v1.OpenShiftRequest;
+import dev.usher.api.counter.v1.Shift;
+import dev.usher.cli.client.PageFetcher;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import dev.usher.text.AmountReader;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher shift}. */
+public final class ShiftCommands {
+  private ShiftCommands() {}
+
+  public static CommandGroup group(CliContext cli) {
+    return CommandGroup.of(
+        "shift",
+        "Open and close the shifts of tills.",
+        new OpenTill(cli),
+        new ShowTill(cli),
+        new ListTills(cli),
+        new CloseTill(cli));
+  }
+
+  static Money amount(String option, String typed, String currency) {
+    try {
+      return Amounts.parse(typed, currency);
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage(option + ": " + e.getMessage());
+    }
+  }
+
+  @Command(
+      name = "open",
+      header = "Open the next shift of a till.",
+      footer = {"", "Example:", "  usher shift open main --float 100"})
+  static final class OpenTill extends ApiCommand {
+    @Parameters(paramLabel = "TILL", description = "A new name makes a new till.")
+    String till = "";
+
+    @Option(
+        names = "--float",
+        required = true,
+        paramLabel = "AMOUNT",
+        description = "The cash in the till, such as 100 or '100 CHF'. Default currency: the events'.")
+    String cash = "";
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    OpenTill(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var currency = AmountReader.currencyOf(cash).orElseGet(() -> currencyOfEvents(client));
+      var request =
+          OpenShiftRequest.newBuilder()
+              .setParent(TillOption.nameOf(till))
+              .setOpeningFloat(amount("--float", cash, currency))
+              .setRequestId(requestId.id())
+              .build();
+      var shift = requestId.call(cli, client, CounterServiceGrpc.getOpenShiftMethod(), request);
+      return print(
+          shift,
+          () -> "Opened " + shift.getName() + " with " + Amounts.text(shift.getOpeningFloat()));
+    }
+
+    private static String currencyOfEvents(UsherClient client) {
+      var currencies =
+          client
+              .call(CatalogServiceGrpc.getListEventsMethod(), ListEventsRequest.getDefaultInstance())
+              .getEventsList()
+              .stream()
+              .flatMap(event -> event.getPricesList().stream())
+              .map(price -> price.getPrice().getCurrencyCode())
+              .distinct()
+              .toList();
+      if (currencies.size() != 1) {
+        throw CliException.usage("--float: name the currency, such as '100 EUR'");
+      }
+      return currencies.getFirst();
+    }
+  }
+
+  @Command(name = "show", header = "Show the money of a till's newest shift.")
+  static final class ShowTill extends ApiCommand {
+    @Mixin final TillOption till = new TillOption();
+
+    ShowTill(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var shift = till.shift(client);
+      return print(shift, () -> text(shift));
+    }
+  }
+
+  @Command(name = "list", header = "List the newest shift of every till, or all shifts of one.")
+  static final class ListTills extends ApiCommand {
+    @Parameters(arity = "0..1", paramLabel = "TILL", description = "All shifts of this till.")
+    Optional<String> till = Optional.empty();
+
+    ListTills(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          ListShiftsRequest.newBuilder().setParent(till.map(TillOption::nameOf).orElse("tills/-"));
+      List<Shift> shifts =
+          PageFetcher.all(
+              page ->
+                  client.call(
+                      CounterServiceGrpc.getListShiftsMethod(), request.setPageToken(page).build()),
+              ListShiftsResponse::getShiftsList,
+              ListShiftsResponse::getNextPageToken);
+      var table = Table.of("TILL", "SHIFT", "STATE", "OPENED", "EXPECTED", "COUNTED", "DIFFERENCE");
+      for (var shift : shifts) {
+        table.row(
+            TillOption.idOf(shift),
+            ShortNames.id(shift.getName()),
+            ShortNames.label(shift.getState()),
+            Times.text(shift.getOpenTime()),
+            Amounts.text(shift.getExpectedCash()),
+            Amounts.text(shift.getCountedCash()),
+            Amounts.text(shift.getDifference()));
+      }
+      return print(shifts, () -> shifts.isEmpty() ? "No shifts." : table.render());
+    }
+  }
+
+  @Command(
+      name = "close",
+      header = "Close a till's shift with its cash count.",
+      description = {"", "The count is final. If the command fails, repeat it."},
+      footer = {"", "Example:", "  usher shift close --counted 563,00"})
+  static final class CloseTill extends ApiCommand {
+    @Option(
+        names = "--counted",
+        required = true,
+        paramLabel = "AMOUNT",
+        description = "All cash in the till, with the float.")
+    String counted = "";
+
+    @Mixin final TillOption till = new TillOption();
+
+    CloseTill(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var open = till.shift(client);
+      var request =
+          CloseShiftRequest.newBuilder()
+              .setName(open.getName())
+              .setCountedCash(amount("--counted", counted, open.getOpeningFloat().getCurrencyCode()))
+              .build();
+      var closed = client.call(CounterServiceGrpc.getCloseShiftMethod(), request);
+      return print(closed, () -> text(closed));
+    }
+  }
+
+  private static String text(Shift shift) {
+    var sums =
+        String.join(
+            "\n",
+            shift.getName() + ": " + ShortNames.label(shift.getState()),
+            "Terminal: " + inAndOut(shift.getTerminalIn(), shift.getTerminalOut()),
+            "Float: " + Amounts.text(shift.getOpeningFloat()),
+            "Cash: " + inAndOut(shift.getCashIn(), shift.getCashOut()),
+            "Expected: " + Amounts.text(shift.getExpectedCash()));
+    return !shift.hasCountedCash()
+        ? sums
+        : "%s\nCounted: %s\nDifference: %s"
+            .formatted(
+                sums, Amounts.text(shift.getCountedCash()), Amounts.text(shift.getDifference()));
+  }
+
+  private static String inAndOut(Money in, Money out) {
+    return Amounts.text(in) + " in, " + Amounts.text(out) + " out";
+  }
+}

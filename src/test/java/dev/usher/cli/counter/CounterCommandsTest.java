@@ -1,0 +1,81 @@
+package dev.usher.cli.counter;
+
+import static dev.usher.grpc.testing.BooksFixture.FIRST_EVENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.cli.TestCli;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.TestAuthActor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A ticket costs 11.00 at the counter. */
+class CounterCommandsTest {
+  @AutoClose private final BooksFixture books = new BooksFixture();
+  @TempDir Path home;
+
+  @BeforeEach
+  void logIn() throws IOException {
+    books.open(FIRST_EVENT);
+    Files.writeString(
+        home.resolve("session.json"), "{\"token\": \"" + TestAuthActor.BOX_OFFICE + "\"}");
+  }
+
+  @Test
+  void anEveningAtOneTill() {
+    assertThat(ok("shift open Main --float 100,-")).contains("tills/main/shifts/1", "100.00 EUR");
+    assertThat(ok("counter sell hamlet-1 --best 2 --dry-run")).contains("would cost 22.00 EUR");
+    var sale = "counter sell hamlet-1 --seats A-1,A-2 --cash --request-id s1";
+    var sold = ok(sale);
+    assertThat(ok(sale)).isEqualTo(sold).contains("Sold A-1, A-2 for 22.00 EUR", "A-000001");
+    ok("counter sell hamlet-1 --best 3 --terminal 4711");
+    assertThat(ok("counter sell hamlet-1 --best 1 --free press")).doesNotContain("Receipt");
+    var reserved = bookingIn(ok("counter reserve hamlet-1 --best 1 --name Ada --until 2026-01-20T18:00"));
+    assertThat(ok("counter reservations")).containsPattern("Ada +11.00 EUR +Tue 2026-01-20 18:00");
+    ok("counter pay " + reserved + " --cash");
+    assertThat(ok("return " + bookingIn(sold) + " A-1 --reason ill"))
+        .contains("Owed at the counter: 11.00 EUR")
+        .doesNotContain("pending");
+    assertThat(ok("counter owed hamlet-1")).contains(bookingIn(sold));
+    ok("counter payout " + bookingIn(sold) + " --cash --amount 11");
+
+    assertThat(ok("shift close --counted 117,00"))
+        .contains("33.00 EUR in, 11.00 EUR out", "Expected: 122.00 EUR", "Difference: -5.00 EUR");
+    assertThat(ok("shift list main")).containsPattern("main +1 +closed");
+    assertThat(run("counter sell hamlet-1 --best 1 --cash").err()).contains("is closed");
+  }
+
+  @Test
+  void aSaleNeedsOneWayToPayAndOneTill() {
+    assertThat(run("counter sell hamlet-1 --best 1 --cash").err()).contains("usher shift open");
+    ok("shift open north --float 0");
+    ok("shift open south --float 0");
+
+    assertThat(run("counter sell hamlet-1 --best 1").err()).contains("give one of --cash");
+    assertThat(run("counter sell hamlet-1 --best 1 --cash").err()).contains("north, south");
+    ok("counter sell hamlet-1 --best 1 --cash --till South");
+    assertThat(ok("shift show --till south")).contains("Expected: 11.00 EUR");
+  }
+
+  private static String bookingIn(String output) {
+    return output.replaceFirst("(?s).*(events/\\S+/bookings/\\w+).*", "$1");
+  }
+
+  private String ok(String line) {
+    var result = run(line);
+    assertThat(result.code()).as(result.err()).isEqualTo(ExitCode.OK);
+    return result.out();
+  }
+
+  private TestCli.Result run(String line) {
+    return new TestCli(home)
+        .withEnvironment("USHER_NODES", "127.0.0.1:" + books.edge.server.address().getPort())
+        .run("", line.split(" "));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.usher.seats.state;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.seats.state.TestCounter.TILL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.BookingMoney;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatState;
+import dev.usher.seats.counter.CounterMoney;
+import dev.usher.seats.counter.CounterView;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.ShiftTotals;
+import dev.usher.seats.storage.ScratchFile;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.EdgeCasesMode;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
+
+/**
+ * G1, G9 and G17 in random logs of all commands, half of them from the counter. One replica
+ * restarts now and then, and both keep one settled booking out of the archive.
+ */
+@Tag("slow")
+class CounterProperties {
+  private static final CounterView.Page ALL = new CounterView.Page("", "", 100);
+
+  @Provide
+  Arbitrary<List<RandomLogEntry>> logs() {
+    return RandomLogEntry.logsWithCounter();
+  }
+
+  @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
+  void theCountersMoneyAddsUpAndAFencedShiftNeverChanges(@ForAll("logs") List<RandomLogEntry> log) {
+    var group = replica();
+    var restarting = replica();
+    Map<Long, ShiftTotals> fenced = new HashMap<>();
+    for (var entry : log) {
+      var command = entry.command().toBuilder();
+      assertThat(restarting.after(entry.delay()).propose(command))
+          .isEqualTo(group.after(entry.delay()).propose(command));
+      if (entry.delay().toSeconds() % 8 == 1) {
+        restarting.restart();
+        assertThat(restarting.model.digest()).isEqualTo(group.model.digest());
+      }
+      checkBookings(restarting);
+      for (long number = 1; number <= TestCounter.SHIFTS; number++) {
+        var totals = restarting.view().counter().shift(TILL, number);
+        checkShift(restarting, totals);
+        if (totals.getFenced()) {
+          fenced.putIfAbsent(number, totals);
+        }
+        assertThat(totals).isEqualTo(fenced.getOrDefault(number, totals));
+      }
+    }
+  }
+
+  private static SeatGroupStateFixture replica() {
+    return new SeatGroupStateFixture(
+            ClusterVersion.NEWEST, ScratchFile.Factory.inTemporaryDirectory(), 1)
+        .with(SeatGroupStateFixture.event(EVENT));
+  }
+
+  private static void checkBookings(SeatGroupStateFixture group) {
+    var all = group.view().bookingsAfter("", "", 100);
+    assertThat(all.stream().filter(BookingTable::hasSeats).flatMap(b -> b.getSeatIdsList().stream()))
+        .containsExactlyInAnyOrderElementsOf(
+            group.view().seats(EVENT).stream()
+                .filter(seat -> seat.state() == SeatState.BOOKED)
+                .map(Seat::seatId)
+                .toList());
+    assertThat(group.view().counter().reservations(ALL))
+        .isEqualTo(all.stream().filter(b -> b.getState() == State.STATE_RESERVED).toList())
+        .allMatch(booking -> booking.getCounter().getPayByMillis() > group.timeMs());
+    assertThat(group.view().counter().payoutsDue(ALL))
+        .isEqualTo(all.stream().filter(b -> CounterMoney.payoutDue(b) > 0).toList());
+    assertThat(group.view().pendingSettlements(100)).noneMatch(BookingRecord::hasCounter);
+    all.stream().filter(BookingRecord::hasCounter).forEach(each -> checkMoney(group, each));
+  }
+
+  private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
+    long value = booking.getState() == State.STATE_RESERVED ? 0 : BookingMoney.value(booking);
+    long refunds = booking.getRefundsList().stream().mapToLong(RefundRecord::getAmountMinor).sum();
+    assertThat(CounterMoney.sum(booking.getCounter().getPaymentsList()))
+        .isEqualTo(booking.getCapturedMinor())
+        .isEqualTo(value + refunds);
+    var records = group.view().ledger().ofBooking(EVENT, booking.getBookingId());
+    assertThat(records.stream().mapToLong(each -> TicketLines.gross(each.getLinesList())).sum())
+        .isEqualTo(value);
+    assertThat(records.stream().mapToLong(each -> CounterMoney.sum(each.getMoneyList())).sum())
+        .isEqualTo(value + CounterMoney.payoutDue(booking));
+  }
+
+  private static void checkShift(SeatGroupStateFixture group, ShiftTotals totals) {
+    var ledger = group.view().ledger();
+    var money =
+        ledger
+            .range(1, ledger.lastNumber())
+            .map(LedgerRecord::getMoneyList)
+            .flatMap(List::stream)
+            .filter(each -> each.getShiftNumber() == totals.getNumber())
+            .toList();
+    assertThat(CounterMoney.sum(money))
+        .isEqualTo(totals.getCashInMinor() - totals.getCashOutMinor());
+  }
+}
