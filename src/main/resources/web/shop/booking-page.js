@@ -81,7 +81,7 @@ function Booking(props) {
     </header>
     <${MovedNote} event=${event} />
     <${Downloads} ...${props} />
-    ${!isConfirmed && html`<${Waiting} lines=${3} />`}
+    ${state === 'STATE_COMMITTED' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
       ${tickets.map(
         (ticket) => html`
@@ -93,7 +93,7 @@ function Booking(props) {
     </ul>
     ${
       isLive &&
-      isConfirmed &&
+      state !== 'STATE_COMMITTED' &&
       !booking.received &&
       html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} isOffered=${tickets.every(isUnspent)} />`
     }`;

@@ -159,7 +159,7 @@ function pollMs({ copy, error }) {
   const { booking, event } = copy;
   const isBeingCancelled = isCancelled(event) && booking.state === 'STATE_CONFIRMED';
   if (booking.state === 'STATE_COMMITTED' || isUnfinished(booking) || isBeingCancelled) return BUSY_POLL_MS;
-  return booking.refundPending && !booking.refundFailed ? POLL_MS : 0;
+  return booking.refundPending && !booking.refundFailed && !booking.counter?.payoutDue ? POLL_MS : 0;
 }
 
 /**

@@ -3,6 +3,7 @@ import { html } from '../shared/preact.js';
 import { useHasMail } from './booking-parts.js';
 import { isCancelled } from './event-status.js';
 import { loadEvents } from './programme.js';
+import { counterWords } from './payment-status.js';
 import { eventOf, hasSeats, isUnfinished, listPurchases, reservations } from './holds.js';
 import { lastPart } from '../shared/ids.js';
 import { keptBookings } from '../shared/kept-bookings.js';
@@ -93,6 +94,7 @@ function statusOf(booking, event) {
   if (isCancelled(event)) return w.eventCancelledShort;
   if (isUnfinished(booking)) return w.paymentUnfinished;
   if (booking.ticketBlock) return w.notValid;
+  if (booking.state === 'STATE_RESERVED') return counterWords.reserved;
   if (hasSeats(booking)) return w.tickets(booking.seats.length);
   return booking.state === 'STATE_CANCELLED' ? w.cancelled : w.paymentFailed;
 }

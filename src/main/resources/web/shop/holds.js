@@ -17,7 +17,7 @@ export const eventOf = ({ name = '' }) => name.split('/', 2).join('/');
 export const isUnfinished = ({ state }) => state === 'STATE_AUTHORIZING' || state === 'STATE_PAYMENT_UNKNOWN';
 
 /** @param {BookingJson} booking */
-export const hasSeats = ({ state }) => state === 'STATE_COMMITTED' || state === 'STATE_CONFIRMED';
+export const hasSeats = ({ state }) => ['STATE_COMMITTED', 'STATE_CONFIRMED', 'STATE_RESERVED'].includes(state ?? '');
 
 /**
  * By the server's clock. Only the server can say that a hold has ended.

@@ -1,11 +1,29 @@
 /** What the pages say about a payment. Each sentence repeats a state that the server reported. */
 import { useAction } from '../shared/action.js';
+import { ownWords } from '../shared/own-words.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
-import { isFree, money, w } from '../shared/words.js';
+import { dateAndTime, difference, isFree, money, w } from '../shared/words.js';
 
 /** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
+
+export const counterWords = ownWords({
+  en: {
+    reserved: 'Reserved',
+    payThere: (amount = '', time = '') =>
+      `Please pay ${amount} at the box office by ${time}. You get your tickets there.`,
+    lapsed: 'The reservation was not paid in time.',
+    collect: (amount = '') => `You can collect ${amount} at the box office.`,
+  },
+  de: {
+    reserved: 'Reserviert',
+    payThere: (amount = '', time = '') =>
+      `Bitte zahlen Sie ${amount} bis ${time} an der Theaterkasse. Dort erhalten Sie Ihre Karten.`,
+    lapsed: 'Die Reservierung wurde nicht rechtzeitig bezahlt.',
+    collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
+  },
+});
 
 /**
  * A payment that waits for the buyer's bank (3-D Secure) or for the provider. The page around it watches the outcome,
@@ -64,13 +82,17 @@ export function RefusedPayment({ refusal }) {
  * @returns {string[]}
  */
 export function describeMoney(booking) {
-  const { state, total, captured, refunded, refundPending, refundFailed, dispute } = booking;
+  const { state, total, captured, refunded, refundFailed, dispute, counter = {} } = booking;
+  const refundPending = difference(booking.refundPending, counter.payoutDue);
+  if (counter.payByTime) return [counterWords.payThere(money(counter.paymentDue), dateAndTime(counter.payByTime))];
+  if (counter.lapsed) return [counterWords.lapsed];
   if (isFree(total)) return [];
   if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
   if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
   const sentences = [w.paid(money(captured))];
   if (!isFree(refunded)) sentences.push(w.refunded(money(refunded)));
   if (!isFree(refundPending)) sentences.push((refundFailed ? w.refundFailed : w.refundPending)(money(refundPending)));
+  if (counter.payoutDue) sentences.push(counterWords.collect(money(counter.payoutDue)));
   if (dispute && dispute !== 'DISPUTE_UNSPECIFIED') sentences.push(w.disputes[dispute]);
   return sentences;
 }

@@ -451,7 +451,6 @@ class ArchitectureTest {
     allow("cli.books", "sheet", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.seat", "cli.command", "cli.event", "cli.term");
     allow("cli.counter", "cli.client", "cli.command", "cli.event", "cli.seat", "cli.term");
-    allow("cli.books", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "sheet", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");

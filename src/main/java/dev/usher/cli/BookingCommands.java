@@ -1,8 +1,5 @@
 package dev.usher.cli;
 
-import dev.usher.cli.seat.BestSeatsOptions;
-import dev.usher.cli.seat.KindOption;
-import dev.usher.cli.seat.NamedSeatsOptions;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
@@ -33,6 +30,9 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
+import dev.usher.cli.seat.BestSeatsOptions;
+import dev.usher.cli.seat.KindOption;
+import dev.usher.cli.seat.NamedSeatsOptions;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -534,5 +534,4 @@ final class BookingCommands {
   static String seatIds(List<String> names, String separator) {
     return names.stream().map(ShortNames::id).collect(Collectors.joining(separator));
   }
-
 }

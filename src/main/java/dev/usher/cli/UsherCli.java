@@ -1,7 +1,5 @@
 package dev.usher.cli;
 
-import dev.usher.cli.counter.CounterCommands;
-import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.books.HouseCommands;
 import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
@@ -13,6 +11,8 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.counter.CounterCommands;
+import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.gate.GateCommands;
 import dev.usher.cli.integration.ApiKeyCommands;

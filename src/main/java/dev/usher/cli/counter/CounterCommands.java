@@ -1,7 +1,6 @@
 package dev.usher.cli.counter;
 
 import dev.usher.api.booking.v1.Booking;
-import dev.usher.api.booking.v1.ReceiptSummary;
 import dev.usher.api.counter.v1.CounterBooking;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
@@ -30,7 +29,6 @@ import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -146,7 +144,9 @@ public final class CounterCommands {
             lookup.text(booking.getSeatsList()),
             Amounts.text(booking.getCaptured()),
             booking.getNumber(),
-            booking.getReceiptsCount() == 0 ? "" : "\nReceipt: " + booking.getReceipts(0).getNumber(),
+            booking.getReceiptsCount() == 0
+                ? ""
+                : "\nReceipt: " + booking.getReceipts(0).getNumber(),
             booking.getName());
   }
 
@@ -160,7 +160,9 @@ public final class CounterCommands {
     @Option(
         names = "--until",
         paramLabel = "TIME",
-        description = "When the seats go back on sale, in the event's zone (default: 30 minutes before its start).",
+        description =
+            "When the seats go back on sale, in the event's zone (default: 30 minutes before its"
+                + " start).",
         order = 19)
     Optional<String> until = Optional.empty();
 
@@ -187,7 +189,8 @@ public final class CounterCommands {
         throw CliException.usage("--until: " + e.getMessage());
       }
       var booking =
-          requestId.call(cli, client, CounterServiceGrpc.getReserveTicketsMethod(), request.build());
+          requestId.call(
+              cli, client, CounterServiceGrpc.getReserveTicketsMethod(), request.build());
       var details = booking.getCounter();
       return print(
           booking,
@@ -262,7 +265,8 @@ public final class CounterCommands {
       var paid = requestId.call(cli, client, CounterServiceGrpc.getRecordPayoutMethod(), request);
       return print(
           paid,
-          () -> "Paid out " + Amounts.text(request.getExpectedTotal()) + " for " + paid.getNumber());
+          () ->
+              "Paid out " + Amounts.text(request.getExpectedTotal()) + " for " + paid.getNumber());
     }
   }
 

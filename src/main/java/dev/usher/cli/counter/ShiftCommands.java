@@ -62,7 +62,8 @@ public final class ShiftCommands {
         names = "--float",
         required = true,
         paramLabel = "AMOUNT",
-        description = "The cash in the till, such as 100 or '100 CHF'. Default currency: the events'.")
+        description =
+            "The cash in the till, such as 100 or '100 CHF'. Default currency: the events'.")
     String cash = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -89,7 +90,8 @@ public final class ShiftCommands {
     private static String currencyOfEvents(UsherClient client) {
       var currencies =
           client
-              .call(CatalogServiceGrpc.getListEventsMethod(), ListEventsRequest.getDefaultInstance())
+              .call(
+                  CatalogServiceGrpc.getListEventsMethod(), ListEventsRequest.getDefaultInstance())
               .getEventsList()
               .stream()
               .flatMap(event -> event.getPricesList().stream())
@@ -178,7 +180,8 @@ public final class ShiftCommands {
       var request =
           CloseShiftRequest.newBuilder()
               .setName(open.getName())
-              .setCountedCash(amount("--counted", counted, open.getOpeningFloat().getCurrencyCode()))
+              .setCountedCash(
+                  amount("--counted", counted, open.getOpeningFloat().getCurrencyCode()))
               .build();
       var closed = client.call(CounterServiceGrpc.getCloseShiftMethod(), request);
       return print(closed, () -> text(closed));

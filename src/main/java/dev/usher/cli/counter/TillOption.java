@@ -45,7 +45,8 @@ final class TillOption {
     var open = all.stream().filter(each -> each.getState() != Shift.State.STATE_CLOSED).toList();
     var matching =
         till.map(TillOption::nameOf)
-            .map(name -> all.stream().filter(each -> each.getName().startsWith(name + "/")).toList())
+            .map(
+                name -> all.stream().filter(each -> each.getName().startsWith(name + "/")).toList())
             .orElse(open.isEmpty() ? all : open);
     if (matching.size() != 1) {
       var tills = all.stream().map(TillOption::idOf).collect(Collectors.joining(", "));

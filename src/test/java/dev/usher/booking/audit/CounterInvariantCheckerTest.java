@@ -49,6 +49,8 @@ class CounterInvariantCheckerTest {
   }
 
   private static List<Promise> broken(BookingRecord.Builder booking) {
-    return CounterInvariantChecker.check(booking.build()).stream().map(Difference::promise).toList();
+    return CounterInvariantChecker.check(booking.build()).stream()
+        .map(Difference::promise)
+        .toList();
   }
 }

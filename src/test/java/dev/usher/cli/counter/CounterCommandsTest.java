@@ -36,7 +36,8 @@ class CounterCommandsTest {
     assertThat(ok(sale)).isEqualTo(sold).contains("Sold A-1, A-2 for 22.00 EUR", "A-000001");
     ok("counter sell hamlet-1 --best 3 --terminal 4711");
     assertThat(ok("counter sell hamlet-1 --best 1 --free press")).doesNotContain("Receipt");
-    var reserved = bookingIn(ok("counter reserve hamlet-1 --best 1 --name Ada --until 2026-01-20T18:00"));
+    var reserved =
+        bookingIn(ok("counter reserve hamlet-1 --best 1 --name Ada --until 2026-01-20T18:00"));
     assertThat(ok("counter reservations")).containsPattern("Ada +11.00 EUR +Tue 2026-01-20 18:00");
     ok("counter pay " + reserved + " --cash");
     assertThat(ok("return " + bookingIn(sold) + " A-1 --reason ill"))

@@ -73,7 +73,8 @@ class CounterProperties {
 
   private static void checkBookings(SeatGroupStateFixture group) {
     var all = group.view().bookingsAfter("", "", 100);
-    assertThat(all.stream().filter(BookingTable::hasSeats).flatMap(b -> b.getSeatIdsList().stream()))
+    assertThat(
+            all.stream().filter(BookingTable::hasSeats).flatMap(b -> b.getSeatIdsList().stream()))
         .containsExactlyInAnyOrderElementsOf(
             group.view().seats(EVENT).stream()
                 .filter(seat -> seat.state() == SeatState.BOOKED)

@@ -1,7 +1,5 @@
 package dev.usher.seats.state;
 
-import java.util.Random;
-import java.util.stream.Stream;
 import dev.usher.seats.mail.TestMailCommands;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.PriceList;
@@ -13,7 +11,9 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;

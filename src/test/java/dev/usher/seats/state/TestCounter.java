@@ -4,7 +4,6 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EUR;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.seats.state.SeatGroupStateFixture.START_MS;
 
-import java.util.Random;
 import com.google.protobuf.ByteString;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.MoneyMovement;
@@ -13,6 +12,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.ShiftRef;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 
 /** Commands of the counter: the clerk "clara" at the till "main", in its first shift. */
@@ -33,13 +33,19 @@ final class TestCounter {
     int first = 1 + random.nextInt(4);
     var row = random.nextBoolean() ? "a-" : "b-";
     var seatIds = new String[] {row + first, row + (first + 1)};
-    long shift = 1 + random.nextInt(SHIFTS);
+    long shift = 1L + random.nextInt(SHIFTS);
     var command =
         switch (random.nextInt(13)) {
           case 0, 1 -> cash(bookingId, seatIds);
           case 2 -> sale(bookingId, sale -> sale.setFreeReason("Press"), seatIds);
           case 3 -> hold(holdId, seatIds);
-          case 4 -> sale(bookingId, sale -> sale.addPayments(money(Method.METHOD_CASH, 0)).getSeatsBuilder().setHoldId(holdId));
+          case 4 ->
+              sale(
+                  bookingId,
+                  sale ->
+                      sale.addPayments(money(Method.METHOD_CASH, 0))
+                          .getSeatsBuilder()
+                          .setHoldId(holdId));
           case 5, 6 -> reserve(bookingId, START_MS + random.nextInt(3_600_000), seatIds);
           case 7, 8 -> pay(bookingId, requestId, shift);
           case 9 -> TestCredits.takeBack(bookingId, false, seatIds[0]);

@@ -1,0 +1,50 @@
+/** Chooses the event to sell. */
+import { listEvents } from '../office/catalog.js';
+import { html, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { serverNow } from '../shared/rpc.js';
+import { number } from '../shared/words.js';
+import { EventBadge } from '../staff/event-frame.js';
+import { TextField } from '../staff/fields.js';
+import { Table, usePaged } from '../staff/table.js';
+import { when } from '../staff/words.js';
+import { CounterFrame } from './frame.js';
+import { matches, useFirstControl } from './parts.js';
+import { counterPath } from './till.js';
+import { t } from './words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** Latecomers still buy, also for an event that lasts all day. */
+const LISTED_AFTER_START_MS = 12 * 3_600_000;
+
+/** @param {EventJson} event */
+const isSold = ({ state, startTime = '' }) =>
+  state !== 'STATE_DRAFT' && state !== 'STATE_CANCELLED' && Date.parse(startTime) + LISTED_AFTER_START_MS > serverNow();
+
+export const CounterEventsPage = () => html`<${CounterFrame} tab="sell">${() => html`<${Events} />`}<//>`;
+
+function Events() {
+  const events = usePaged(async () => ({ rows: (await listEvents({})).filter(isSold) }), []);
+  const [text, setText] = useState('');
+  const { ref } = useFirstControl();
+  const rows = events.rows?.filter((event) =>
+    matches(text, event.displayName, event.venueDisplayName, when(event.startTime, event.timeZone)),
+  );
+  /** @param {Event} submit */
+  const takeFirst = (submit) => {
+    submit.preventDefault();
+    if (rows?.[0]) navigate(counterPath(rows[0]));
+  };
+  /** @type {Column<EventJson>[]} */
+  const columns = [
+    { title: t.event, cell: (event) => html`<bdi>${event.displayName}</bdi>` },
+    { title: t.start, cell: (event) => when(event.startTime, event.timeZone) },
+    { title: t.sell, isMinor: true, cell: (event) => html`<${EventBadge} event=${event} />` },
+    { title: t.free, kind: 'number', cell: (event) => number(event.freeSeatCount ?? 0) },
+  ];
+  return html`
+    <form class="counter-find" ref=${ref} onSubmit=${takeFirst}><${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} /></form>
+    <${Table} label=${t.event} columns=${columns} ...${events} rows=${rows} href=${counterPath} empty=${t.noEvents} />`;
+}

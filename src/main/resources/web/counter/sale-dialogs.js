@@ -1,0 +1,122 @@
+/** The four ways to end a choice of seats: cash, terminal, free, and a reservation. */
+import { newRequestId } from '../shared/ids.js';
+import { html, useMemo } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { difference, language, money } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
+import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
+import { Loaded } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { houseZone } from '../staff/words.js';
+import { CashGiven, isShort, ReasonField, SlipField, tenderOf } from './parts.js';
+import { COUNTER, hasUnanswered, isSending, send, terminalHold } from './till.js';
+import { t } from './words.js';
+
+/** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { SeatChoiceJson, ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { Sale } from '../shared/sale.js' */
+/** @import { Money } from '../shared/words.js' */
+/** @import { Content } from '../staff/layout.js' */
+
+/**
+ * @typedef {{ sale: Sale, shift: ShiftJson, quote: HoldJson, choice: SeatChoiceJson, onClose: () => void,
+ *   onDone: (booking: BookingJson, change?: Money) => void }} Props
+ */
+
+/**
+ * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
+ *   method?: 'ReserveTickets', request: object, change?: Money, children?: Content }} props
+ */
+function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
+  const { values, field } = useValues({ displayName: '', email: '', account: false });
+  const customer = { ...values, account: values.account && Boolean(values.email), language: language.value };
+  const action = async () =>
+    onDone(await send(method ?? 'SellTickets', { parent: sale.name, customer, ...request }), change);
+  const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
+  return html`
+    <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled}
+      sums=${[[t.tickets, quote.seats?.length], total && [t.total, money(total)]]} texts=${{ ...t.problems, RESOURCE_NOT_FOUND: t.noAccount }}>
+      ${needsName && name}
+      ${children}
+      <details>
+        <summary>${needsName ? t.email : t.customer}</summary>
+        <div class="stack customer">
+          ${!needsName && name}
+          <${TextField} label=${t.email} hint=${t.emailHint} inputmode="email" ...${field('email')} />
+          <${CheckField} label=${t.isAccount} ...${field('account')} />
+        </div>
+      </details>
+    <//>`;
+}
+
+/** @param {Props} props */
+export function CashDialog(props) {
+  const {
+    shift,
+    choice,
+    quote: { total },
+  } = props;
+  const {
+    values: { given },
+    field,
+  } = useValues({ given: /** @type {Money | undefined} */ (undefined) });
+  return html`
+    <${SaleDialog} ...${props} title=${t.cashTitle} total=${total} disabled=${isShort(given, total)} change=${given && difference(given, total)}
+      request=${{ choice, tender: tenderOf(shift), expectedTotal: total }}>
+      <${CashGiven} total=${total} ...${field('given')} />
+    <//>`;
+}
+
+/** @param {Props} props has neither quote nor choice after a reload */
+export function TerminalDialog(props) {
+  const requestId = useMemo(newRequestId, []);
+  const held = useLoaded(async () => {
+    const kept = terminalHold.get();
+    const isOfThisEvent = kept?.name?.startsWith(`${props.sale.name}/`);
+    const hold =
+      kept && isOfThisEvent
+        ? kept
+        : await api(COUNTER, 'HoldSeats', { parent: props.sale.name, choice: props.choice, requestId });
+    terminalHold.set(hold);
+    return hold;
+  }, []);
+  const { values, field } = useValues({ slip: '' });
+  const hold = held.value;
+  const close = () => {
+    if (terminalHold.get() && !isSending.value && !hasUnanswered()) {
+      api(COUNTER, 'ReleaseSeats', { name: terminalHold.get()?.name }).catch(() => {}); // It also ends by itself.
+    }
+    terminalHold.set(null);
+    props.onClose();
+  };
+  if (!hold) {
+    return html`
+      <${Dialog} title=${t.terminalTitle} onClose=${close}>
+        ${held.error ? html`<${Problem} error=${held.error} retry=${held.reload} texts=${t.problems} />` : html`<${Loaded} state=${held} />`}
+      <//>`;
+  }
+  return html`
+    <${SaleDialog} ...${props} quote=${hold} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
+      request=${{ hold: hold.name, tender: tenderOf(props.shift, values.slip) }}>
+      <${SlipField} ...${field('slip')} />
+    <//>`;
+}
+
+/** @param {Props} props */
+export function FreeDialog(props) {
+  const { values, field } = useValues({ freeReason: '' });
+  return html`
+    <${SaleDialog} ...${props} title=${t.freeTitle} label=${t.freeTitle} request=${{ choice: props.choice, ...values }}>
+      <${ReasonField} ...${field('freeReason')} />
+    <//>`;
+}
+
+/** @param {Props} props */
+export function ReserveDialog(props) {
+  const { values, field } = useValues({ payByTime: /** @type {string | undefined} */ (undefined) });
+  return html`
+    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}>
+      <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
+    <//>`;
+}

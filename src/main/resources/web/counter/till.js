@@ -1,0 +1,89 @@
+/** The till of this browser, and the calls that move money. */
+import { lastPart, newRequestId } from '../shared/ids.js';
+import { Store } from '../shared/store.js';
+import { api, staff } from '../staff/api.js';
+
+/** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { CallError } from '../shared/rpc.js' */
+
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'PayBooking' | 'RecordPayout', request: object }} MoneyCall */
+
+export const COUNTER = 'counter.CounterService';
+const TILL_KEY = 'usher-till';
+/** Only these say that the request has changed nothing, also in an earlier attempt. */
+const REFUSALS = ['invalid_argument', 'failed_precondition', 'aborted', 'not_found', 'already_exists'];
+const REFUSED_AS_FULL = ['GROUP_FULL', 'DIRECTORY_FULL'];
+
+/** @param {ShiftJson} shift */
+export const tillOf = ({ name = '' }) => name.split('/')[1];
+
+/** @param {ShiftJson} shift */
+export const numberOf = ({ name = '' }) => Number(lastPart(name));
+
+export const ownTill = () => localStorage.getItem(TILL_KEY) ?? '';
+
+/** @param {string} till */
+export const chooseTill = (till) => localStorage.setItem(TILL_KEY, till);
+
+/**
+ * A value that outlives a reload of this tab, for the user who is logged in.
+ *
+ * @template Value
+ * @param {string} name
+ */
+function keptInTab(name) {
+  const key = () => `usher-counter-${name}-${staff.value?.name}`;
+  return {
+    /** @returns {Value | null} */
+    get: () => JSON.parse(sessionStorage.getItem(key()) ?? 'null'),
+    /** @param {Value | null} value */
+    set: (value) => (value ? sessionStorage.setItem(key(), JSON.stringify(value)) : sessionStorage.removeItem(key())),
+  };
+}
+
+/** @type {ReturnType<typeof keptInTab<MoneyCall>>} */
+const unanswered = keptInTab('call');
+
+/**
+ * The card may be charged already, so a reload must find the seats again.
+ *
+ * @type {ReturnType<typeof keptInTab<HoldJson>>}
+ */
+export const terminalHold = keptInTab('hold');
+
+/** Whether a call is on its way. If none is and one is unanswered, the counter does nothing but repeat it. */
+export const isSending = new Store(false);
+
+export const hasUnanswered = () => Boolean(unanswered.get());
+
+/**
+ * Keeps the call until its outcome is known, so that it is repeated under its ID instead of being made again.
+ *
+ * @type {(method: MoneyCall['method'], request: object) => Promise<BookingJson>}
+ */
+export function send(method, request) {
+  if (!hasUnanswered()) unanswered.set({ method, request: { ...request, requestId: newRequestId() } });
+  return repeatUnanswered();
+}
+
+/** @returns {Promise<BookingJson>} */
+export async function repeatUnanswered() {
+  const { method, request } = /** @type {MoneyCall} */ (unanswered.get());
+  isSending.set(true);
+  try {
+    const booking = await api(COUNTER, method, request);
+    unanswered.set(null);
+    if (booking.hold === terminalHold.get()?.name) terminalHold.set(null);
+    return booking;
+  } catch (caught) {
+    const { code, reason } = /** @type {CallError} */ (caught);
+    if (REFUSALS.includes(code) || REFUSED_AS_FULL.includes(reason)) unanswered.set(null);
+    throw caught;
+  } finally {
+    isSending.set(false);
+  }
+}
+
+/** @param {{ name?: string }} resource an event or a booking */
+export const counterPath = ({ name }) => `/counter/${name}`;

@@ -1,0 +1,107 @@
+/** Calls about venues and events that several pages of the office make. */
+import { lastPart } from '../shared/ids.js';
+import { serverNow } from '../shared/rpc.js';
+import { api } from '../staff/api.js';
+import { when } from '../staff/words.js';
+
+/** @import { EventJson, ListEventsRequestJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { CallError } from '../shared/rpc.js' */
+
+export const CATALOG = 'catalog.CatalogService';
+const PAGE_SIZE = 500;
+/** Leaves room for a date within the 63 characters of an id. */
+const MAX_ID_LENGTH = 40;
+const MAX_ID_TRIES = 20;
+
+/** @param {{ name?: string }} resource an event or a venue */
+export const pathOf = ({ name }) => `/office/${name}`;
+
+/** @param {EventJson} event */
+export const shopPathOf = (event) => `/events/${lastPart(event.name)}`;
+
+/** @param {EventJson} event */
+export const isToCome = ({ state, startTime = '' }) =>
+  state !== 'STATE_CANCELLED' && Date.parse(startTime) > serverNow();
+
+/**
+ * @template {{ nextPageToken?: string }} Page
+ * @param {(pageToken: string) => Promise<Page>} load
+ */
+export async function allPages(load) {
+  const pages = [await load('')];
+  for (let token = pages[0].nextPageToken; token; token = pages.at(-1)?.nextPageToken) pages.push(await load(token));
+  return pages;
+}
+
+/** @param {ListEventsRequestJson} filter */
+export async function listEvents(filter) {
+  const request = { ...filter, orderBy: 'start_time', pageSize: PAGE_SIZE };
+  const pages = await allPages((pageToken) => api(CATALOG, 'ListEvents', { ...request, pageToken }));
+  return pages.flatMap(({ events = [] }) => events);
+}
+
+export async function listVenues() {
+  const pages = await allPages((pageToken) => api(CATALOG, 'ListVenues', { pageSize: PAGE_SIZE, pageToken }));
+  return pages
+    .flatMap(({ venues = [] }) => venues)
+    .sort((a, b) => (a.displayName ?? '').localeCompare(b.displayName ?? ''));
+}
+
+/**
+ * "Die Zauberflöte" becomes `die-zauberflote`.
+ *
+ * @param {string} name
+ * @param {string} noun begins the id of a name that does not begin with a Latin letter
+ */
+export function idOf(name, noun) {
+  const words =
+    name
+      .toLowerCase()
+      .replaceAll('ß', 'ss')
+      .normalize('NFKD')
+      .replace(/[\p{M}'’]/gu, '')
+      .match(/[a-z0-9]+/g) ?? [];
+  return (/^[a-z]/.test(words[0] ?? '') ? words : [noun, ...words]).join('-').slice(0, MAX_ID_LENGTH).replace(/-$/, '');
+}
+
+/**
+ * Creates a resource under the first id that is free: those given, then the last of them with a number. The node takes a
+ * request that is repeated for the first one, so a second try creates nothing twice.
+ *
+ * @template Result
+ * @param {string[]} ids
+ * @param {(id: string) => Promise<Result>} create
+ */
+export async function withFreeId(ids, create) {
+  for (let i = 0; ; i++) {
+    try {
+      return await create(ids[i] ?? `${ids.at(-1)}-${i - ids.length + 2}`);
+    } catch (error) {
+      if (/** @type {CallError} */ (error).code !== 'already_exists' || i === MAX_ID_TRIES) throw error;
+    }
+  }
+}
+
+/**
+ * Acts on one date after the other, and waits when a limit says so. It stops at the first refusal, and names the date as
+ * its `subject`.
+ *
+ * @param {EventJson[]} events
+ * @param {(event: EventJson) => Promise<unknown>} action
+ */
+export async function forEachDate(events, action) {
+  for (let i = 0; i < events.length; ) {
+    try {
+      await action(events[i]);
+      i++;
+    } catch (caught) {
+      const error = /** @type {CallError} */ (caught);
+      if (error.reason !== 'RATE_LIMITED') {
+        throw events.length > 1
+          ? Object.assign(error, { subject: when(events[i].startTime, events[i].timeZone) })
+          : error;
+      }
+      await new Promise((resolve) => setTimeout(resolve, error.retryMs || 1_000));
+    }
+  }
+}

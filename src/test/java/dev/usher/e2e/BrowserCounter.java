@@ -1,0 +1,137 @@
+package dev.usher.e2e;
+
+import static com.microsoft.playwright.options.WaitForSelectorState.DETACHED;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Download;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** A clerk at /counter, in a window of their own, who works by keyboard. */
+final class BrowserCounter {
+  final Page page;
+
+  /** Exceptions that the page's scripts did not catch. */
+  final List<String> scriptErrors = new ArrayList<>();
+
+  /**
+   * @param token the session of an account with the role box office
+   */
+  BrowserCounter(Chromium browser, String site, String token) {
+    var window =
+        browser.newWindow(
+            new Browser.NewContextOptions()
+                .setViewportSize(1280, 800)
+                .setReducedMotion(ReducedMotion.REDUCE));
+    window.onWebError(error -> scriptErrors.add(error.error()));
+    window.addCookies(List.of(new Cookie("usher_session", token).setUrl(site)));
+    window.addInitScript("if (location.host) localStorage['usher.logged-in'] = 1");
+    page = window.newPage();
+    page.navigate(site + "/counter");
+  }
+
+  /** In euros. */
+  void openShift(String till, String cash) {
+    page.locator("[name=till]").fill(till);
+    page.locator("[name=currency]").all().forEach(choice -> choice.selectOption("EUR"));
+    page.locator("[name=cash]").fill(cash);
+    press("Enter");
+    awaitFocus("event");
+  }
+
+  /** Takes the first event that has these words. */
+  void chooseEvent(String words) {
+    tab("Sell");
+    awaitFocus("event");
+    page.keyboard().type(words);
+    page.locator("tbody tr").first().waitFor();
+    press("Enter");
+    awaitFocus("count");
+  }
+
+  /** Asks for the best seats. */
+  void choose(int count) {
+    awaitFocus("count");
+    page.keyboard().type(Integer.toString(count));
+  }
+
+  /**
+   * Opens the dialog of a way to sell, and fills in its first field.
+   *
+   * @param key Enter or C for cash, T for the terminal, F for free, R to reserve
+   */
+  void begin(String key, String typed) {
+    press(key);
+    page.locator("dialog[open] input:focus").waitFor();
+    page.keyboard().type(typed);
+  }
+
+  /** Confirms the dialog, and returns the text about the sale. */
+  String confirm() {
+    press("Enter");
+    page.locator("dialog.sheet").waitFor(new Locator.WaitForOptions().setState(DETACHED));
+    return page.locator(".selling [role=status] .card").innerText();
+  }
+
+  Download print() {
+    return page.waitForDownload(() -> press("p"));
+  }
+
+  /** Opens the booking with this number, or the only waiting one with this name. */
+  void find(String text) {
+    tab("Bookings");
+    awaitFocus("find");
+    page.keyboard().type(text);
+    press("Enter");
+    page.locator(".counter-booking").waitFor();
+  }
+
+  /** Takes the payment of the open booking, or pays it out, in cash. */
+  void settle() {
+    page.locator(".counter-booking .primary:focus").waitFor();
+    press("Enter");
+    page.locator("dialog[open] .primary").click();
+    page.locator(".counter-booking:not(:has(.primary))").waitFor();
+  }
+
+  void returnTickets(String reason) {
+    button("Return tickets…").click();
+    page.locator("dialog[open] input").fill(reason);
+    page.locator("dialog[open] .primary").click();
+    page.locator(".counter-booking .badge[data-tone=bad]").waitFor();
+  }
+
+  /** Returns the sums of the closed shift. */
+  String closeShift(String counted) {
+    tab("Shift");
+    page.locator("[name=counted]").fill(counted);
+    press("Enter");
+    page.locator("dialog[open] .primary").click();
+    page.locator("[name=till]").waitFor();
+    return page.locator(".sums").innerText();
+  }
+
+  void press(String key) {
+    page.keyboard().press(key);
+  }
+
+  Locator button(String name) {
+    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name));
+  }
+
+  private void tab(String name) {
+    page.locator(".tabs a", new Page.LocatorOptions().setHasText(Pattern.compile(name))).click();
+  }
+
+  private void awaitFocus(String inputName) {
+    page.locator("[name=" + inputName + "]:focus").waitFor();
+    // A link moves the focus in the next frame, and the page takes it back in the one after.
+    page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
+  }
+}
