@@ -20,7 +20,7 @@ import { t } from './words.js';
 const LISTED_AFTER_START_MS = 12 * 3_600_000;
 
 /** @param {EventJson} event */
-const isSold = ({ state, startTime = '' }) =>
+export const isSold = ({ state, startTime = '' }) =>
   state !== 'STATE_DRAFT' && state !== 'STATE_CANCELLED' && Date.parse(startTime) + LISTED_AFTER_START_MS > serverNow();
 
 export const CounterEventsPage = () => html`<${CounterFrame} tab="sell">${() => html`<${Events} />`}<//>`;

@@ -7,9 +7,10 @@ import { api, staff } from '../staff/api.js';
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'PayBooking' | 'RecordPayout', request: object }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'PayBooking' | 'RecordPayout' | 'ExchangeTickets', request: object }} MoneyCall */
 
 export const COUNTER = 'counter.CounterService';
+export const EXCHANGE = 'exchange.ExchangeService';
 const TILL_KEY = 'usher-till';
 /** Only these say that the request has changed nothing, also in an earlier attempt. */
 const REFUSALS = ['invalid_argument', 'failed_precondition', 'aborted', 'not_found', 'already_exists'];
@@ -72,7 +73,10 @@ export async function repeatUnanswered() {
   const { method, request } = /** @type {MoneyCall} */ (unanswered.get());
   isSending.set(true);
   try {
-    const booking = await api(COUNTER, method, request);
+    const booking =
+      method === 'ExchangeTickets'
+        ? ((await api(EXCHANGE, method, request)).newBooking ?? {})
+        : await api(COUNTER, method, request);
     unanswered.set(null);
     if (booking.hold === terminalHold.get()?.name) terminalHold.set(null);
     return booking;

@@ -81,6 +81,7 @@ function Booking({ shown, reload }) {
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
       back=${{ href: `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
+      ${booking.tickets && hasRole('BOX_OFFICE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
       <${Actions} ...${part} />
     <//>
     ${

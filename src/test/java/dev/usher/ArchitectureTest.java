@@ -443,7 +443,6 @@ class ArchitectureTest {
         "planfile",
         "seats.plan",
         "seats.proto");
-    allow("cli.exchange", "cli.client", "cli.command", "cli.term");
     allow("cli.integration", "cli.client", "cli.command", "cli.term");
     allow("cli.waitlist", "cli.client", "cli.command", "cli.event", "cli.term");
     allow("cli.gate", "cli.client", "cli.command", "cli.term");

@@ -12,6 +12,7 @@ import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.counter.CounterCommands;
+import dev.usher.cli.counter.ExchangeTicketsCommand;
 import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.gate.GateCommands;
@@ -232,6 +233,7 @@ public final class UsherCli {
             CatalogCommands.unblock(cli),
             CatalogCommands.codeGroup(cli),
             CounterCommands.group(cli),
+            new ExchangeTicketsCommand(cli),
             ShiftCommands.group(cli),
             new TicketCommands.Redeem(cli),
             GateCommands.group(cli),

@@ -107,6 +107,21 @@ final class BrowserCounter {
     page.locator(".counter-booking .badge[data-tone=bad]").waitFor();
   }
 
+  /** Begins to exchange the open booking's tickets for the best seats of an event. */
+  void beginExchange(String eventName, int count) {
+    page.getByText("Exchange…").click();
+    page.locator("[name=newEvent]").selectOption(eventName);
+    page.locator("[name=count]").fill(Integer.toString(count));
+    page.locator("[name=exchange]:enabled").waitFor();
+  }
+
+  /** Takes a shortfall in cash, and returns the text about the exchange. */
+  String confirmExchange() {
+    page.locator("[name=exchange]").click();
+    page.locator("dialog .primary:enabled").click();
+    return page.locator(".exchanged").innerText();
+  }
+
   /** Returns the sums of the closed shift. */
   String closeShift(String counted) {
     tab("Shift");

@@ -36,7 +36,7 @@ class CounterIT {
     assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
     try (var browser = found.get()) {
       var site = "http://" + fixture.node(BrowserBuyer.NODE).clientAddress();
-      var counter = new BrowserCounter(browser, site, prepare(fixture));
+      var counter = new BrowserCounter(browser, site, prepare(fixture, "counter", "Kassandra"));
       counter.openShift("Counter test", "100");
       counter.chooseEvent("kassandra");
 
@@ -59,6 +59,43 @@ class CounterIT {
               "Terminal taken €54 Float €100 Cash taken €108 Cash paid out €36 Expected cash €172"
                   + " Counted cash €167 Difference -€5");
       findBarriers(counter.page);
+      assertThat(counter.scriptErrors).isEmpty();
+      assertThat(barriers).isEmpty();
+    }
+    fixture.assertSeatsAndMoneyAgree();
+  }
+
+  @Test
+  void ticketsAreExchangedForMoreAndThenForFewer(EndToEndFixture fixture) throws IOException {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    try (var browser = found.get()) {
+      var site = "http://" + fixture.node(BrowserBuyer.NODE).clientAddress();
+      var counter = new BrowserCounter(browser, site, prepare(fixture, "exchange", "Tartuffe"));
+      counter.openShift("Exchange test", "100");
+      counter.chooseEvent("tartuffe");
+      counter.choose(1);
+      counter.begin("Enter", "");
+      counter.confirm();
+      counter.page.getByText("Show booking").click();
+
+      counter.beginExchange("events/exchange", 3);
+      findBarriers(counter.page);
+      assertThat(counter.confirmExchange()).containsPattern("Paid\\s+€36");
+      counter.page.getByText("Show booking").click();
+      counter.beginExchange("events/exchange", 1);
+      assertThat(counter.confirmExchange()).containsPattern("Owed at the counter\\s+€18");
+      findBarriers(counter.page);
+      assertThat(
+              counter
+                  .page
+                  .waitForDownload(() -> counter.button("Print").click())
+                  .suggestedFilename())
+          .endsWith(".pdf");
+      counter.page.getByText("Pay out").click();
+      counter.settle();
+
+      assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
       assertThat(counter.scriptErrors).isEmpty();
       assertThat(barriers).isEmpty();
     }
@@ -130,13 +167,13 @@ class CounterIT {
   }
 
   /** Publishes the event, and returns the session of a clerk. */
-  private static String prepare(EndToEndFixture fixture) throws IOException {
+  private static String prepare(EndToEndFixture fixture, String id, String title)
+      throws IOException {
     var operator = fixture.sale().operator();
     var organizer = new OrganizerClient(operator);
-    var venue =
-        organizer.importVenue("counter", Files.readAllBytes(Path.of("conf/venues/theatre.json")));
+    var venue = organizer.importVenue(id, Files.readAllBytes(Path.of("conf/venues/theatre.json")));
     var price = Money.newBuilder().setCurrencyCode("EUR").setUnits(18).build();
-    organizer.publish("counter", "Kassandra", venue, price, Instant.parse("2042-05-03T19:30:00Z"));
+    organizer.publish(id, title, venue, price, Instant.parse("2042-05-03T19:30:00Z"));
     var user =
         User.newBuilder()
             .setEmail(UUID.randomUUID() + "@example.org")

@@ -111,7 +111,7 @@ public final class CounterCommands {
     protected int run(UsherClient client) {
       var parent = CatalogLookup.event(client, sale.event);
       var lookup = new SeatLookup(client, parent);
-      var choice = sale.choice(lookup);
+      var choice = sale.seats.choice(lookup);
       if (dryRun) {
         var request = QuoteSeatsRequest.newBuilder().setParent(parent).setChoice(choice).build();
         var quote = client.call(CounterServiceGrpc.getQuoteSeatsMethod(), request);
@@ -180,7 +180,7 @@ public final class CounterCommands {
       var request =
           ReserveTicketsRequest.newBuilder()
               .setParent(parent)
-              .setChoice(sale.choice(lookup))
+              .setChoice(sale.seats.choice(lookup))
               .setCustomer(sale.customer())
               .setRequestId(requestId.id());
       try {

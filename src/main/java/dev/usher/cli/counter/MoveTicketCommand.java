@@ -1,4 +1,4 @@
-package dev.usher.cli.exchange;
+package dev.usher.cli.counter;
 
 import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
 import dev.usher.api.exchange.v1.MoveTicketRequest;

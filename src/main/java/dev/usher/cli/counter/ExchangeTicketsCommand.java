@@ -1,0 +1,131 @@
+package dev.usher.cli.counter;
+
+import com.google.type.Money;
+import dev.usher.api.booking.v1.TicketPrice;
+import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
+import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
+import dev.usher.cli.command.CatalogLookup;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
+import dev.usher.cli.term.Amounts;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher exchange}. */
+@Command(
+    name = "exchange",
+    header = "Exchange tickets for other seats or another event.",
+    description = {
+      "",
+      "The old tickets pay for the new ones, and stop working. A surplus goes back the way the old"
+          + " tickets were paid. For a shortfall, give --cash, --terminal or --waive. Requires the"
+          + " role box-office."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  usher exchange BOOKING --for hamlet-3 --seats 'Stalls A 5-6' --dry-run",
+      "  usher exchange BOOKING --for hamlet-3 --seats 'Stalls A 5-6' --cash"
+    })
+public final class ExchangeTicketsCommand extends ApiCommand {
+  @Mixin final BookingNameParameter booking = new BookingNameParameter();
+
+  @Parameters(
+      index = "1..*",
+      split = ",",
+      paramLabel = "SEAT",
+      hideParamSyntax = true,
+      description = "The old tickets (default: all that are left).")
+  List<String> seats = List.of();
+
+  @Option(
+      names = "--for",
+      required = true,
+      paramLabel = "EVENT",
+      description = "The event of the new tickets.",
+      order = 0)
+  String event = "";
+
+  @Mixin final SeatChoiceOptions newSeats = new SeatChoiceOptions();
+  @Mixin final CounterCommands.TenderOptions tender = new CounterCommands.TenderOptions();
+
+  @Option(
+      names = "--waive",
+      description = "Take a shortfall off the new prices. Needs --reason.",
+      order = 24)
+  boolean waive;
+
+  @Option(
+      names = "--reason",
+      paramLabel = "TEXT",
+      description = "Stays in the ledger for good, so name no person.",
+      order = 25)
+  String reason = "";
+
+  @Option(names = "--dry-run", description = "Only show the sums.", order = 26)
+  boolean dryRun;
+
+  @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+  public ExchangeTicketsCommand(CliContext cli) {
+    super(cli);
+  }
+
+  @Override
+  protected int run(UsherClient client) {
+    var name = booking.validated();
+    var newEvent = CatalogLookup.event(client, event);
+    var lookup = new SeatLookup(client, newEvent);
+    var request =
+        ExchangeTicketsRequest.newBuilder()
+            .setName(name)
+            .addAllSeats(new SeatLookup(client, name).seats(seats))
+            .setNewEvent(newEvent)
+            .setChoice(newSeats.choice(lookup))
+            .setWaive(waive)
+            .setReason(reason)
+            .setValidateOnly(dryRun)
+            .setRequestId(requestId.id());
+    if (tender.cash || tender.slip.isPresent()) {
+      request.setTender(tender.tender(client));
+    }
+    var response =
+        requestId.call(
+            cli, client, ExchangeServiceGrpc.getExchangeTicketsMethod(), request.build());
+    return print(response, () -> text(response, lookup));
+  }
+
+  private String text(ExchangeTicketsResponse response, SeatLookup lookup) {
+    var sums = response.getSums();
+    var places = lookup.text(sums.getNewPricesList().stream().map(TicketPrice::getSeat).toList());
+    var lines = new ArrayList<String>();
+    lines.add((dryRun ? "Would exchange for " : "Exchanged for ") + places + ".");
+    lines.add("Old tickets: " + Amounts.text(sums.getOldValue()));
+    lines.add("New tickets: " + Amounts.text(sums.getNewTotal()));
+    add(lines, "Waived", sums.getWaived());
+    add(lines, dryRun ? "To pay" : "Paid", sums.getPayment());
+    add(lines, "Refund", sums.getRefund());
+    add(lines, "Of that, owed at the counter", sums.getPayout());
+    if (!dryRun) {
+      lines.add(
+          "The old codes no longer admit. Show the new ones: usher tickets "
+              + response.getNewBooking().getName());
+    }
+    return String.join("\n", lines);
+  }
+
+  private static void add(List<String> lines, String label, Money amount) {
+    if (Amounts.minor(amount) > 0) {
+      lines.add(label + ": " + Amounts.text(amount));
+    }
+  }
+}

@@ -1,0 +1,278 @@
+/** Exchanges tickets of a booking: choose the event and the seats, see the sums, settle the difference, print. */
+import { listEvents } from '../office/catalog.js';
+import { lastPart, newRequestId } from '../shared/ids.js';
+import { ownWords } from '../shared/own-words.js';
+import { html, useMemo, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { dateAndTime, difference, isFree, money } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { Confirm } from '../staff/dialog.js';
+import { CheckField, SelectField, Switch, useValues } from '../staff/fields.js';
+import { Card, Facts, Loaded } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { when } from '../staff/words.js';
+import { isSold } from './events-page.js';
+import { CounterFrame } from './frame.js';
+import { CashGiven, isShort, nameOfSeat, PrintButton, ReasonField, SlipField, tenderOf } from './parts.js';
+import { ChoiceFields, ChoiceMap, useCounterSale, useSeatChoice } from './seat-choice.js';
+import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
+import { t } from './words.js';
+
+/** @import { BookingJson, TicketJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { SeatChoiceJson, ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { ExchangeSumsJson } from '@api/exchange/v1/exchange_service_pb.js' */
+/** @import { Sale } from '../shared/sale.js' */
+/** @import { Money } from '../shared/words.js' */
+/** @import { Content, FactRows } from '../staff/layout.js' */
+
+/**
+ * @typedef {{ name?: string, seats: string[], newEvent: string }} Order
+ * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
+ */
+
+const x = ownWords({
+  en: {
+    begin: 'Exchange…',
+    from: 'Earlier booking',
+    into: 'New booking',
+    title: (number = '') => `Exchange tickets of ${number}`,
+    nothing: 'This booking has no ticket that can be exchanged. Scanned and sent tickets cannot.',
+    newEvent: 'New event',
+    choose: 'Choose…',
+    oldValue: 'Old tickets',
+    newTotal: 'New tickets, with the old fees',
+    toPay: 'To pay',
+    waived: 'Waived',
+    refund: 'Goes back to the card or the earlier booking',
+    even: 'Difference',
+    waive: 'Waive',
+    confirm: 'Exchange',
+    held: 'The new seats are held for 15 minutes. The old tickets stop working.',
+    done: (number = '') => `Exchanged: ${number}`,
+    doneText: 'The old tickets no longer admit.',
+    problems: {
+      TICKET_LOCKED: ['A ticket is being exchanged already', 'Look at the booking again in a minute.'],
+      TICKET_CANCELLED: ['A ticket was returned or exchanged', 'Look at the booking again.'],
+      TICKET_ALREADY_REDEEMED: ['A ticket was scanned', 'It can only be returned.'],
+      TICKET_REFUNDED: ['Money of this booking was refunded elsewhere', 'Finance has to credit that amount first.'],
+      TICKET_DISPUTED: ['The payment is disputed', 'These tickets cannot be exchanged.'],
+      EXCHANGE_CURRENCY: ['This event has another currency', 'Return the old tickets, and sell the new ones.'],
+      BOOKING_FENCED: [
+        'The exchange was interrupted',
+        'Nothing was recorded, and the old tickets are valid. Begin again.',
+      ],
+    },
+  },
+  de: {
+    begin: 'Umtauschen…',
+    from: 'Frühere Buchung',
+    into: 'Neue Buchung',
+    title: (number = '') => `Karten von ${number} umtauschen`,
+    nothing: 'Diese Buchung hat keine Karte zum Umtauschen. Gescannte und weitergegebene Karten sind ausgenommen.',
+    newEvent: 'Neue Veranstaltung',
+    choose: 'Bitte wählen…',
+    oldValue: 'Alte Karten',
+    newTotal: 'Neue Karten, mit den alten Gebühren',
+    toPay: 'Zu zahlen',
+    waived: 'Erlassen',
+    refund: 'Geht an die Zahlungskarte oder die frühere Buchung',
+    even: 'Differenz',
+    waive: 'Erlassen',
+    confirm: 'Umtauschen',
+    held: 'Die neuen Plätze sind 15 Minuten vorgemerkt. Die alten Karten werden ungültig.',
+    done: (number = '') => `Umgetauscht: ${number}`,
+    doneText: 'Die alten Karten gelten nicht mehr.',
+    problems: {
+      TICKET_LOCKED: ['Eine Karte wird schon umgetauscht', 'Öffnen Sie die Buchung in einer Minute noch einmal.'],
+      TICKET_CANCELLED: ['Eine Karte wurde zurückgegeben oder umgetauscht', 'Öffnen Sie die Buchung noch einmal.'],
+      TICKET_ALREADY_REDEEMED: ['Eine Karte wurde gescannt', 'Sie kann nur zurückgenommen werden.'],
+      TICKET_REFUNDED: [
+        'Geld dieser Buchung wurde anderswo erstattet',
+        'Die Buchhaltung muss den Betrag zuerst gutschreiben.',
+      ],
+      TICKET_DISPUTED: ['Die Zahlung ist angefochten', 'Diese Karten können nicht umgetauscht werden.'],
+      EXCHANGE_CURRENCY: [
+        'Diese Veranstaltung hat eine andere Währung',
+        'Nehmen Sie die alten Karten zurück, und verkaufen Sie die neuen.',
+      ],
+      BOOKING_FENCED: [
+        'Der Umtausch wurde unterbrochen',
+        'Nichts wurde gebucht, die alten Karten gelten. Beginnen Sie neu.',
+      ],
+    },
+  },
+});
+
+const problems = () => ({ ...t.problems, ...x.problems });
+
+/** The tickets that were ticked on the page before, by their booking. */
+const ticked = new Map();
+
+/** @param {{ booking: BookingJson, seats?: string[] }} props begins an exchange, and leads to the other side of earlier ones */
+export const ExchangeLinks = ({ booking: { name, tickets, exchangedFrom, exchanges = [] }, seats }) => html`
+  ${tickets && html`<a class="button quiet" href="${counterPath({ name })}/exchange" onClick=${() => ticked.set(name, seats)}>${x.begin}</a>`}
+  ${exchangedFrom && html`<a href=${counterPath({ name: exchangedFrom })}>${x.from}</a>`}
+  ${exchanges.map(({ newBooking, locked }) => !locked && html`<a href=${counterPath({ name: newBooking })}>${x.into}</a>`)}`;
+
+/** @param {{ id: string, booking: string }} props */
+export function ExchangePage({ id, booking }) {
+  const loaded = useLoaded(async () => {
+    const [old, events] = await Promise.all([
+      api('booking.BookingService', 'GetBooking', { name: `events/${id}/bookings/${booking}`, includeSeats: true }),
+      listEvents({}),
+    ]);
+    return { old, events };
+  }, [id, booking]);
+  return html`
+    <${CounterFrame} tab="bookings">${(/** @type {ShiftJson} */ shift) => html`
+      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} ...${found} parent="events/${id}" shift=${shift} />`}<//>`}
+    <//>`;
+}
+
+/** @param {{ old: BookingJson, events: EventJson[], parent: string, shift: ShiftJson }} props */
+function Exchange({ old, events, parent, shift }) {
+  const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
+  const tickets = (old.tickets ?? []).filter((ticket) => !ticket.redeemTime && !ticket.transferred);
+  const [seats, setSeats] = useState(() =>
+    tickets.map(seatOf).filter((seat) => ticked.get(old.name)?.includes(seat) ?? true),
+  );
+  const [newEvent, setNewEvent] = useState('');
+  const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
+  if (result) return html`<${Exchanged} old=${old} ...${result} />`;
+  const event = events.find(({ name }) => name === parent);
+  const options = events
+    .filter(isSold)
+    .map((each) => [each.name, `${each.displayName} · ${when(each.startTime, each.timeZone)}`]);
+  /** @type {(seat: string, isOn: boolean) => void} */
+  const tick = (seat, isOn) =>
+    setSeats(tickets.map(seatOf).filter((each) => (each === seat ? isOn : seats.includes(each))));
+  const oldTickets = html`
+    <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
+      actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
+      ${tickets.map(
+        (ticket) =>
+          html`<${CheckField} label=${nameOfSeat(ticket.seat ?? {})} value=${seats.includes(seatOf(ticket))} onChange=${(/** @type {boolean} */ isOn) => tick(seatOf(ticket), isOn)} />`,
+      )}
+      ${tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`}
+    <//>`;
+  // The first card stays in place when the event changes, so that its list keeps the keyboard.
+  return html`
+    <div class="selling exchanging">
+      ${oldTickets}
+      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent }} shift=${shift} onDone=${setResult} />`}
+    </div>`;
+}
+
+/** @typedef {{ order: Order, shift: ShiftJson, onDone: (result: Result) => void }} Props */
+
+/** @param {Props} props */
+function NewEvent(props) {
+  return html`<${Loaded} state=${useCounterSale(props.order.newEvent)}>${(/** @type {Sale} */ sale) => html`<${NewSeats} ...${props} sale=${sale} />`}<//>`;
+}
+
+/** @param {Props & { sale: Sale }} props */
+function NewSeats({ sale, ...props }) {
+  const choice = useSeatChoice(sale);
+  const request = choice.quote && props.order.seats.length > 0 ? { ...props.order, choice: choice.request } : undefined;
+  const key = JSON.stringify([request, choice.quote?.total]);
+  const preview = useLoaded(
+    async () => ({
+      key,
+      sums: request && (await api(EXCHANGE, 'ExchangeTickets', { ...request, validateOnly: true })).sums,
+    }),
+    [key],
+  );
+  const sums = preview.value?.key === key ? preview.value.sums : undefined;
+  const [confirming, setConfirming] = useState(/** @type {object | undefined} */ (undefined));
+  return html`
+    <${Card} title=${sale.event.displayName} text=${dateAndTime(sale.event.startTime ?? 0, sale.event.timeZone)}>
+      <${ChoiceFields} sale=${sale} choice=${choice} />
+      <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
+      <div role="status">${sums && html`<${Facts} kind="sums" rows=${rowsOf(sums, false)} />`}</div>
+      <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${x.begin}</button>
+    <//>
+    ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
+    ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} onClose=${() => setConfirming(undefined)} />`}`;
+}
+
+/** @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
+function rowsOf({ oldValue, newTotal, payment, refund, payout }, waives) {
+  const asPaid = difference(refund, payout);
+  return [
+    [x.oldValue, money(oldValue)],
+    [x.newTotal, money(newTotal)],
+    !isFree(payment) && [waives ? x.waived : x.toPay, money(payment)],
+    !isFree(asPaid) && [x.refund, money(asPaid)],
+    !isFree(payout) && [t.payouts, money(payout)],
+    isFree(payment) && isFree(refund) && [x.even, money(payment)],
+  ];
+}
+
+/**
+ * Holds the seats while it is open, since a card may be charged at the terminal meanwhile.
+ *
+ * @param {Props & { sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
+ */
+function ExchangeDialog({ order, shift, sums, choice, onDone, onClose }) {
+  const holding = useMemo(
+    () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
+    [],
+  );
+  const held = useLoaded(() => holding, []);
+  const { values, field } = useValues({
+    way: 'cash',
+    slip: '',
+    reason: '',
+    given: /** @type {Money | undefined} */ (undefined),
+  });
+  const way = isFree(sums.payment) ? '' : values.way;
+  const waives = way === 'waive';
+  const exchange = async () => {
+    const tender = way && !waives ? tenderOf(shift, way === 'cash' ? undefined : values.slip) : undefined;
+    const terms = waives ? { waive: true, reason: values.reason } : { tender };
+    const sold = await send('ExchangeTickets', {
+      ...order,
+      ...terms,
+      hold: held.value?.name,
+      expectedDifference: sums.difference,
+    });
+    onDone({
+      sold,
+      sums,
+      waives,
+      change: way === 'cash' && values.given ? difference(values.given, sums.payment) : undefined,
+    });
+  };
+  const close = () => {
+    // A hold that is not released ends by itself.
+    if (!hasUnanswered()) holding.then(({ name }) => api(COUNTER, 'ReleaseSeats', { name })).catch(() => {});
+    onClose();
+  };
+  /** @type {Record<string, Content>} */
+  const fields = {
+    cash: html`<${CashGiven} total=${sums.payment} ...${field('given')} />`,
+    terminal: html`<${SlipField} ...${field('slip')} />`,
+    waive: html`<${ReasonField} ...${field('reason')} />`,
+  };
+  return html`
+    <${Confirm} title=${x.confirm} label=${x.confirm} text=${held.value && x.held} sums=${rowsOf(sums, waives)} action=${exchange} onClose=${close}
+      texts=${problems()} disabled=${!held.value || (way === 'cash' && isShort(values.given, sums.payment))}>
+      <${Problem} error=${held.error} texts=${problems()} />
+      ${fields[way]}
+      ${way && html`<${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal], ['waive', x.waive]]} ...${field('way')} />`}
+    <//>`;
+}
+
+/** @param {Result & { old: BookingJson }} props */
+const Exchanged = ({ old, sold, sums, waives, change }) => html`
+  <div class="counter-booking exchanged" role="status">
+    <${Card} title=${x.done(sold.number)} text=${x.doneText}>
+      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives).map((row) => (row && row[0] === x.toPay ? [t.paid, row[1]] : row)), change && [t.change, money(change)]]} />
+      <div class="cluster">
+        ${!isFree(sums.payout) && html`<a class="button primary" href=${counterPath(old)}>${t.payOut}: ${money(sums.payout)}</a>`}
+        <${PrintButton} booking=${sold} />
+        <a href=${counterPath(sold)}>${t.showBooking}</a>
+      </div>
+    <//>
+  </div>`;
