@@ -2,12 +2,13 @@
 import { Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, exactMoney, isFree, sum } from '../shared/words.js';
+import { difference, isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { AmountField, CheckField, Form, TextField, useValues } from '../staff/fields.js';
 import { Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
+import { exactMoney } from './amounts.js';
 import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 

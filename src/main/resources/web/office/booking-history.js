@@ -1,8 +1,9 @@
 /** A booking's records in the ledger, the newest first. */
 import { html } from '../shared/preact.js';
-import { dateAndTime, exactMoney, isFree, sum } from '../shared/words.js';
+import { dateAndTime, isFree, sum } from '../shared/words.js';
 import { Badge, Empty } from '../staff/layout.js';
 import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { nameOf, seatText } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { methodName } from './report-words.js';

@@ -1,17 +1,18 @@
 /** One booking: who bought what, its money, mail and history, and what staff can do with it. */
 import { useAction } from '../shared/action.js';
-import { savePdf } from '../shared/download.js';
 import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, exactMoney, isFree, language } from '../shared/words.js';
+import { dateAndTime, isFree, language } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
+import { savePdf } from '../staff/download.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';

@@ -1,9 +1,10 @@
 /** How lists and pages of the office show people, events and bookings. */
 import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
-import { describeSeats, exactMoney, isFree } from '../shared/words.js';
+import { describeSeats, isFree } from '../shared/words.js';
 import { Badge } from '../staff/layout.js';
 import { when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */

@@ -1,9 +1,10 @@
 /** Sales as they happen: of the house, and of one event. */
 import { html } from '../shared/preact.js';
-import { clock, exactMoney, nanos, number } from '../shared/words.js';
+import { clock, nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
 import { houseZone } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
 import { addDays, periods, pointsOf, today } from './report-days.js';

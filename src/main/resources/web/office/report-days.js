@@ -1,19 +1,9 @@
 /** Days such as "2027-03-01" in the house's zone, and the rows of a report along a time axis. */
 import { serverNow } from '../shared/rpc.js';
-import {
-  clock,
-  dateRange,
-  exactMoney,
-  longDate,
-  monthAndYear,
-  monthName,
-  nanos,
-  number,
-  shortDate,
-  sum,
-} from '../shared/words.js';
+import { clock, dateRange, longDate, monthAndYear, monthName, nanos, number, shortDate, sum } from '../shared/words.js';
 import { toLocal } from '../staff/typed.js';
 import { houseZone } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { t } from './report-words.js';
 
 /** @import { CurrencyReportJson, DayRangeJson, SalesRowJson } from '@api/report/v1/report_service_pb.js' */

@@ -2,10 +2,11 @@
 import { html, useEffect, useState } from '../shared/preact.js';
 import { serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { exactMoney, nanos, number } from '../shared/words.js';
+import { nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { periodText } from './report-days.js';
 import { t } from './report-words.js';
 

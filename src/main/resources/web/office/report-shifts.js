@@ -1,12 +1,13 @@
 /** The cash counts that belong to a report. */
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { exactMoney, isFree } from '../shared/words.js';
+import { isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Badge, Card } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { toLocal } from '../staff/typed.js';
 import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { today } from './report-days.js';
 import { t } from './report-words.js';
 

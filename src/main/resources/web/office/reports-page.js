@@ -1,11 +1,12 @@
 /** The books of a day or a longer period. */
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, exactMoney, nanos, number, sum } from '../shared/words.js';
+import { difference, nanos, number, sum } from '../shared/words.js';
 import { hasRole } from '../staff/api.js';
 import { SelectField, Switch, TextField } from '../staff/fields.js';
 import { Card, Empty, Facts, Figures, Loaded, PageHeader } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
+import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
 import { daysText, periods, pointsOf, stepFor } from './report-days.js';

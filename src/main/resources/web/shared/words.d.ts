@@ -17,7 +17,6 @@ export function isFree(amount?: Money): boolean;
 export function sum(amounts: Money[]): Money;
 export function difference(whole?: Money, part?: Money): Money;
 export function money(amount?: Money): string;
-export function exactMoney(amount?: Money): string;
 export function price(amount?: Money): string;
 
 export function longDate(time: Time, zone?: string): string;

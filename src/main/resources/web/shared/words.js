@@ -52,19 +52,14 @@ export const sum = (amounts) =>
 
 export const difference = (whole, part) => amountOf(nanos(whole) - nanos(part), whole?.currencyCode);
 
-const formatMoney = (amount, trailingZeroDisplay) =>
+export const money = (amount) =>
   formatter('NumberFormat', {
     style: 'currency',
     currency: amount.currencyCode || 'EUR',
-    trailingZeroDisplay,
+    trailingZeroDisplay: 'stripIfInteger',
     // Browsers round some currencies to fewer decimals than are charged.
     maximumFractionDigits: 4,
   }).format(nanos(amount) / 1e9);
-
-export const money = (amount) => formatMoney(amount, 'stripIfInteger');
-
-/** With all decimals, for the books. */
-export const exactMoney = (amount) => formatMoney(amount, 'auto');
 
 /** The price of seats: the amount, or "Free". */
 export const price = (amount) => (isFree(amount) ? w.free : money(amount));
