@@ -1,5 +1,4 @@
 /** A booking with its tickets: for its buyer, for whoever has its link, and for a friend who was sent some. */
-import { ownWords } from '../shared/own-words.js';
 import { html, useEffect, useRef } from '../shared/preact.js';
 import { Downloads, FindTickets, KeptCopy, MailFacts, MoneyFacts, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
 import { useBooking } from './booking-source.js';
@@ -68,7 +67,7 @@ function Booking(props) {
         onCancel=${() => cancelPayment(booking).finally(source.refresh)} />`;
   }
   if (isCancelled(event)) return html`<${CalledOff} ...${copy} />`;
-  if (state === 'STATE_CANCELLED') return html`<${Over} ...${copy} title=${booking.exchanges?.flatMap(({ seats }) => seats).length === booking.seats.length ? exchange.title : w.cancelled} />`;
+  if (state === 'STATE_CANCELLED') return html`<${Over} ...${copy} title=${w.cancelled} />`;
   if (state === 'STATE_PAYMENT_FAILED') return html`<${Over} ...${copy} title=${w.paymentFailed} />`;
   if (booking.ticketBlock) return html`<${Over} ...${copy} title=${w.ticketsBlocked} />`;
   const isConfirmed = state === 'STATE_CONFIRMED';
@@ -99,8 +98,6 @@ function Booking(props) {
       html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} isOffered=${tickets.every(isUnspent)} />`
     }`;
 }
-
-const exchange = ownWords({ en: { title: 'Exchanged for new tickets' }, de: { title: 'Gegen neue Karten umgetauscht' } });
 
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;
 

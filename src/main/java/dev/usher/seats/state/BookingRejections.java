@@ -43,6 +43,11 @@ final class BookingRejections {
         : bookings.refusal(key);
   }
 
+  /** Whether an unfinished payment has this order's booking id, and will end as that booking. */
+  boolean hasAttempt(CommitBooking order) {
+    return attempts.find(AttemptTable.keyOf(order)).isPresent();
+  }
+
   static Refusal fenced(ResourceKey key) {
     var name = SeatResourceName.booking(key);
     return SeatResults.refusal(

@@ -112,6 +112,9 @@ final class CounterHandler implements CounterView {
     if (existing.isPresent()) {
       return repeat(existing.get(), order);
     }
+    if (rejections.hasAttempt(order)) {
+      return SeatResults.refused(SeatResults.malformed("booking_id", "an online order has it"));
+    }
     var found = seats.ofSale(index, timeMs, command.getSeats());
     var hold = found.getDone().getHold();
     var booking = draft(index, timeMs, order, hold, command);

@@ -51,6 +51,12 @@ class EventCancellationProperties {
         restarting.restart();
       }
     }
+    for (var lock : steady.view().exchanges().locks()) {
+      var unlock =
+          ExchangeHandlerTest.unlock(
+              lock.getOldBooking().getBookingId(), lock.getNewBooking().getBookingId());
+      both.forEach(group -> group.done(unlock));
+    }
     both.forEach(SeatGroupStateFixture::idle);
 
     assertThat(restarting.model.digest()).isEqualTo(steady.model.digest());

@@ -51,7 +51,7 @@ class ExchangeHandlerTest {
         List.of(newSeats));
   }
 
-  private static SeatCommand.Builder lock(String oldId, String seatId, String newId) {
+  static SeatCommand.Builder lock(String oldId, String seatId, String newId) {
     return SeatCommand.newBuilder().setExchange(order(oldId, seatId, newId).lock());
   }
 
@@ -61,7 +61,7 @@ class ExchangeHandlerTest {
     return group.done(SeatCommand.newBuilder().setSellTickets(order.sale(locked))).getBooking();
   }
 
-  private static SeatCommand.Builder unlock(String oldId, String newId) {
+  static SeatCommand.Builder unlock(String oldId, String newId) {
     var command = SeatCommand.newBuilder();
     command
         .getExchangeBuilder()

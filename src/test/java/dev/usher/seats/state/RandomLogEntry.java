@@ -63,6 +63,7 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     FENCE,
     RELEASE,
     MOVE,
+    EXCHANGE,
     SCAN,
     UNDO_SCAN,
     TRANSFER,
@@ -247,6 +248,10 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                       "s" + hold + bookingId + seats[0], bookingId, seats[0], amount < 6));
           case UNDO_SCAN -> TestScans.undo(bookingId, seats[0]);
           case RELEASE -> SeatGroupStateFixture.release(bookingId);
+          case EXCHANGE ->
+              amount < 5
+                  ? ExchangeHandlerTest.lock(bookingId, seats[0], "x" + user)
+                  : ExchangeHandlerTest.unlock(bookingId, "x" + user);
           case MOVE -> TestTransfers.move(bookingId, seats[0], "a-" + (1 + amount % 5));
           case TRANSFER ->
               TestTransfers.transfer(
