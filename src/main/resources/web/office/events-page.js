@@ -1,26 +1,75 @@
-import { lastPart } from '../shared/ids.js';
-import { html } from '../shared/preact.js';
-import { api } from '../staff/api.js';
-import { EventBadge } from '../staff/event-frame.js';
+/** The office's first page. `?show=past` lists what is over. */
+import { ownWords } from '../shared/own-words.js';
+import { html, useState } from '../shared/preact.js';
+import { serverNow } from '../shared/rpc.js';
+import { api, hasRole } from '../staff/api.js';
+import { Switch, TextField } from '../staff/fields.js';
+import { Icon } from '../staff/icons.js';
 import { PageHeader } from '../staff/layout.js';
-import { Table, usePaged } from '../staff/table.js';
-import { s, when } from '../staff/words.js';
+import { usePaged } from '../staff/table.js';
+import { s } from '../staff/words.js';
+import { CATALOG } from './catalog.js';
+import { EventTable } from './event-table.js';
+import { e } from './event-words.js';
+import { FirstSteps, useFirstSteps } from './first-steps.js';
+import { useSettled } from './parts.js';
 
-/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
-/** @import { Column } from '../staff/table.js' */
+const t = ownWords({
+  en: {
+    show: 'Show',
+    upcoming: 'Upcoming',
+    past: 'Past',
+    filter: 'Filter by name or venue',
+    none: { upcoming: 'No event is coming up.', past: 'No event is over yet.' },
+    noMatch: 'No event here has such a name or venue.',
+  },
+  de: {
+    show: 'Anzeigen',
+    upcoming: 'Kommende',
+    past: 'Vergangene',
+    filter: 'Nach Name oder Spielstätte filtern',
+    none: { upcoming: 'Es steht keine Veranstaltung an.', past: 'Noch ist keine Veranstaltung vorbei.' },
+    noMatch: 'Keine Veranstaltung hier passt dazu.',
+  },
+});
+
+/** Tonight's event stays in sight while it runs. */
+const RUNNING_MS = 6 * 3_600_000;
+const TYPING_MS = 200;
 
 export function EventsPage() {
-  const events = usePaged(async (pageToken) => {
-    const page = await api('catalog.CatalogService', 'ListEvents', { pageToken, orderBy: 'start_time' });
-    return { rows: page.events, nextPageToken: page.nextPageToken };
-  }, []);
-  /** @type {Column<EventJson>[]} */
-  const columns = [
-    { title: s.events, cell: (event) => html`${event.displayName} <${EventBadge} event=${event} />` },
-    { title: s.date, cell: (event) => when(event.startTime, event.timeZone) },
-  ];
+  const [show, setShow] = useState(
+    /** @type {'upcoming' | 'past'} */ (location.search === '?show=past' ? 'past' : 'upcoming'),
+  );
+  const [typed, setTyped] = useState('');
+  const query = useSettled(typed, TYPING_MS);
+  const steps = useFirstSteps();
+  const events = usePaged(
+    async (pageToken) => {
+      const now = new Date(serverNow() - RUNNING_MS).toISOString();
+      const part =
+        show === 'past'
+          ? { startsBefore: now, orderBy: 'start_time desc' }
+          : { startsFrom: now, orderBy: 'start_time' };
+      const page = await api(CATALOG, 'ListEvents', { ...part, query, pageToken });
+      return { rows: page.events, nextPageToken: page.nextPageToken };
+    },
+    [show, query],
+  );
+  /** @param {typeof show} next */
+  const switchTo = (next) => {
+    history.replaceState(null, '', next === 'past' ? '?show=past' : location.pathname);
+    setShow(next);
+  };
+  if (steps && !steps.draft) return html`<${FirstSteps} ...${steps} />`;
   return html`
-    <${PageHeader} title=${s.events} />
-    <${Table} label=${s.events} ...${events} columns=${columns}
-      href=${(/** @type {EventJson} */ event) => `/office/events/${lastPart(event.name)}`} />`;
+    <${PageHeader} title=${s.events}>
+      ${hasRole('ORGANIZER') && html`<a class=${steps ? 'quiet' : 'primary'} href="/office/new-event"><${Icon} name="plus" />${e.newEvent}</a>`}
+    <//>
+    ${steps && html`<${FirstSteps} ...${steps} />`}
+    <div class="list-tools">
+      <${Switch} label=${t.show} value=${show} onChange=${switchTo} options=${[['upcoming', t.upcoming], ['past', t.past]]} />
+      <${TextField} type="search" label=${t.filter} isLabelHidden placeholder=${t.filter} maxlength="200" value=${typed} onChange=${setTyped} />
+    </div>
+    <${EventTable} ...${events} empty=${query ? t.noMatch : t.none[show]} />`;
 }

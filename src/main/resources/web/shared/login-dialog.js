@@ -82,7 +82,7 @@ function Login({ done, why, mode: firstMode = 'logIn', isForStaff }) {
           isLogin &&
           needs.newPassword &&
           html`<${Field} name="newPassword" type="password" label=${w.newPassword} minlength="8"
-            autocomplete="new-password" hint=${w.passwordRule} />`
+            autocomplete="new-password" hint=${isForStaff ? w.staffPasswordRule : w.passwordRule} />`
         }
         ${isLogin && needs.code && html`<${Field} name="totpCode" label=${w.code} autocomplete="one-time-code" />`}
         ${sentTo && html`<p class="note" role="alert">${w.forgotSent(sentTo)}</p>`}

@@ -133,6 +133,7 @@ export const de = {
   newPassword: 'Neues Passwort',
   code: 'Code',
   passwordRule: 'Mindestens 8 Zeichen.',
+  staffPasswordRule: 'Mindestens 15 Zeichen.',
   noAccount: 'Neu hier? Konto anlegen',
   haveAccount: 'Ich habe ein Konto',
   account: 'Konto',

@@ -133,6 +133,7 @@ export const en = {
   newPassword: 'New password',
   code: 'Code',
   passwordRule: 'At least 8 characters.',
+  staffPasswordRule: 'At least 15 characters.',
   noAccount: 'New here? Create an account',
   haveAccount: 'I have an account',
   account: 'Account',

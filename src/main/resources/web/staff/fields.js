@@ -45,9 +45,10 @@ export function useValues(initial) {
  * Runs `action` once at a time, and shows its error above the buttons. What was typed stays.
  *
  * @param {{ action: () => Promise<unknown>, label: string, isDanger?: boolean, disabled?: boolean, onCancel?: () => void,
- *   buttons?: Content, texts?: Record<string, string[]>, children?: Content }} props `texts` as in `Problem`
+ *   buttons?: Content, cancelLabel?: string, texts?: Record<string, string[]>, labels?: Record<string, string>,
+ *   children?: Content }} props `texts` and `labels` as in `Problem`
  */
-export function Form({ action, label, isDanger, disabled, onCancel, buttons, texts, children }) {
+export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel, buttons, texts, labels, children }) {
   const { run, isBusy, error } = useAction(action);
   /** @param {Event} event */
   const submit = (event) => {
@@ -57,11 +58,11 @@ export function Form({ action, label, isDanger, disabled, onCancel, buttons, tex
   return html`
     <form class="stack" onSubmit=${submit}>
       ${children}
-      <${Problem} error=${error} texts=${texts} />
+      <${Problem} error=${error} texts=${texts} labels=${labels} />
       <div class="cluster form-buttons">
         <button class=${isDanger ? 'primary danger' : 'primary'} disabled=${disabled} aria-busy=${isBusy}>${label}</button>
         ${buttons}
-        ${onCancel && html`<button type="button" class="quiet" onClick=${onCancel}>${s.cancel}</button>`}
+        ${onCancel && html`<button type="button" class="quiet" onClick=${onCancel}>${cancelLabel ?? s.cancel}</button>`}
       </div>
     </form>`;
 }

@@ -54,7 +54,7 @@ export function Navigation() {
         </ul>
       </nav>
       <div class="me">
-        <bdi>${staff.value?.displayName || staff.value?.email}</bdi>
+        <a href="/office/profile"><bdi>${staff.value?.displayName || staff.value?.email}</bdi></a>
         <button class="link" onClick=${logOut}>${w.logOut}</button>
         <${LanguageSwitch} />
       </div>

@@ -32,20 +32,30 @@ export function Notices() {
 /**
  * Why a call failed; nothing without an error. A reason without a text here gets the server's message, which is English.
  *
- * @param {{ error?: Error & Partial<CallError>, retry?: () => void, texts?: Record<string, string[]> }} props `texts`
- *   has a title and a text for the reasons that the page expects
+ * @param {{ error?: Error & Partial<CallError> & { subject?: string }, retry?: () => void, texts?: Record<string, string[]>,
+ *   labels?: Record<string, string> }} props `texts` has a title and a text for the reasons that the page expects, and `labels` what
+ *   the page calls the API's fields, by their names in JSON
  */
-export function Problem({ error, retry, texts }) {
+export function Problem({ error, retry, texts, labels = {} }) {
   if (!error) return null;
   /** @type {Record<string, string[]>} */
   const all = { ...s.problems, ...texts };
   const [title, text] =
     error instanceof SessionDeclined ? [w.logIn] : (all[error.reason ?? ''] ?? all[error.code ?? ''] ?? [s.failed]);
-  const faults = (error.fields ?? []).filter(({ description = '' }) => !error.message.includes(description));
+  /** @param {string} path such as `event.ticket_kinds[0].prices` */
+  const labelOf = (path) =>
+    path
+      .replace(/_(\w)/g, (_, letter) => letter.toUpperCase())
+      .split(/\W+/)
+      .map((name) => labels[name])
+      .find(Boolean) ?? path;
+  const faults = (error.fields ?? []).map(
+    ({ field = '', description }) => html`<li>${labelOf(field)}: <span lang="en">${description}</span></li>`,
+  );
+  const said = faults.length > 0 ? html`<ul>${faults}</ul>` : html`<p lang=${error.code && 'en'}>${error.message}</p>`;
   return html`
-    <${Note} title=${title}>
-      ${text ? html`<p>${text}</p>` : html`<p lang=${error.code && 'en'}>${error.message}</p>`}
-      ${!text && faults.length > 0 && html`<ul lang="en">${faults.map(({ field, description }) => html`<li>${field}: ${description}</li>`)}</ul>`}
+    <${Note} title=${error.subject ? `${error.subject}: ${title}` : title}>
+      ${text ? html`<p>${text}</p>` : said}
       ${retry && html`<button type="button" class="quiet" onClick=${retry}>${w.tryAgain}</button>`}
     <//>`;
 }

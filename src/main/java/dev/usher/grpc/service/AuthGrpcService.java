@@ -47,6 +47,7 @@ import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.UserMapper;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
+import dev.usher.ticket.QrCode;
 import java.util.EnumSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -317,6 +318,7 @@ final class AuthGrpcService implements AuthServicePowerApi {
                     TotpSecret.newBuilder()
                         .setSecret(created.secret().value())
                         .setUri(created.uri().value())
+                        .setQrCodeSvg(QrCode.svg(created.uri().value()))
                         .build()));
   }
 

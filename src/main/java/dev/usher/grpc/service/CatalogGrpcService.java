@@ -13,6 +13,7 @@ import dev.usher.api.catalog.v1.DeleteVenueRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
+import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.ListEventsResponse;
@@ -80,6 +81,12 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   @Override
   public CompletionStage<Venue> getVenue(GetVenueRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> venues.get(in, call));
+  }
+
+  @Override
+  public CompletionStage<SeatingPlan> getVenuePlan(GetVenuePlanRequest in, Metadata metadata) {
+    return authorizer.unary(
+        in, metadata, call -> authorizer.inTurn(call, () -> venues.plan(in, call)));
   }
 
   @Override

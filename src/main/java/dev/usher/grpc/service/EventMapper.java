@@ -92,6 +92,7 @@ public final class EventMapper {
             .setPaused(row.getPaused())
             .setKeepFeeOnReturn(row.getKeepFeeOnReturn())
             .setSeatLimitPerBooking(event.seatLimitPerBooking())
+            .setSeatLimitPerUser(row.getSeatLimitPerUser())
             .setSeatCount(event.seatCount())
             .setFreeSeatCount(event.freeSeatCount())
             .setRevision(row.getRevision())

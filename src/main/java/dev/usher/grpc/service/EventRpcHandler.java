@@ -30,10 +30,8 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
 import java.time.Clock;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -293,25 +291,19 @@ final class EventRpcHandler {
   CompletionStage<ListEventsResponse> list(ListEventsRequest in, CallContext call) {
     boolean withDrafts = call.canSeeDrafts();
     var violations = new Violations();
-    boolean byStart = in.getOrderBy().equals("start_time");
-    if (!byStart && !Set.of("", "name").contains(in.getOrderBy())) {
-      violations.add("order_by", "must be name or start_time");
-    }
-    var run = in.getRun();
-    var scope = "ListEvents " + withDrafts + (byStart ? " by start" : "");
+    var query = EventQuery.parse(in, violations);
     var pages =
-        new Paginator(run.isEmpty() ? scope : scope + "/" + run, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+        new Paginator("ListEvents " + withDrafts + query.scope(), DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
     violations.check();
-    Function<SeatGroupView.Event, String> position =
-        byStart ? EventRpcHandler::positionByStart : SeatGroupView.Event::eventId;
+    Function<SeatGroupView.Event, String> position = query::position;
     return seats
         .readAll(SeatGroupView::events, Comparator.comparing(position), call.timeout())
         .thenApply(
             all ->
                 all.stream()
                     .filter(e -> e.published() || withDrafts)
-                    .filter(e -> run.isEmpty() || e.row().getRun().equals(run))
+                    .filter(query::matches)
                     .toList())
         .thenApply(
             all -> {
@@ -322,11 +314,6 @@ final class EventRpcHandler {
               page.items().forEach(event -> response.addEvents(toProto(event)));
               return response.build();
             });
-  }
-
-  /** Sorts as text like the start, and then the id. */
-  private static String positionByStart(SeatGroupView.Event event) {
-    return HexFormat.of().toHexDigits(event.startTimeMs() - Long.MIN_VALUE) + event.eventId();
   }
 
   private Event toProto(SeatGroupView.Event event) {

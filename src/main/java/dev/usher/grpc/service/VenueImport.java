@@ -109,7 +109,11 @@ record VenueImport(CreateVenue venue, List<String> findings) {
   }
 
   /** The venue as it would be created. */
-  Venue preview(String defaultZone) {
-    return VenueMapper.preview(venue, defaultZone).addAllFindings(findings).build();
+  Venue preview(String defaultZone, boolean withPlan) {
+    var preview = VenueMapper.preview(venue, defaultZone).addAllFindings(findings);
+    if (withPlan) {
+      preview.setPlan(VenueMapper.seatingPlan("", venue.getPlan()));
+    }
+    return preview.build();
   }
 }

@@ -3,9 +3,11 @@ package dev.usher.grpc.service;
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.DeleteVenueRequest;
+import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.ListVenuesRequest;
 import dev.usher.api.catalog.v1.ListVenuesResponse;
+import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.directory.AccountDirectoryClient;
@@ -90,7 +92,7 @@ final class VenueRpcHandler {
             .read(AccountDirectoryView::house, call.timeout())
             .thenApply(house -> house.zone(clusterZone).getId());
     if (in.getValidateOnly()) {
-      return defaultZone.thenApply(parsed::preview);
+      return defaultZone.thenApply(zone -> parsed.preview(zone, in.getPreviewPlan()));
     }
     return defaultZone.thenCompose(
         zone ->
@@ -132,6 +134,17 @@ final class VenueRpcHandler {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
     violations.check();
     return read(venueId, call);
+  }
+
+  CompletionStage<SeatingPlan> plan(GetVenuePlanRequest in, CallContext call) {
+    var violations = new Violations();
+    var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
+    violations.check();
+    return seats
+        .groupOf(venueId)
+        .read(view -> view.plan(venueId), call.timeout())
+        .thenApply(plan -> plan.orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenApply(plan -> VenueMapper.seatingPlan("", plan));
   }
 
   CompletionStage<Venue> read(String venueId, CallContext call) {

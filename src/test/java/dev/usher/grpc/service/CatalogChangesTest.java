@@ -212,14 +212,34 @@ class CatalogChangesTest {
     create("order-c", play());
     var list =
         ListEventsRequest.newBuilder().setRun("order").setOrderBy("start_time").setPageSize(1);
+
+    assertThat(names(list.clone())).containsExactly("events/order-b", "events/order-a");
+    assertThat(names(list.setOrderBy("start_time desc")))
+        .containsExactly("events/order-a", "events/order-b");
+  }
+
+  @Test
+  void eventsAreFoundByAPartOfTheirNameAndByTheirStart() {
+    var newYear = time("2041-01-01T19:00:00Z");
+    create("opera-a", play().setDisplayName("La Bohème").setStartTime(newYear));
+    create("opera-b", play().setDisplayName("La Bohème"));
+    var list = ListEventsRequest.newBuilder().setQuery(" BOHEM").setPageSize(1);
+
+    assertThat(names(list.clone())).containsExactly("events/opera-a", "events/opera-b");
+    assertThat(names(list.clone().setStartsFrom(newYear))).containsExactly("events/opera-a");
+    assertThat(names(list.clone().setStartsBefore(newYear))).containsExactly("events/opera-b");
+    assertThat(refused("ListEvents", list.setQuery("x".repeat(201)).build()).fields())
+        .containsExactly("query");
+  }
+
+  private List<String> names(ListEventsRequest.Builder list) {
     var names = new ArrayList<String>();
     do {
       var page = call("ListEvents", list.build(), ListEventsResponse.getDefaultInstance());
       page.getEventsList().forEach(event -> names.add(event.getName()));
       list.setPageToken(page.getNextPageToken());
     } while (!list.getPageToken().isEmpty());
-
-    assertThat(names).containsExactly("events/order-b", "events/order-a");
+    return names;
   }
 
   @Test

@@ -18,6 +18,7 @@ import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
+import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
@@ -123,6 +124,21 @@ class VenueImportTest {
             refused("GetVenue", GetVenueRequest.newBuilder().setName("venues/sketch").build())
                 .reason())
         .contains("NOT_FOUND");
+  }
+
+  @Test
+  void thePreviewedPlanIsTheOneThatIsStored() {
+    var request = request("drawn", "Section,Row,Seat,Capacity\nStalls,A,1-9,\nYard,,,5");
+    var dryRun = request.clone().setValidateOnly(true);
+    assertThat(call("CreateVenue", dryRun.build(), VENUE).hasPlan()).isFalse();
+
+    var preview = call("CreateVenue", dryRun.setPreviewPlan(true).build(), VENUE).getPlan();
+    call("CreateVenue", request.build(), VENUE);
+
+    var stored = GetVenuePlanRequest.newBuilder().setName("venues/drawn").build();
+    assertThat(preview.getSeatsCount()).isEqualTo(14);
+    assertThat(call("GetVenuePlan", stored, preview.getDefaultInstanceForType()))
+        .isEqualTo(preview);
   }
 
   @Test

@@ -1,0 +1,193 @@
+/** What cannot be taken back: a move, a message to the holders, a cancellation, a deletion. */
+import { ownWords } from '../shared/own-words.js';
+import { html } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { useLoaded } from '../shared/store.js';
+import { isFree, money, number } from '../shared/words.js';
+import { api, useRequestId } from '../staff/api.js';
+import { Confirm } from '../staff/dialog.js';
+import { TextField, TimeField, useValues } from '../staff/fields.js';
+import { notify } from '../staff/notice.js';
+import { houseZone, s, when } from '../staff/words.js';
+import { CATALOG } from './catalog.js';
+import { labels } from './event-words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+/** @typedef {{ event: EventJson, onChange: (event: EventJson) => void, onClose: () => void }} Props */
+
+export const t = ownWords({
+  en: {
+    move: 'Move the event',
+    newStart: 'New start',
+    was: 'Start so far',
+    moveText:
+      'Tickets stay valid, and those sold can be returned with their fees for 14 days. Doors and deadlines move along.',
+    moved: (time = '') => `Moved to ${time}.`,
+    zone: (zone = '') => `Time in ${zone}`,
+    message: 'Write to ticket holders',
+    messageText: 'Each booking with a ticket gets one email. It cannot be called back.',
+    subject: 'Subject',
+    text: 'Message',
+    recipients: 'Emails to send',
+    unreachable: 'Bookings without an address',
+    send: 'Send the message',
+    sent: (n = 0) => (n === 1 ? '1 email is on its way.' : `${n} emails are on their way.`),
+    cancel: 'Cancel the event',
+    cancelText: 'Every ticket stops being valid, and every booking is refunded with its fees. This cannot be undone.',
+    reasonHint: 'Everybody can read it, for good. Name no person.',
+    bookings: 'Bookings',
+    tickets: 'Tickets',
+    voided: 'Reserved on cards, to be released',
+    payout: 'To pay out at the counter',
+    refund: 'Refunds to cards',
+    confirmCancel: 'Cancel the event and refund',
+    delete: 'Delete the event',
+    deleteText: 'It goes with its prices, picture and promo codes. This cannot be undone.',
+    deleted: 'Deleted.',
+    problems: {
+      RESOURCE_IN_USE: [
+        'This event is in use',
+        'It has sold tickets, or has reserved or blocked seats. Release the blocks, or cancel it instead.',
+      ],
+      MAIL_UNAVAILABLE: ['This cluster sends no email', 'An operator has to set up a mail relay first.'],
+    },
+  },
+  de: {
+    move: 'Veranstaltung verlegen',
+    newStart: 'Neuer Beginn',
+    was: 'Bisheriger Beginn',
+    moveText:
+      'Karten bleiben gültig; verkaufte können 14 Tage lang samt Gebühr zurückgegeben werden. Einlass und Fristen wandern mit.',
+    moved: (time = '') => `Verlegt auf ${time}.`,
+    zone: (zone = '') => `Zeit in ${zone}`,
+    message: 'An alle mit Karten schreiben',
+    messageText: 'Jede Buchung mit einer Karte erhält eine E-Mail. Sie lässt sich nicht zurückholen.',
+    subject: 'Betreff',
+    text: 'Nachricht',
+    recipients: 'Zu sendende E-Mails',
+    unreachable: 'Buchungen ohne Adresse',
+    send: 'Nachricht senden',
+    sent: (n = 0) => (n === 1 ? '1 E-Mail ist unterwegs.' : `${n} E-Mails sind unterwegs.`),
+    cancel: 'Veranstaltung absagen',
+    cancelText:
+      'Alle Karten werden ungültig, und jede Buchung wird samt Gebühren erstattet. Das lässt sich nicht rückgängig machen.',
+    reasonHint: 'Für alle und auf Dauer lesbar. Nennen Sie keine Person.',
+    bookings: 'Buchungen',
+    tickets: 'Karten',
+    voided: 'Vorgemerkt, wird freigegeben',
+    payout: 'An der Kasse auszuzahlen',
+    refund: 'Erstattungen auf Karten',
+    confirmCancel: 'Absagen und erstatten',
+    delete: 'Veranstaltung löschen',
+    deleteText: 'Preise, Bild und Aktionscodes gehen mit. Das lässt sich nicht rückgängig machen.',
+    deleted: 'Gelöscht.',
+    problems: {
+      RESOURCE_IN_USE: [
+        'Diese Veranstaltung wird benutzt',
+        'Sie hat Karten verkauft oder hat reservierte oder gesperrte Plätze. Heben Sie die Sperren auf, oder sagen Sie sie ab.',
+      ],
+      MAIL_UNAVAILABLE: [
+        'Dieser Cluster sendet keine E-Mails',
+        'Die Administration muss erst einen Mailserver einrichten.',
+      ],
+    },
+  },
+});
+
+/**
+ * Sends the etag of the event that the dialog shows. If that is outdated, it shows the new one for the second try.
+ *
+ * @type {(props: Props, change: Promise<unknown>) => Promise<unknown>}
+ */
+const orRefresh = ({ event, onChange }, change) =>
+  change.catch(async (error) => {
+    if (error.reason === 'ETAG_MISMATCH') onChange(await api(CATALOG, 'GetEvent', { name: event.name }));
+    throw error;
+  });
+
+/** @param {Props} props */
+export function MoveDialog(props) {
+  const { event, onChange, onClose } = props;
+  const { name, etag, timeZone: zone = houseZone() } = event;
+  const { values, field } = useValues({ startTime: event.startTime });
+  const once = useRequestId();
+  const move = () =>
+    once({ event: { name, etag, ...values }, updateMask: 'startTime' }, async (request) => {
+      onChange(await api(CATALOG, 'UpdateEvent', request));
+      notify(t.moved(when(values.startTime, zone)));
+    });
+  return html`
+    <${Confirm} title=${t.move} text=${t.moveText} label=${t.move} labels=${labels} action=${() => orRefresh(props, move())} onClose=${onClose}
+      sums=${[[t.was, when(event.startTime, zone)]]}>
+      <${TimeField} label=${t.newStart} zone=${zone} hint=${t.zone(zone)} required ...${field('startTime')} />
+    <//>`;
+}
+
+/** @param {Props} props */
+export function MessageDialog({ event: { name, displayName = '' }, onClose }) {
+  const { values, field } = useValues({ subject: '', text: '' });
+  const once = useRequestId();
+  const count = async () => {
+    const trial = { name, subject: t.subject, text: t.text, validateOnly: true };
+    const { recipientCount = 0, unreachableCount } = await api('mail.MailService', 'MessageHolders', trial);
+    return [unreachableCount && [t.unreachable, number(unreachableCount)], [t.recipients, number(recipientCount)]];
+  };
+  const send = () =>
+    once({ name, ...values }, async (request) => {
+      notify(t.sent((await api('mail.MailService', 'MessageHolders', request)).recipientCount));
+    });
+  return html`
+    <${Confirm} title=${t.message} text=${t.messageText} label=${t.send} sums=${count} action=${send} texts=${t.problems} onClose=${onClose} isWide>
+      <${TextField} label=${t.subject} placeholder=${displayName} required maxlength="150" ...${field('subject')} />
+      <${TextField} label=${t.text} rows=${8} required maxlength="5000" ...${field('text')} />
+    <//>`;
+}
+
+/** @param {Props} props */
+export function CancelDialog(props) {
+  const { name, etag, displayName, startTime, timeZone } = props.event;
+  const { values, field } = useValues({ reason: '' });
+  const sums = async () => sumsOf(await api(CATALOG, 'CancelEvent', { name, reason: t.cancel, validateOnly: true }));
+  const cancel = async () =>
+    props.onChange((await api(CATALOG, 'CancelEvent', { name, etag, ...values })).event ?? props.event);
+  return html`
+    <${Confirm} title="${t.cancel}: ${displayName}, ${when(startTime, timeZone)}" text=${t.cancelText} label=${t.confirmCancel} isDanger
+      cancelLabel=${s.back} sums=${sums} action=${() => orRefresh(props, cancel())} onClose=${props.onClose}>
+      <${TextField} label=${labels.reason} hint=${t.reasonHint} required maxlength="500" ...${field('reason')} />
+    <//>`;
+}
+
+/** @param {import('@api/catalog/v1/catalog_service_pb.js').CancelEventResponseJson} sums */
+const sumsOf = ({ bookingCount = 0, ticketCount = 0, refund, voided, payout }) => [
+  [t.bookings, number(bookingCount)],
+  [t.tickets, number(ticketCount)],
+  !isFree(voided) && [t.voided, money(voided)],
+  !isFree(payout) && [t.payout, money(payout)],
+  [t.refund, refund && money(refund)],
+];
+
+/**
+ * The sums of a cancelled event, with what is still to be credited.
+ *
+ * @param {EventJson} event
+ */
+export function useCancellationSums({ name, cancellation }) {
+  const { value } = useLoaded(
+    () => api(CATALOG, 'CancelEvent', { name, reason: cancellation?.reason, validateOnly: true }),
+    [name, cancellation?.complete],
+  );
+  return value && { total: value.bookingCount ?? 0, rows: sumsOf(value) };
+}
+
+/** @param {Props} props */
+export function DeleteDialog({ event: { name, displayName, run }, onClose }) {
+  const once = useRequestId();
+  const remove = async () => {
+    await once({ name }, (request) => api(CATALOG, 'DeleteEvent', request));
+    notify(t.deleted);
+    navigate(run ? `/office/runs/${run}` : '/office', { replace: true });
+  };
+  return html`
+    <${Confirm} title="${t.delete}: ${displayName}" text=${t.deleteText} label=${s.delete} isDanger action=${remove} texts=${t.problems} onClose=${onClose} />`;
+}

@@ -1,0 +1,159 @@
+/** The parts of the form that creates or changes an event. */
+import { ownWords } from '../shared/own-words.js';
+import { html, useState } from '../shared/preact.js';
+import { w } from '../shared/words.js';
+import { AmountField, CheckField, NumberField, SelectField, TextField, TimeField } from '../staff/fields.js';
+import { when } from '../staff/words.js';
+import { PERCENT, priceKey, timeBefore } from './event-values.js';
+import { labels } from './event-words.js';
+import { AddButton, editRows, FormSection, RemoveButton } from './parts.js';
+
+/** @import { useValues } from '../staff/fields.js' */
+/** @import { Content } from '../staff/layout.js' */
+/** @import { EventValues } from './event-values.js' */
+
+/** @typedef {ReturnType<typeof useValues<EventValues>>} EventForm */
+
+const t = ownWords({
+  en: {
+    about: 'The event',
+    aboutText: 'What buyers read in the shop and on their tickets.',
+    descriptionHint: 'A short first paragraph stands under the title.',
+    pricesText: 'What a buyer pays: the fee and VAT are inside. Reservations and bookings keep their prices.',
+    kindName: 'Kind of ticket',
+    kindExample: 'Reduced',
+    addKind: 'Add a kind of ticket',
+    removeKind: (name = '') => `Remove ${name}`,
+    kindHint: 'It is not sold in a category without a price.',
+    needsProof: 'Needs a proof at the door',
+    staffOnly: 'Only at the box office',
+    likeVat: 'As the VAT',
+    percent: 'A percentage such as 7 or 8.1',
+    sale: 'Sale and doors',
+    saleText: (zone = '') => `Times are those of ${zone}.`,
+    atPublication: 'Empty: when it is published.',
+    atStart: 'Empty: at the start.',
+    noDoors: 'Empty: not stated.',
+    unit: (label = '') => `${label}: unit`,
+    units: ['minutes before', 'hours before', 'days before', 'minutes after'],
+    perBuyerHint: 'With a limit, buyers need an account.',
+  },
+  de: {
+    about: 'Die Veranstaltung',
+    aboutText: 'Was im Shop und auf den Karten steht.',
+    descriptionHint: 'Ein kurzer erster Absatz steht unter dem Titel.',
+    pricesText: 'Endpreise: Gebühr und MwSt. sind enthalten. Reservierungen und Buchungen behalten ihre Preise.',
+    kindName: 'Kartenart',
+    kindExample: 'Ermäßigt',
+    addKind: 'Kartenart hinzufügen',
+    removeKind: (name = '') => `${name} entfernen`,
+    kindHint: 'In einer Kategorie ohne Preis wird sie nicht verkauft.',
+    needsProof: 'Nachweis am Einlass nötig',
+    staffOnly: 'Nur an der Kasse',
+    likeVat: 'Wie die MwSt.',
+    percent: 'Ein Prozentsatz wie 7 oder 8,1',
+    sale: 'Verkauf und Einlass',
+    saleText: (zone = '') => `Zeiten gelten in ${zone}.`,
+    atPublication: 'Leer: mit der Veröffentlichung.',
+    atStart: 'Leer: zum Beginn.',
+    noDoors: 'Leer: keine Angabe.',
+    unit: (label = '') => `${label}: Einheit`,
+    units: ['Minuten vorher', 'Stunden vorher', 'Tage vorher', 'Minuten danach'],
+    perBuyerHint: 'Mit einer Grenze ist ein Konto nötig.',
+  },
+});
+
+const MAX_KINDS = 9;
+/** In minutes before the start, as `t.units` names them. */
+const UNITS = [1, 60, 1440, -1];
+
+/** @type {(form: EventForm, name: keyof EventValues & keyof typeof labels) => object} */
+const labelled = (form, name) => ({ label: labels[name], ...form.field(name) });
+
+/** @param {{ form: EventForm, children?: Content }} props */
+export const AboutFields = ({ form, children }) => html`
+  <${FormSection} title=${t.about} text=${t.aboutText}>
+    <${TextField} ...${labelled(form, 'displayName')} required maxlength="200" />
+    ${children}
+    <${TextField} ...${labelled(form, 'description')} rows=${4} maxlength="4000" hint=${t.descriptionHint} />
+    <div class="field-row">
+      <${NumberField} ...${labelled(form, 'duration')} min="1" max="1440" />
+      <${NumberField} ...${labelled(form, 'minimumAge')} max="99" />
+    </div>
+  <//>`;
+
+/** @param {{ form: EventForm, categories: string[], currency: string, children?: Content }} props */
+export function PriceFields({ form, categories, currency, children }) {
+  const { ticketKinds } = form.values;
+  /** @type {(field: (name: `price:${string}`) => object, required: boolean) => Content} */
+  const amounts = (field, required) => html`
+    <div class="amounts">
+      ${categories.map(
+        (category) =>
+          html`<${AmountField} key=${category} label=${category} currency=${currency} required=${required} ...${field(priceKey(category))} />`,
+      )}
+    </div>`;
+  const percent = { inputmode: 'decimal', pattern: PERCENT, title: t.percent };
+  return html`
+    <${FormSection} title=${labels.prices} text=${t.pricesText}>
+      ${children}
+      <fieldset class="part"><legend>${w.fullPrice}</legend>${amounts(form.field, true)}</fieldset>
+      ${editRows(ticketKinds, (kinds) => form.change({ ticketKinds: kinds })).map(
+        ({ row, field, remove }) => html`
+        <fieldset class="part" aria-label=${row.displayName || t.kindName}>
+          <${TextField} label=${t.kindName} placeholder=${t.kindExample} required maxlength="60" hint=${t.kindHint} ...${field('displayName')} />
+          ${amounts(field, false)}
+          <div class="checks">
+            <${CheckField} label=${t.needsProof} ...${field('needsProof')} />
+            <${CheckField} label=${t.staffOnly} ...${field('staffOnly')} />
+          </div>
+          <${RemoveButton} label=${t.removeKind(row.displayName || t.kindName)} onClick=${remove} />
+        </fieldset>`,
+      )}
+      ${
+        ticketKinds.length < MAX_KINDS &&
+        html`<${AddButton} label=${t.addKind} onClick=${() => form.change({ ticketKinds: [...ticketKinds, { displayName: '' }] })} />`
+      }
+      <div class="field-row">
+        <${AmountField} ...${labelled(form, 'fee')} currency=${currency} />
+        <${TextField} ...${labelled(form, 'vatPercent')} ...${percent} />
+        <${TextField} ...${labelled(form, 'feeVatPercent')} ...${percent} placeholder=${t.likeVat} />
+      </div>
+      ${form.values.fee && html`<${CheckField} ...${labelled(form, 'keepFeeOnReturn')} />`}
+    <//>`;
+}
+
+/** @param {{ form: EventForm, zone: string, start?: string }} props `start` is that of the first date */
+export const SaleFields = ({ form, zone, start }) => html`
+  <${FormSection} title=${t.sale} text=${t.saleText(zone)}>
+    <div class="pairs">
+      <${TimeField} ...${labelled(form, 'saleStartTime')} zone=${zone} hint=${t.atPublication} />
+      <${BeforeStartField} ...${labelled(form, 'saleEndTime')} ...${{ zone, start }} hint=${t.atStart} />
+      <${BeforeStartField} ...${labelled(form, 'doorsOpenTime')} ...${{ zone, start }} hint=${t.noDoors} />
+      <${BeforeStartField} ...${labelled(form, 'refundEndTime')} ...${{ zone, start }} hint=${t.atStart} />
+      <${NumberField} ...${labelled(form, 'seatLimitPerBooking')} min="1" max="100" placeholder="10" />
+      <${NumberField} ...${labelled(form, 'seatLimitPerUser')} min="1" hint=${t.perBuyerHint} />
+    </div>
+  <//>`;
+
+/**
+ * @param {{ label: string, hint: string, value?: number, onChange: (minutes?: number) => void, zone: string, start?: string }} props
+ */
+function BeforeStartField({ label, hint, value, onChange, zone, start }) {
+  const fits = (/** @type {number} */ size) => !value || (value % size === 0 && value / size > 0);
+  const [chosen, choose] = useState(value ? UNITS.findLast(fits) : 1);
+  const unit = (chosen && fits(chosen) ? chosen : UNITS.findLast(fits)) ?? 1;
+  /** @param {string} next */
+  const changeUnit = (next) => {
+    choose(Number(next));
+    onChange(value && (value / unit) * Number(next));
+  };
+  return html`
+    <div class="before-start">
+      <${NumberField} label=${label} value=${value && value / unit}
+        onChange=${(/** @type {number=} */ count) => onChange(Math.abs(Math.trunc(count ?? 0)) * unit || undefined)} />
+      <${SelectField} label=${t.unit(label)} isLabelHidden value=${String(unit)} onChange=${changeUnit}
+        options=${UNITS.map((size, i) => [String(size), t.units[i]])} />
+      <small>${value ? when(timeBefore(start, value), zone) : hint}</small>
+    </div>`;
+}

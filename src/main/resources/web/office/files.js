@@ -1,0 +1,72 @@
+/** Files that staff choose: pictures and seating plans. */
+import { ownWords } from '../shared/own-words.js';
+import { html } from '../shared/preact.js';
+import { Icon } from '../staff/icons.js';
+
+const t = ownWords({
+  en: {
+    noPicture: (name = '') =>
+      `“${name}” is no picture that this browser can read. Choose a JPEG, PNG, WebP or SVG file.`,
+  },
+  de: {
+    noPicture: (name = '') =>
+      `„${name}“ ist kein Bild, das dieser Browser lesen kann. Wählen Sie eine JPEG-, PNG-, WebP- oder SVG-Datei.`,
+  },
+});
+
+const STORED_TYPES = ['image/jpeg', 'image/png', 'image/webp'];
+
+/** @param {{ label: string, accept?: string, disabled?: boolean, onFile: (file: File) => void }} props */
+export function FileButton({ label, onFile, ...input }) {
+  /** @param {{ currentTarget: HTMLInputElement }} event */
+  const choose = ({ currentTarget }) => {
+    const [file] = currentTarget.files ?? [];
+    // The same file may be chosen again after it was corrected.
+    currentTarget.value = '';
+    if (file) onFile(file);
+  };
+  return html`
+    <label class="quiet file-button"><${Icon} name="upload" />${label}<input type="file" class="unseen" ...${input} onChange=${choose} /></label>`;
+}
+
+/** @type {(blob: Blob) => Promise<string>} */
+export const toBase64 = (blob) =>
+  new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.onload = () => resolve(String(reader.result).replace(/^.*base64,|^data:$/, ''));
+    reader.onerror = () => reject(reader.error);
+    reader.readAsDataURL(blob);
+  });
+
+/**
+ * A picture as the API takes it, in base64. One that is too large, or of another format, is drawn anew.
+ *
+ * @param {File} file
+ * @param {{ maxBytes: number, maxSide: number, type: string }} limits `type` is the format of a picture that is drawn anew
+ */
+export async function readPicture(file, { maxBytes, maxSide, type }) {
+  const image = new Image();
+  image.src = URL.createObjectURL(file);
+  try {
+    await image.decode();
+  } catch {
+    throw new Error(t.noPicture(file.name));
+  } finally {
+    URL.revokeObjectURL(image.src);
+  }
+  const longest = Math.max(image.width, image.height);
+  /** @type {Blob} */
+  let picture = file;
+  const fits = () =>
+    picture.size <= maxBytes && STORED_TYPES.includes(picture.type) && (picture !== file || longest <= maxSide);
+  for (let side = file.type === 'image/svg+xml' ? maxSide : Math.min(longest, maxSide); !fits(); side *= 0.8) {
+    const [width, height] = [image.width, image.height].map((length) => Math.ceil((length * side) / longest));
+    const canvas = new OffscreenCanvas(width, height);
+    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
+    context.fillStyle = type === 'image/jpeg' ? '#fff' : 'transparent';
+    context.fillRect(0, 0, width, height);
+    context.drawImage(image, 0, 0, width, height);
+    picture = await canvas.convertToBlob({ type, quality: 0.88 });
+  }
+  return toBase64(picture);
+}

@@ -1,0 +1,130 @@
+/** Creates an event or a run as a draft. `?venue=ID` chooses the venue, and `?like=EVENT` fills the form from an event. */
+import { lastPart } from '../shared/ids.js';
+import { ownWords } from '../shared/own-words.js';
+import { html, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { useLoaded } from '../shared/store.js';
+import { api } from '../staff/api.js';
+import { Form, SelectField, useValues } from '../staff/fields.js';
+import { Empty, Loaded, PageHeader } from '../staff/layout.js';
+import { notify } from '../staff/notice.js';
+import { instantsOf } from '../staff/typed.js';
+import { houseZone, s, when } from '../staff/words.js';
+import { CATALOG, idOf, listVenues, pathOf, withFreeId } from './catalog.js';
+import { AboutFields, PriceFields, SaleFields } from './event-fields.js';
+import { currencyOf, eventOf, valuesOf } from './event-values.js';
+import { e, labels } from './event-words.js';
+import { DateFields, datesOf, MAX_DATES } from './run-dates.js';
+
+/** @import { EventJson, VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Schedule } from './run-dates.js' */
+
+const t = ownWords({
+  en: {
+    text: 'It begins as a draft, which buyers do not see.',
+    needsVenue: 'An event needs a venue with its seats.',
+    currency: 'Currency',
+    fixed: 'It cannot be changed later.',
+    create: (n = 0) => (n > 1 ? `Create ${n} drafts` : 'Create the draft'),
+    created: (n = 0) => (n > 1 ? `${n} drafts created.` : 'Draft created.'),
+    partly: (made = 0, dates = '') => `${made} dates are there. These were not created: ${dates}`,
+  },
+  de: {
+    text: 'Sie beginnt als Entwurf, der im Shop nicht zu sehen ist.',
+    needsVenue: 'Eine Veranstaltung braucht eine Spielstätte mit ihren Plätzen.',
+    currency: 'Währung',
+    fixed: 'Später nicht mehr zu ändern.',
+    create: (n = 0) => (n > 1 ? `${n} Entwürfe anlegen` : 'Entwurf anlegen'),
+    created: (n = 0) => (n > 1 ? `${n} Entwürfe angelegt.` : 'Entwurf angelegt.'),
+    partly: (made = 0, dates = '') => `${made} Termine sind angelegt. Diese nicht: ${dates}`,
+  },
+});
+
+const RUN_LIMITS = { attemptMs: 120_000, timeoutMs: 300_000 };
+
+export function NewEventPage() {
+  const wanted = new URLSearchParams(location.search);
+  const loaded = useLoaded(async () => {
+    const [venues, { events: [latest] = [] }, like] = await Promise.all([
+      listVenues(),
+      api(CATALOG, 'ListEvents', { orderBy: 'start_time desc', pageSize: 1 }),
+      wanted.has('like') ? api(CATALOG, 'GetEvent', { name: `events/${wanted.get('like')}` }) : undefined,
+    ]);
+    return { venues, like, currency: currencyOf(like ?? latest ?? {}) };
+  }, []);
+  /** @param {NonNullable<typeof loaded.value>} start */
+  const form = (start) =>
+    start.venues.length > 0
+      ? html`<${NewEventForm} ...${start} venue=${start.like?.venue ?? `venues/${wanted.get('venue')}`} />`
+      : html`<${Empty} text=${t.needsVenue}><a class="primary" href="/office/venues/_new">${e.newVenue}</a><//>`;
+  return html`
+    <${PageHeader} title=${e.newEvent} text=${t.text} back=${{ href: '/office', text: s.events }} />
+    <${Loaded} state=${loaded}>${form}<//>`;
+}
+
+/** @param {{ venues: VenueJson[], venue: string, like?: EventJson, currency: string }} props */
+function NewEventForm({ venues, like, ...first }) {
+  const form = useValues(() => valuesOf({ ...like, saleStartTime: undefined }));
+  const fixed = useValues({ venue: first.venue, currency: first.currency });
+  const [schedule, setSchedule] = useState(/** @type {Schedule} */ ({ series: [{}], skipped: [] }));
+  const venue = venues.find(({ name }) => name === fixed.values.venue) ?? venues[0];
+  const { categories = [], timeZone: zone = houseZone() } = venue;
+  const { currency } = fixed.values;
+  const dates = datesOf(schedule, zone);
+  const [startTime] = instantsOf(dates[0], zone);
+
+  const create = async () => {
+    const event = { ...eventOf(form.values, { startTime, categories, currencyCode: currency }), venue: venue.name };
+    const run = like?.displayName === event.displayName && like?.venue === event.venue ? like?.run : undefined;
+    const address =
+      dates.length > 1 || run ? await createRun(event, dates, zone, run) : await createEvent(event, dates[0]);
+    notify(t.created(dates.length));
+    navigate(address, { replace: true });
+  };
+  return html`
+    <div class="long-form">
+      <${Form} action=${create} label=${t.create(dates.length)} labels=${labels} disabled=${dates.length > MAX_DATES}>
+        <${AboutFields} form=${form}>
+          <${SelectField} label=${labels.venue} hint=${t.fixed} ...${fixed.field('venue')} value=${venue.name}
+            options=${venues.map(({ name, displayName, city }) => [name, [displayName, city].filter(Boolean).join(', ')])} />
+        <//>
+        <${DateFields} schedule=${schedule} onChange=${setSchedule} zone=${zone} />
+        <${PriceFields} form=${form} categories=${categories} currency=${currency}>
+          <div class="amounts">
+            <${SelectField} label=${t.currency} hint=${t.fixed} ...${fixed.field('currency')}
+              options=${Intl.supportedValuesOf('currency').map((code) => [code, code])} />
+          </div>
+        <//>
+        <${SaleFields} form=${form} zone=${zone} start=${startTime} />
+      <//>
+    </div>`;
+}
+
+/** @type {(event: EventJson, date?: string) => Promise<string>} */
+async function createEvent(event, date = '') {
+  const id = idOf(event.displayName ?? '', 'event');
+  const dated = `${id}-${date.replace(/[-:]/g, '').replace('T', '-')}`;
+  return pathOf(await withFreeId([id, dated], (eventId) => api(CATALOG, 'CreateEvent', { eventId, event })));
+}
+
+/**
+ * Dates of the same name at the same venue join the run that is there.
+ *
+ * @type {(event: EventJson, dates: string[], zone: string, run?: string) => Promise<string>}
+ */
+async function createRun(event, localStartTimes, zone, run) {
+  const runId = await withFreeId([run ?? idOf(event.displayName ?? '', 'run')], async (id) => {
+    const { events: [other] = [] } = await api(CATALOG, 'ListEvents', { run: id, pageSize: 1 });
+    const isOwn =
+      id === run || !other || (other.venue === event.venue && other.displayName === event.displayName?.trim());
+    if (!isOwn) throw Object.assign(new Error(lastPart(other.name)), { code: 'already_exists' });
+    return id;
+  });
+  const { results = [] } = await api(CATALOG, 'CreateRun', { runId, event, localStartTimes }, RUN_LIMITS);
+  const failed = results.filter(({ errorReason }) => errorReason);
+  if (failed.length > 0) {
+    const list = failed.map(({ startTime, errorMessage }) => `${when(startTime, zone)} (${errorMessage})`);
+    throw new Error(t.partly(results.length - failed.length, list.join('; ')));
+  }
+  return `/office/runs/${runId}`;
+}

@@ -1,0 +1,66 @@
+/** Small parts of several pages of the office. */
+import { html, useEffect, useState } from '../shared/preact.js';
+import { SelectField } from '../staff/fields.js';
+import { Icon } from '../staff/icons.js';
+
+/** @import { Content } from '../staff/layout.js' */
+
+/** @param {{ title: string, text?: string, children?: Content }} props a part of a long form, with its title at the side */
+export const FormSection = ({ title, text, children }) => html`
+  <section class="form-section">
+    <div><h2>${title}</h2>${text && html`<p class="hint">${text}</p>`}</div>
+    <div class="stack">${children}</div>
+  </section>`;
+
+/** @param {{ title: string, text: string, children?: Content }} props something that can be done, and its button */
+export const Task = ({ title, text, children }) => html`
+  <li class="task"><div><strong>${title}</strong><p class="hint">${text}</p></div>${children}</li>`;
+
+/** @param {{ label: string, onClick: () => void }} props */
+export const AddButton = ({ label, ...button }) => html`
+  <button type="button" class="quiet add-button" ...${button}><${Icon} name="plus" />${label}</button>`;
+
+/** @param {{ label: string, onClick: () => void }} props */
+export const RemoveButton = ({ label, onClick }) => html`
+  <button type="button" class="icon-button" aria-label=${label} title=${label} onClick=${onClick}><${Icon} name="close" /></button>`;
+
+/** @param {{ value: string }} props as those of `SelectField` */
+export function ZoneField(props) {
+  const zones = [...new Set([props.value, 'UTC', ...Intl.supportedValuesOf('timeZone')])].sort();
+  return html`<${SelectField} ...${props} options=${zones.map((zone) => [zone, zone.replaceAll('_', ' ')])} />`;
+}
+
+/**
+ * The rows of a form that has a list, such as the kinds of ticket. Each has a `field` as `useValues` does.
+ *
+ * @template {object} Row
+ * @param {Row[]} rows
+ * @param {(rows: Row[]) => void} onChange
+ */
+export const editRows = (rows, onChange) =>
+  rows.map((row, i) => ({
+    row,
+    remove: () => onChange(rows.toSpliced(i, 1)),
+    /** @param {keyof Row & string} name */
+    field: (name) => ({
+      name,
+      value: row[name],
+      onChange: (/** @type {unknown} */ value) => onChange(rows.with(i, { ...row, [name]: value })),
+    }),
+  }));
+
+/**
+ * Follows a value once it has stopped changing.
+ *
+ * @template Value
+ * @param {Value} value
+ * @param {number} ms
+ */
+export function useSettled(value, ms) {
+  const [settled, setSettled] = useState(value);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(value), ms);
+    return () => clearTimeout(timer);
+  }, [value]);
+  return settled;
+}

@@ -1,0 +1,45 @@
+import { useAction } from '../shared/action.js';
+import { ownWords } from '../shared/own-words.js';
+import { html } from '../shared/preact.js';
+import { api } from '../staff/api.js';
+import { Card } from '../staff/layout.js';
+import { notify, Problem } from '../staff/notice.js';
+import { s } from '../staff/words.js';
+import { CATALOG, forEachDate } from './catalog.js';
+import { FileButton, readPicture } from './files.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+const t = ownWords({
+  en: {
+    title: 'Picture',
+    hint: 'The shop shows it in a frame of 3:2. A large photo is made smaller.',
+    choose: 'Choose a picture',
+  },
+  de: {
+    title: 'Bild',
+    hint: 'Der Shop zeigt es im Format 3:2. Ein großes Foto wird verkleinert.',
+    choose: 'Bild wählen',
+  },
+});
+
+const LIMITS = { maxBytes: 2 << 20, maxSide: 2400, type: 'image/jpeg' };
+
+/** @param {{ events: EventJson[], onDone: () => Promise<unknown> }} props all of the events get the picture */
+export function PictureCard({ events, onDone }) {
+  const uri = events.find(({ pictureUri }) => pictureUri)?.pictureUri;
+  const set = useAction(async (/** @type {File=} */ file) => {
+    const content = file ? await readPicture(file, LIMITS) : '';
+    await forEachDate(events, ({ name }) => api(CATALOG, 'SetEventPicture', { name, content })).finally(onDone);
+    notify(s.saved);
+  });
+  return html`
+    <${Card} title=${t.title} text=${!uri && t.hint}>
+      ${uri && html`<img class="event-picture" src=${uri} alt="" />`}
+      <div class="cluster" aria-busy=${set.isBusy}>
+        <${FileButton} label=${t.choose} accept="image/*" disabled=${set.isBusy} onFile=${set.run} />
+        ${uri && html`<button class="quiet" onClick=${() => set.run(undefined)}>${s.remove}</button>`}
+      </div>
+      <${Problem} error=${set.error} />
+    <//>`;
+}

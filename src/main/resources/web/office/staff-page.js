@@ -1,0 +1,294 @@
+/** The accounts that have a role other than customer. */
+
+import { newRequestId } from '../shared/ids.js';
+import { ownWords } from '../shared/own-words.js';
+import { Note } from '../shared/parts.js';
+import { html, useState } from '../shared/preact.js';
+import { loadUser } from '../shared/session.js';
+import { w } from '../shared/words.js';
+import { api, hasRole, staff, useRequestId } from '../staff/api.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
+import { CheckField, Form, TextField, useValues } from '../staff/fields.js';
+import { Icon } from '../staff/icons.js';
+import { Badge, PageHeader } from '../staff/layout.js';
+import { notify } from '../staff/notice.js';
+import { Table, usePaged } from '../staff/table.js';
+import { s, when } from '../staff/words.js';
+import { allPages } from './catalog.js';
+import { Task } from './parts.js';
+
+/** @import { RoleJson, UserJson } from '@api/auth/v1/auth_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+const t = ownWords({
+  en: {
+    title: 'Staff',
+    text: 'No role includes another. Give each person those that their work needs.',
+    add: 'Add a person',
+    person: 'Person',
+    roles: 'Roles',
+    login: 'Login',
+    can: {
+      ORGANIZER: 'Venues, events, prices, codes and the house’s settings',
+      BOX_OFFICE: 'Sells at the counter, finds bookings, takes tickets back',
+      GATE: 'Scans tickets',
+      FINANCE: 'Reports, exports, credits and refunds',
+      OPERATOR: 'Staff, keys and the cluster',
+      AUDITOR: 'Reads the list of staff and the cluster’s state',
+    },
+    you: 'You',
+    disabled: 'Disabled',
+    invited: 'Temporary password',
+    secondFactor: 'Second factor',
+    password: 'Password',
+    noRole: 'Choose at least one role.',
+    rolesHint: 'A new role ends their sessions.',
+    exists: 'There is an account with this address',
+    giveRoles: 'Give it these roles',
+    existsText: (name = '', time = '') => `It was created on ${time}${name && ` by “${name}”`}.`,
+    confirmed: 'Its address is confirmed.',
+    unconfirmed: 'Its address is not confirmed, so anybody may have created it. Ask the person first.',
+    temporary: (email = '', time = '') =>
+      `Give ${email} this temporary password. It is shown only now, and works until ${time}, to choose one of their own at`,
+    reset: ['Reset the password', 'Ends their sessions, and gives you a temporary password for them.', 'Reset'],
+    dropFactor: ['Remove the second factor', 'For a lost phone.', 'Remove'],
+    enable: ['Enable the account', 'It cannot log in at the moment.', 'Enable'],
+    remove: [
+      'Remove from the staff',
+      'They lose all roles at once, and keep a buyer’s account. The books still name them.',
+      'Remove',
+    ],
+    problems: { LAST_OPERATOR: ['This is the last operator', 'Give somebody else the role first.'] },
+  },
+  de: {
+    title: 'Team',
+    text: 'Keine Rolle schließt eine andere ein. Geben Sie jeder Person, was ihre Arbeit braucht.',
+    add: 'Person hinzufügen',
+    person: 'Person',
+    roles: 'Rollen',
+    login: 'Anmeldung',
+    can: {
+      ORGANIZER: 'Spielstätten, Veranstaltungen, Preise, Codes und Einstellungen',
+      BOX_OFFICE: 'Verkauft an der Kasse, findet Buchungen, nimmt Karten zurück',
+      GATE: 'Scannt Karten',
+      FINANCE: 'Berichte, Exporte, Gutschriften und Erstattungen',
+      OPERATOR: 'Team, Schlüssel und Cluster',
+      AUDITOR: 'Liest die Liste des Teams und den Zustand des Clusters',
+    },
+    you: 'Sie',
+    disabled: 'Gesperrt',
+    invited: 'Vorläufiges Passwort',
+    secondFactor: 'Zweiter Faktor',
+    password: 'Passwort',
+    noRole: 'Wählen Sie mindestens eine Rolle.',
+    rolesHint: 'Eine neue Rolle beendet die Sitzungen der Person.',
+    exists: 'Mit dieser Adresse gibt es schon ein Konto',
+    giveRoles: 'Ihm diese Rollen geben',
+    existsText: (name = '', time = '') => `Es wurde am ${time}${name && ` von „${name}“`} angelegt.`,
+    confirmed: 'Seine Adresse ist bestätigt.',
+    unconfirmed: 'Seine Adresse ist nicht bestätigt; jeder kann es angelegt haben. Fragen Sie erst die Person.',
+    temporary: (email = '', time = '') =>
+      `Geben Sie ${email} dieses vorläufige Passwort. Es wird nur jetzt angezeigt und dient bis ${time} dazu, ein eigenes zu wählen, unter`,
+    reset: [
+      'Passwort zurücksetzen',
+      'Beendet die Sitzungen und gibt Ihnen ein vorläufiges Passwort für die Person.',
+      'Zurücksetzen',
+    ],
+    dropFactor: ['Zweiten Faktor entfernen', 'Für ein verlorenes Telefon.', 'Entfernen'],
+    enable: ['Konto entsperren', 'Es kann sich zurzeit nicht anmelden.', 'Entsperren'],
+    remove: [
+      'Aus dem Team entfernen',
+      'Alle Rollen entfallen sofort, ein Kundenkonto bleibt. Die Bücher nennen die Person weiter.',
+      'Entfernen',
+    ],
+    problems: {
+      LAST_OPERATOR: [
+        'Das ist die letzte Person mit der Rolle Administration',
+        'Geben Sie die Rolle erst jemand anderem.',
+      ],
+    },
+  },
+});
+
+const AUTH = 'auth.AuthService';
+const ROLES = /** @type {(keyof typeof s.roles)[]} */ (Object.keys(s.roles));
+const USERS_PER_PAGE = 1000;
+
+/** @type {(role: keyof typeof s.roles) => RoleJson} */
+const inApi = (role) => `ROLE_${role}`;
+
+/** @param {UserJson} [person] */
+const rolesOf = (person) => ROLES.filter((role) => person?.roles?.includes(inApi(role)));
+
+/** @param {UserJson} person */
+const nameOf = ({ displayName, email = '' }) => displayName || email;
+
+async function loadStaff() {
+  const pages = await Promise.all(
+    ROLES.map((role) =>
+      allPages((pageToken) => api(AUTH, 'ListUsers', { role: inApi(role), pageSize: USERS_PER_PAGE, pageToken })),
+    ),
+  );
+  const people = new Map(pages.flat().flatMap(({ users = [] }) => users.map((person) => [person.name, person])));
+  return { rows: [...people.values()].sort((a, b) => nameOf(a).localeCompare(nameOf(b))) };
+}
+
+/**
+ * Everybody keeps the role customer, so that an account always has one.
+ *
+ * @type {(person: UserJson, roles: (keyof typeof s.roles)[]) => Promise<unknown>}
+ */
+const setRoles = ({ name }, roles) =>
+  api(AUTH, 'UpdateUser', { user: { name, roles: ['ROLE_CUSTOMER', ...roles.map(inApi)] }, updateMask: 'roles' });
+
+/** @type {Record<'reset' | 'dropFactor' | 'enable' | 'remove', { fits: (person: UserJson) => unknown, run: (person: UserJson) => Promise<unknown> }>} */
+const ACTIONS = {
+  enable: {
+    fits: ({ disabled }) => disabled,
+    run: ({ name }) => api(AUTH, 'UpdateUser', { user: { name }, updateMask: 'disabled' }),
+  },
+  reset: { fits: ({ name }) => name !== staff.value?.name, run: ({ name }) => api(AUTH, 'ResetPassword', { name }) },
+  dropFactor: {
+    fits: ({ name, totpEnabled }) => totpEnabled && name !== staff.value?.name,
+    run: ({ name }) => api(AUTH, 'DisableTotp', { name }),
+  },
+  remove: { fits: () => true, run: (person) => setRoles(person, []) },
+};
+
+export function StaffPage() {
+  const people = usePaged(loadStaff, []);
+  const [dialog, setDialog] = useState(
+    /** @type {{ person?: UserJson, action?: keyof typeof ACTIONS } | undefined} */ (undefined),
+  );
+  const [secret, setSecret] = useState(
+    /** @type {{ email?: string, temporaryPassword?: string, expireTime?: string }} */ ({}),
+  );
+  const mayChange = hasRole('OPERATOR');
+  /** @type {(Column<UserJson> | false)[]} */
+  const columns = [
+    {
+      title: t.person,
+      cell: (person) => html`
+        <strong><bdi>${nameOf(person)}</bdi></strong> ${person.name === staff.value?.name && html`<${Badge} tone="accent">${t.you}<//>`}
+        ${person.displayName && html`<small>${person.email}</small>`}`,
+    },
+    {
+      title: t.roles,
+      cell: (person) =>
+        html`<span class="cluster">${rolesOf(person).map((role) => html`<${Badge}>${s.roles[role]}<//>`)}</span>`,
+    },
+    { title: t.login, isMinor: true, cell: loginOf },
+    mayChange && {
+      title: s.actions,
+      kind: 'actions',
+      cell: (person) => html`<button class="quiet" onClick=${() => setDialog({ person })}>${s.edit}</button>`,
+    },
+  ];
+  const onClose = () => setDialog(undefined);
+  /** @type {(person: UserJson, result: unknown) => Promise<void>} */
+  const onDone = async (person, result) => {
+    if (Object(result).temporaryPassword) setSecret({ email: person.email, ...Object(result) });
+    else notify(s.saved);
+    onClose();
+    await (person.name === staff.value?.name ? loadUser() : undefined);
+    await people.reload();
+  };
+  const { person, action } = dialog ?? {};
+  return html`
+    <${PageHeader} title=${t.title} text=${t.text}>
+      ${mayChange && html`<button class="primary" onClick=${() => setDialog({})}><${Icon} name="plus" />${t.add}</button>`}
+    <//>
+    <${Table} label=${t.title} ...${people} columns=${columns} />
+    ${dialog && !person && html`<${AddDialog} ...${{ onDone, onClose }} />`}
+    ${person && !action && html`<${PersonDialog} ...${{ person, onDone, onClose }} onAction=${(/** @type {typeof action} */ key) => setDialog({ person, action: key })} />`}
+    ${
+      person &&
+      action &&
+      html`<${Confirm} title="${t[action][0]}: ${nameOf(person)}" text=${t[action][1]} label=${t[action][2]} isDanger=${action !== 'enable'} texts=${t.problems}
+        action=${async () => onDone(person, await ACTIONS[action].run(person))} onClose=${onClose} />`
+    }
+    ${
+      secret.temporaryPassword &&
+      html`
+      <${Dialog} title=${t.invited} onClose=${() => setSecret({})}>
+        <p>${t.temporary(secret.email, when(secret.expireTime))} ${location.origin}/office.</p>
+        <code class="shown-once">${secret.temporaryPassword}</code>
+      <//>`
+    }`;
+}
+
+/** @param {UserJson} person */
+function loginOf({ disabled, passwordExpireTime, totpEnabled }) {
+  if (disabled) return html`<${Badge} tone="bad">${t.disabled}<//>`;
+  if (passwordExpireTime) return html`<${Badge} tone="warn">${t.invited}<//>`;
+  return totpEnabled ? html`<${Badge} tone="good">${t.secondFactor}<//>` : t.password;
+}
+
+/** @param {{ value: string[], onChange: (roles: string[]) => void }} props */
+const RoleFields = ({ value, onChange }) => html`
+  <fieldset class="roles">
+    <legend>${t.roles}</legend>
+    ${ROLES.map(
+      (role) => html`<${CheckField} label=${s.roles[role]} hint=${t.can[role]} value=${value.includes(role)}
+        onChange=${(/** @type {boolean} */ isOn) => onChange(ROLES.filter((other) => (other === role ? isOn : value.includes(other))))} />`,
+    )}
+  </fieldset>`;
+
+/** @typedef {{ onDone: (person: UserJson, result: unknown) => Promise<void>, onClose: () => void }} DialogProps */
+
+/** @param {DialogProps} props */
+function AddDialog({ onDone, onClose }) {
+  const { values, field } = useValues({ displayName: '', email: '', roles: rolesOf() });
+  const [known, setKnown] = useState(/** @type {{ email: string, account: UserJson } | undefined} */ (undefined));
+  // Nobody learns it: it is replaced with a temporary one at once.
+  const [password] = useState(newRequestId);
+  const once = useRequestId();
+  const { email, displayName, roles } = values;
+  const account = known?.email === email ? known.account : undefined;
+  const add = async () => {
+    if (roles.length === 0) throw new Error(t.noRole);
+    if (account) return onDone(account, await setRoles(account, [...new Set([...rolesOf(account), ...roles])]));
+    try {
+      const user = { email, displayName, roles: [/** @type {RoleJson} */ ('ROLE_CUSTOMER'), ...roles.map(inApi)] };
+      const person = await once({ user, password }, (request) => api(AUTH, 'CreateUser', request));
+      await onDone(person, await ACTIONS.reset.run(person));
+    } catch (error) {
+      if (Object(error).reason !== 'USER_EXISTS') throw error;
+      const { users: [found] = [] } = await api(AUTH, 'ListUsers', { email });
+      if (!found) throw error;
+      setKnown({ email, account: found });
+    }
+  };
+  return html`
+    <${Dialog} title=${t.add} onClose=${onClose}>
+      <${Form} action=${add} label=${account ? t.giveRoles : t.add} onCancel=${onClose}>
+        <${TextField} label=${w.yourName} required maxlength="100" ...${field('displayName')} />
+        <${TextField} label=${w.email} type="email" required ...${field('email')} />
+        <${RoleFields} ...${field('roles')} />
+        ${
+          account &&
+          html`<${Note} title=${t.exists}><p>${t.existsText(account.displayName, when(account.createTime))} ${account.emailConfirmed ? t.confirmed : t.unconfirmed}</p><//>`
+        }
+      <//>
+    <//>`;
+}
+
+/** @param {DialogProps & { person: UserJson, onAction: (action: string) => void }} props */
+function PersonDialog({ person, onAction, onDone, onClose }) {
+  const { values, field } = useValues({ roles: rolesOf(person) });
+  const keys = /** @type {(keyof typeof ACTIONS)[]} */ (Object.keys(ACTIONS)).filter((key) =>
+    ACTIONS[key].fits(person),
+  );
+  const save = async () =>
+    values.roles.length === 0 ? onAction('remove') : onDone(person, await setRoles(person, values.roles));
+  return html`
+    <${Dialog} title=${nameOf(person)} onClose=${onClose}>
+      <${Form} action=${save} label=${s.save} texts=${t.problems} onCancel=${onClose}>
+        <${RoleFields} ...${field('roles')} />
+        <p class="hint">${t.rolesHint}</p>
+      <//>
+      <ul class="tasks apart">
+        ${keys.map((key) => html`<${Task} title=${t[key][0]} text=${t[key][1]}><button class="quiet" onClick=${() => onAction(key)}>${t[key][2]}…</button><//>`)}
+      </ul>
+    <//>`;
+}

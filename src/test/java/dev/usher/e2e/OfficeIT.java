@@ -1,0 +1,116 @@
+package dev.usher.e2e;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.util.Timestamps;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.ListEventsRequest;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.cli.term.Amounts;
+import dev.usher.e2e.BrowserOffice.RowsOfHall;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Staff use {@code /office} in a real browser. Skipped without Chromium or Node.js. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class OfficeIT {
+  private static final String NAME = "Woyzeck <b>&";
+
+  @Test
+  void anEventGoesFromADrawnHallToItsCancellation(EndToEndFixture fixture) {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    try (var browser = found.get()) {
+      var address = "http://" + fixture.node("node-1").clientAddress() + "/office";
+      var layout = fixture.cluster().layout();
+      var office = BrowserOffice.logIn(browser.open(address), layout.operatorEmail(), layout.operatorPassword());
+
+      office.drawHall("Drawn studio", "Asia/Tokyo",
+          List.of(new RowsOfHall("Stalls", "A-B", "2+4+2", "Front"), new RowsOfHall("Stalls", "C-E", "10", "Back")));
+      var name = office.createEvent(NAME, "Drawn studio", LocalDate.of(2042, 3, 1), "7.30 pm", Map.of("Front", "12,50", "Back", "9.5"));
+      office.publish();
+
+      var event = onlyEvent(fixture);
+      assertThat(event.getName()).isEqualTo(name);
+      assertThat(event.getSeatCount()).isEqualTo(46);
+      assertThat(Timestamps.toString(event.getStartTime())).isEqualTo("2042-03-01T10:30:00Z");
+      assertThat(event.getPricesList().stream().map(price -> price.getPrice()))
+          .containsExactlyInAnyOrder(Amounts.parse("12.50", "EUR"), Amounts.parse("9.50", "EUR"));
+
+      editWhileSomebodyElseDoes(office, fixture, name);
+      blockARow(office);
+      assertThat(onlyEvent(fixture).getFreeSeatCount()).isEqualTo(36);
+      cancel(office);
+      assertThat(onlyEvent(fixture).getCancellation().getReason()).isEqualTo("Storm");
+      aNewColleagueSeesOnlyTheirRole(office, browser.open(address + "/staff"));
+    }
+  }
+
+  private static Event onlyEvent(EndToEndFixture fixture) {
+    var request = ListEventsRequest.newBuilder().setQuery(NAME).build();
+    var events = fixture.sale().operator().call(CatalogServiceGrpc.getListEventsMethod(), request);
+    assertThat(events.getEventsList()).hasSize(1);
+    return events.getEvents(0);
+  }
+
+  private static void editWhileSomebodyElseDoes(BrowserOffice office, EndToEndFixture fixture, String name) {
+    office.link("Edit").click();
+    office.field("Description").fill("Mine");
+    var theirs = Event.newBuilder().setName(name).setDescription("Theirs").setMinimumAge(12);
+    fixture.sale().operator().call(CatalogServiceGrpc.getUpdateEventMethod(), UpdateEventRequest.newBuilder().setEvent(theirs).build());
+
+    office.button("Save").click();
+    assertThat(office.page().getByRole(AriaRole.ALERT).textContent()).contains("Not saved yet", "“Theirs”", "From age");
+    assertThat(office.field("Description")).hasValue("Mine");
+    office.button("Save").click();
+    office.page().getByText("Saved.").waitFor();
+
+    assertThat(onlyEvent(fixture)).extracting(Event::getDescription, Event::getMinimumAge).containsExactly("Mine", 12);
+  }
+
+  private static void blockARow(BrowserOffice office) {
+    office.link("Seats").click();
+    office.page().reload();
+    office.button("Block a row or an area…").click();
+    office.field("Label").fill("press");
+    office.field("Row").selectOption("E");
+    office.confirm("Block");
+  }
+
+  private static void cancel(BrowserOffice office) {
+    office.link("Overview").click();
+    office.button("Cancel…").click();
+    office.field("Reason").fill("Storm");
+    office.confirm("Cancel the event and refund");
+    office.page().getByText("Every booking is credited").waitFor();
+  }
+
+  private static void aNewColleagueSeesOnlyTheirRole(BrowserOffice office, Page theirs) {
+    office.link("Staff").click();
+    office.button("Add a person").click();
+    office.field("Name").fill("Books");
+    office.field("Email").fill("office-books@example.org");
+    office.page().getByLabel("Reports, exports").check();
+    office.confirm("Add a person");
+
+    var colleague = new BrowserOffice(theirs);
+    colleague.field("Email").fill("office-books@example.org");
+    colleague.field("Password").fill(office.page().locator(".shown-once").textContent());
+    theirs.keyboard().press("Enter");
+    theirs.getByLabel("New password").fill("a long phrase of their own");
+    colleague.confirm("Log in");
+
+    theirs.getByText("This page is not for your role").waitFor();
+    assertThat(colleague.link("Venues")).hasCount(0);
+    assertThat(theirs.navigate(theirs.url() + "/nothing").status()).isEqualTo(404);
+    theirs.getByText("There is no such page").waitFor();
+  }
+}
