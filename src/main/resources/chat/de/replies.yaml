@@ -289,6 +289,7 @@ refusals:
   TICKET_LOCKED: "Die Theaterkasse tauscht gerade eine Karte dieser Buchung um. Bitte fragen Sie mich in einer Minute noch einmal."
   TICKET_TRANSFERRED: "Eine Karte dieser Buchung wurde weitergegeben, deshalb kann ich sie nicht stornieren. Die anderen Karten können Sie auf der Seite der Buchung zurückgeben, oder fragen Sie die Theaterkasse."
   TICKET_ALREADY_REDEEMED: "Eine Karte dieser Buchung wurde schon benutzt, deshalb kann ich sie nicht stornieren. Bitte fragen Sie die Theaterkasse."
+  QUEUE_TURN_REQUIRED: "Diese Veranstaltung wird über einen Warteraum verkauft, und Sie sind nicht an der Reihe. Deshalb kann ich keine Plätze reservieren. Auf der Seite der Veranstaltung kommen Sie in den Warteraum und sehen Ihren Platz. Sobald Sie an der Reihe sind, kann auch ich für Sie buchen."
   SEAT_LIMIT_PER_BOOKING: "Das sind mehr, als auf einmal gebucht werden können. Abgebucht wurde nichts. Bitte wählen Sie weniger Karten."
   SEAT_LIMIT_PER_USER: "Damit hätten Sie mehr Karten für diese Veranstaltung, als eine Person haben darf. Abgebucht wurde nichts. Bitte wählen Sie weniger."
   SESSION_REQUIRED: "Das kann ich nur, wenn Sie angemeldet sind. Bitte melden Sie sich an und sagen Sie es noch einmal."

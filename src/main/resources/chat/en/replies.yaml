@@ -289,6 +289,7 @@ refusals:
   TICKET_LOCKED: "The box office is exchanging a ticket of this booking just now. Please ask me again in a minute."
   TICKET_TRANSFERRED: "A ticket of this booking was sent to somebody else, so I can't cancel it. You can return the other tickets on the booking's page, or ask the box office."
   TICKET_ALREADY_REDEEMED: "A ticket of this booking has already been used, so I can't cancel it. Please ask the people at the box office."
+  QUEUE_TURN_REQUIRED: "This event is sold through a waiting room, and it isn't your turn, so I can't reserve seats for you. The event's page lets you enter and shows your place. When it is your turn, I can book for you too."
   SEAT_LIMIT_PER_BOOKING: "That is more than can be booked at once. Nothing was charged. Please choose fewer tickets."
   SEAT_LIMIT_PER_USER: "With these you would have more tickets for this event than one person may have. Nothing was charged. Please choose fewer."
   SESSION_REQUIRED: "I can only do that when you are logged in. Please log in and say it again."

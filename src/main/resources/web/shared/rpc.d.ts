@@ -13,6 +13,7 @@ import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { MailService } from '@api/mail/v1/mail_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { ReportService } from '@api/report/v1/report_service_pb.js';
+import type { RoomService } from '@api/room/v1/room_service_pb.js';
 import type { WaitlistService } from '@api/waitlist/v1/waitlist_service_pb.js';
 import type { WebhookService } from '@api/webhook/v1/webhook_service_pb.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
@@ -34,6 +35,7 @@ interface Services {
   'report.ReportService': typeof ReportService;
   'waitlist.WaitlistService': typeof WaitlistService;
   'webhook.WebhookService': typeof WebhookService;
+  'room.RoomService': typeof RoomService;
 }
 
 type Service = keyof Services;

@@ -149,6 +149,7 @@ export const de = {
     waitlist: 'Für die Warteliste brauchen Sie ein Konto. Ihr Wunsch bleibt erhalten.',
     shop: 'Zum Reservieren brauchen Sie ein Konto: Dort liegen Ihre Karten. Ihre Auswahl bleibt erhalten.',
     event: 'Für diesen Termin ist die Zahl der Karten pro Person begrenzt, darum brauchen Sie ein Konto. Ihre Auswahl bleibt erhalten.',
+    room: 'Jedes Konto betritt den Warteraum einmal. Melden Sie sich an oder legen Sie ein Konto an.',
     crowd: 'Gerade halten sehr viele Gäste ohne Konto Plätze. Melden Sie sich an, um sofort zu reservieren, oder versuchen Sie es in einigen Minuten.',
     network: 'Aus Ihrem Netzwerk kamen viele Reservierungen ohne Konto. Melden Sie sich an, um sofort zu reservieren, oder versuchen Sie es in einigen Minuten.',
   },
@@ -336,6 +337,10 @@ export const de = {
     PRICE_CHANGED: {
       title: 'Der Preis hat sich geändert',
       text: 'Wählen Sie die Plätze noch einmal, um den neuen Preis zu sehen.',
+    },
+    QUEUE_TURN_REQUIRED: {
+      title: 'Sie sind nicht an der Reihe',
+      text: 'Diese Veranstaltung wird über einen Warteraum verkauft. Öffnen Sie ihre Seite neu, um Ihre Position zu sehen.',
     },
     SALE_PAUSED: { title: 'Der Verkauf ist unterbrochen', text: 'Bitte kommen Sie später wieder.' },
     EVENT_CANCELLED: {

@@ -149,6 +149,7 @@ export const en = {
     waitlist: 'The waiting list needs an account. Your wish stays.',
     shop: 'You need an account to reserve: it keeps your tickets. What you have chosen stays.',
     event: 'The number of tickets for each person is limited for this date, so you need an account. What you have chosen stays.',
+    room: 'Each account enters the waiting room once. Log in, or create an account.',
     crowd: 'Many people without an account are holding seats right now. Log in to reserve at once, or try again in a few minutes.',
     network: 'Many reservations without an account have come from your network. Log in to reserve at once, or try again in a few minutes.',
   },
@@ -325,6 +326,10 @@ export const en = {
     PRICE_CHANGED: {
       title: 'The price has changed',
       text: 'Please choose your seats again to see the new price.',
+    },
+    QUEUE_TURN_REQUIRED: {
+      title: 'It is not your turn',
+      text: 'This event is sold through a waiting room. Open the event’s page again to see your place.',
     },
     SALE_PAUSED: { title: 'The sale is paused', text: 'Please come back later.' },
     EVENT_CANCELLED: { title: 'The event is cancelled', text: 'All bookings are refunded.' },

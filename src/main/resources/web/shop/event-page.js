@@ -43,10 +43,12 @@ export function EventPage({ id }) {
       <${ClosedSale} event=${event} onChange=${reload} />
       ${isEarly && html`<${EventCodeField} event=${sale.name} isPresale />`}
     </div>`;
+  const seats = isOnSale(event) || promo.offer?.opensPresale ? open : closed;
+  const hasRoom = event.room && event.saleState !== 'SALE_STATE_ENDED';
   return html`
     <${EventFrame} event=${event}>
       <${CodeNote} sale=${sale} promo=${promo} />
-      ${isOnSale(event) || promo.offer?.opensPresale ? open : closed}
+      ${hasRoom ? html`<${Lazy} module="room-page.js" component="RoomGate" props=${{ event, seats }} />` : seats}
     <//>`;
 }
 

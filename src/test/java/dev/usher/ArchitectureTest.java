@@ -71,6 +71,7 @@ class ArchitectureTest {
         "seats.gate",
         "seats.exchange",
         "seats.counter",
+        "seats.room",
         "seats.waitlist",
         "seats.mail",
         "raft",
@@ -100,6 +101,7 @@ class ArchitectureTest {
         "seats.state",
         "seats.webhook",
         "seats.promo",
+        "seats.room",
         "seats.exchange",
         "seats.counter",
         "seats.waitlist",
@@ -116,8 +118,19 @@ class ArchitectureTest {
         "seats.plan",
         "seats.storage");
     allow("directory.till", "directory.proto");
-    allow("directory", "directory.till", "directory.integration", "raft", "replica..");
+    allow(
+        "directory",
+        "directory.room",
+        "directory.till",
+        "directory.integration",
+        "raft",
+        "replica..");
     allow("directory.integration", "directory.proto", "raft", "replica.statemachine");
+    allow("draw");
+    allow("directory.room", "directory.proto", "draw");
+    allow("seats.room", "seats.proto");
+    allow("room", "directory..", "draw", "replica", "seats", "seats.event", "seats.room");
+    allow("grpc.room", "directory..", "draw", "grpc", "replica", "room", "seats", "ticket");
     allow("journal", "raft", "replica..", "directory");
     allow(
         "backup",
@@ -184,6 +197,8 @@ class ArchitectureTest {
     allow(
         "booking",
         "booking.exchange",
+        "directory.room",
+        "seats.room",
         "raft",
         "replica..",
         "sharding",
@@ -395,6 +410,7 @@ class ArchitectureTest {
     allow(
         "grpc.service",
         "webhook",
+        "room",
         "auth.link",
         "planfile",
         "upgrade",
@@ -414,6 +430,7 @@ class ArchitectureTest {
     allow(
         "node",
         "webhook",
+        "room",
         "mail..",
         "document..",
         "raft..",
@@ -450,6 +467,7 @@ class ArchitectureTest {
     allow("cli.books", "sheet", "cli.client", "cli.command", "cli.term", "picture");
     allow("cli.seat", "cli.command", "cli.event", "cli.term");
     allow("cli.counter", "cli.client", "cli.command", "cli.event", "cli.seat", "cli.term");
+    allow("cli.room", "cli.client", "cli.command", "cli.event", "cli.term", "draw", "ticket");
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "sheet", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");

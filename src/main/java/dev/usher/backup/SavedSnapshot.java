@@ -216,6 +216,10 @@ public record SavedSnapshot(
       case SELLER -> add("seller versions", 1, counts);
       case API_KEY -> add("API keys", 1, counts);
       case WEBHOOK -> add("webhook endpoints", 1, counts);
+      case ROOM -> {
+        add("rooms", piece.getRoom().hasRoom() ? 1 : 0, counts);
+        add("room entries", piece.getRoom().getUserIdsCount(), counts);
+      }
       case USER -> add("users", 1, counts);
       case SESSION -> add("sessions", 1, counts);
       case PAYMENT_METHOD -> add("payment methods", 1, counts);

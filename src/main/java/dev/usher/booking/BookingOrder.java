@@ -97,6 +97,7 @@ public record BookingOrder(
    * @param nextActionUri the card issuer's page, if the buyer has to authenticate; otherwise empty
    * @param holdExpireMs when the order's hold ended before the payment, in milliseconds since 1970
    * @param holdExtended whether the saga has extended the hold since
+   * @param hasTurn see {@code CommitBooking.has_turn}; checked once, before the payment
    */
   public record BookingIntent(
       BookingOrder order,
@@ -107,7 +108,8 @@ public record BookingOrder(
       String nextActionUri,
       long holdExpireMs,
       boolean holdExtended,
-      CardUse cardUse) {
+      CardUse cardUse,
+      boolean hasTurn) {
     /** A saga that an earlier release saved has no {@code cardUse}. */
     public BookingIntent {
       cardUse = Objects.requireNonNullElse(cardUse, CardUse.SAVED);
@@ -121,7 +123,8 @@ public record BookingOrder(
         boolean interactive,
         long holdExpireMs,
         CardUse cardUse) {
-      this(order, price, firstRequestedMs, interactive, "", "", holdExpireMs, false, cardUse);
+      this(
+          order, price, firstRequestedMs, interactive, "", "", holdExpireMs, false, cardUse, false);
     }
 
     /** For an order that this saga has not paid. */
@@ -139,7 +142,22 @@ public record BookingOrder(
           newNextActionUri,
           holdExpireMs,
           holdExtended,
-          cardUse);
+          cardUse,
+          hasTurn);
+    }
+
+    BookingIntent withTurn(boolean isMarked) {
+      return new BookingIntent(
+          order,
+          price,
+          firstRequestedMs,
+          interactive,
+          paymentId,
+          nextActionUri,
+          holdExpireMs,
+          holdExtended,
+          cardUse,
+          isMarked);
     }
 
     BookingIntent withHoldExtended() {
@@ -152,7 +170,8 @@ public record BookingOrder(
           nextActionUri,
           holdExpireMs,
           !order.holdId().isEmpty(),
-          cardUse);
+          cardUse,
+          hasTurn);
     }
 
     String bookingId() {
@@ -202,7 +221,7 @@ public record BookingOrder(
   }
 
   /** The command that books the seats, without the money. */
-  CommitBooking selection() {
+  CommitBooking selection(boolean hasTurn) {
     return CommitBooking.newBuilder()
         .setEventId(eventId)
         .setBookingId(bookingId)
@@ -213,19 +232,21 @@ public record BookingOrder(
         .setPromoKey(promoKey)
         .addAllStanding(standing.stream().map(Places::toProto).toList())
         .setHoldId(holdId)
+        .setHasTurn(hasTurn)
         .build();
   }
 
   /** The command that books the seats. */
-  SeatCommand commitCommand(Price price, String paymentId) {
-    return SeatCommand.newBuilder().setCommitBooking(priced(price, paymentId)).build();
+  SeatCommand commitCommand(BookingIntent intent) {
+    return SeatCommand.newBuilder().setCommitBooking(priced(intent)).build();
   }
 
-  private CommitBooking priced(Price price, String paymentId) {
-    return selection().toBuilder()
+  private CommitBooking priced(BookingIntent intent) {
+    var price = intent.price();
+    return selection(intent.hasTurn()).toBuilder()
         .setTotalMinor(price.totalMinor())
         .setCurrency(price.currency())
-        .setPaymentId(paymentId)
+        .setPaymentId(intent.paymentId())
         .setOrderDigest(digest(price))
         .build();
   }
@@ -237,7 +258,7 @@ public record BookingOrder(
     return SeatCommand.newBuilder()
         .setRecordAttempt(
             RecordAttempt.newBuilder()
-                .setOrder(priced(intent.price(), intent.paymentId()))
+                .setOrder(priced(intent))
                 .setNextActionUri(intent.nextActionUri())
                 .setTtlMillis(ttl.toMillis())
                 .setHoldExpireTimeMillis(intent.holdExpireMs()))
@@ -247,10 +268,7 @@ public record BookingOrder(
   /** The command that makes a refusal final. */
   SeatCommand refuseCommand(BookingIntent intent, Refusal refusal) {
     return SeatCommand.newBuilder()
-        .setRefuseBooking(
-            RefuseBooking.newBuilder()
-                .setOrder(priced(intent.price(), intent.paymentId()))
-                .setRefusal(refusal))
+        .setRefuseBooking(RefuseBooking.newBuilder().setOrder(priced(intent)).setRefusal(refusal))
         .build();
   }
 

@@ -6,8 +6,10 @@ import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.room.TurnRule;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +27,9 @@ final class PreflightCheck {
 
   /**
    * @param holdExpireMs see {@link SeatGroupView.Offer}
+   * @param hasTurn whether the commit needs, and may have, the mark for a waiting room
    */
-  record Passed(Price price, long holdExpireMs) implements PreflightResult {}
+  record Passed(Price price, long holdExpireMs, boolean hasTurn) implements PreflightResult {}
 
   /**
    * The booking is already in the log.
@@ -80,7 +83,8 @@ final class PreflightCheck {
             buyer ->
                 buyer.hasSavedSaga()
                     ? CompletableFuture.completedFuture(new SavedSagaExists())
-                    : checkSeats(order, timeout)
+                    : checkSeats(order, false, timeout)
+                        .thenCompose(result -> checkTurn(result, order, timeout))
                         .thenCompose(
                             result ->
                                 checkPaymentMethod(
@@ -88,9 +92,10 @@ final class PreflightCheck {
         .exceptionally(failure -> new PreflightUnavailable());
   }
 
-  private CompletionStage<PreflightResult> checkSeats(BookingOrder order, Duration timeout) {
+  private CompletionStage<PreflightResult> checkSeats(
+      BookingOrder order, boolean hasTurn, Duration timeout) {
     var group = backend.seats().groupOf(order.eventId());
-    Function<SeatGroupView, PreflightResult> query = view -> check(view, order);
+    Function<SeatGroupView, PreflightResult> query = view -> check(view, order, hasTurn);
     return group
         .readStale(query)
         .thenCompose(
@@ -98,6 +103,16 @@ final class PreflightCheck {
                 result instanceof Passed
                     ? CompletableFuture.completedFuture(result)
                     : group.read(query, timeout));
+  }
+
+  private CompletionStage<PreflightResult> checkTurn(
+      PreflightResult unmarked, BookingOrder order, Duration timeout) {
+    var unchanged = CompletableFuture.completedFuture(unmarked);
+    return unmarked instanceof PreflightFailed(var refusal) && TurnRule.isRefusal(refusal)
+        ? new TurnCheck(backend.seats(), backend.directory())
+            .mayBuy(order.eventId(), order.userId(), timeout)
+            .thenCompose(passes -> passes ? checkSeats(order, true, timeout) : unchanged)
+        : unchanged;
   }
 
   private CompletionStage<PreflightResult> checkPaymentMethod(
@@ -117,15 +132,15 @@ final class PreflightCheck {
   }
 
   /** Checks the seats again, linearizably. */
-  CompletionStage<PreflightResult> recheck(BookingOrder order) {
+  CompletionStage<PreflightResult> recheck(BookingOrder order, boolean hasTurn) {
     return backend
         .seats()
         .groupOf(order.eventId())
-        .<PreflightResult>read(view -> check(view, order), backend.timeout())
+        .<PreflightResult>read(view -> check(view, order, hasTurn), backend.timeout())
         .exceptionally(failure -> new PreflightUnavailable());
   }
 
-  private PreflightResult check(SeatGroupView view, BookingOrder order) {
+  private PreflightResult check(SeatGroupView view, BookingOrder order, boolean hasTurn) {
     var existing = view.booking(order.eventId(), order.bookingId());
     if (existing.isPresent()) {
       return new KnownBooking(existing.get(), view.refusal(order.eventId(), order.bookingId()));
@@ -133,11 +148,11 @@ final class PreflightCheck {
     if (isBookedAtAnotherEvent(view, order)) {
       return new PreflightFailed(BookingRefusals.requestIdReused());
     }
-    return switch (quote(view, order)) {
+    return switch (quote(view, order.selection(hasTurn))) {
       case SeatGroupView.Offer(var totalMinor, var currency, var holdExpireMs) -> {
         var price = new Price(totalMinor, currency);
         yield checkMinimum(view, order, price)
-            .orElseGet(() -> checkPrice(price, holdExpireMs, order));
+            .orElseGet(() -> checkPrice(new Passed(price, holdExpireMs, hasTurn), order));
       }
       case SeatGroupView.Refused(var refusal) ->
           new PreflightFailed(
@@ -146,11 +161,11 @@ final class PreflightCheck {
   }
 
   /** Log time stands still in a quiet group, so a sale or a code may have started since. */
-  private SeatGroupView.Quote quote(SeatGroupView view, BookingOrder order) {
-    var quote = view.quote(order.selection());
+  private SeatGroupView.Quote quote(SeatGroupView view, CommitBooking selection) {
+    var quote = view.quote(selection);
     return quote instanceof SeatGroupView.Refused(var refusal)
             && TOO_EARLY.contains(refusal.getReason())
-        ? view.quote(order.selection(), wallClock.getAsLong())
+        ? view.quote(selection, wallClock.getAsLong())
         : quote;
   }
 
@@ -176,7 +191,8 @@ final class PreflightCheck {
         .isPresent();
   }
 
-  private static PreflightResult checkPrice(Price price, long holdExpireMs, BookingOrder order) {
+  private static PreflightResult checkPrice(Passed passed, BookingOrder order) {
+    var price = passed.price();
     var expected = order.expectedTotalMinor();
     boolean changed =
         expected.isPresent()
@@ -187,7 +203,7 @@ final class PreflightCheck {
     }
     return price.totalMinor() > 0 && order.paymentMethodId().isEmpty()
         ? new PreflightFailed(BookingRefusals.paymentMethodMissing())
-        : new Passed(price, holdExpireMs);
+        : passed;
   }
 
   private static boolean sameCurrency(String expected, String actual) {

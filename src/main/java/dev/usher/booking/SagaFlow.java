@@ -163,8 +163,9 @@ public final class SagaFlow {
         intent.cardUse());
   }
 
-  CompletionStage<SeatOutcome> commitSeats(BookingOrder order, Price price, String paymentId) {
-    return new OrderSteps(order, backend).propose("commit/", order.commitCommand(price, paymentId));
+  CompletionStage<SeatOutcome> commitSeats(BookingIntent intent) {
+    var order = intent.order();
+    return new OrderSteps(order, backend).propose("commit/", order.commitCommand(intent));
   }
 
   /** How long a payment can stay unfinished. */
@@ -202,15 +203,16 @@ public final class SagaFlow {
           () -> preflight.check(order, cardUse, timeout),
           result ->
               switch (result) {
-                case Passed(var price, var holdExpireMs) ->
+                case Passed(var price, var holdExpireMs, var hasTurn) ->
                     pay(
                         new BookingIntent(
-                            order,
-                            price,
-                            wallClock.getAsLong(),
-                            interactive,
-                            holdExpireMs,
-                            cardUse));
+                                order,
+                                price,
+                                wallClock.getAsLong(),
+                                interactive,
+                                holdExpireMs,
+                                cardUse)
+                            .withTurn(hasTurn));
                 case SavedSagaExists saved -> load(() -> check(interactive, cardUse, timeout));
                 case KnownBooking(var booking, var refusal) ->
                     refusal
@@ -324,7 +326,7 @@ public final class SagaFlow {
           StepKind.RECHECK,
           then.interim(),
           pause,
-          () -> preflight.recheck(order),
+          () -> preflight.recheck(order, intent.hasTurn()),
           result ->
               switch (result) {
                 case Passed passed -> then;
@@ -542,7 +544,7 @@ public final class SagaFlow {
           StepKind.COMMIT,
           OUTCOME_UNKNOWN,
           pause,
-          () -> commitSeats(order, intent.price(), intent.paymentId()),
+          () -> commitSeats(intent),
           outcome ->
               switch (outcome) {
                 case Applied(var revision, var done) ->

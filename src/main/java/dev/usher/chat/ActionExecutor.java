@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
+import dev.usher.booking.TurnCheck;
 import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
 import dev.usher.chat.dialogue.Conversation;
 import dev.usher.chat.dialogue.DialogueAction;
@@ -397,8 +398,8 @@ public final class ActionExecutor {
               .setCategory(best.category())
               .setAllowSplit(true);
     }
-    return seats
-        .propose("", SeatCommand.newBuilder().setCreateHold(command).build(), timeout)
+    return new TurnCheck(seats, directory)
+        .hold("", command.build(), timeout)
         .handle((outcome, failure) -> failure == null ? toHoldResult(outcome) : HOLD_UNKNOWN);
   }
 

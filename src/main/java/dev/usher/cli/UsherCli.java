@@ -28,6 +28,7 @@ import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
 import dev.usher.cli.report.ReportCommands;
 import dev.usher.cli.report.SearchCommand;
+import dev.usher.cli.room.RoomCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.venue.ImportVenueCommand;
 import dev.usher.cli.waitlist.WaitlistCommands;
@@ -235,6 +236,8 @@ public final class UsherCli {
             CounterCommands.group(cli),
             new ExchangeTicketsCommand(cli),
             ShiftCommands.group(cli),
+            RoomCommands.group(cli),
+            RoomCommands.drawGroup(cli),
             new TicketCommands.Redeem(cli),
             GateCommands.group(cli),
             TicketCommands.group(cli),

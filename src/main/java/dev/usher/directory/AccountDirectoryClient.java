@@ -62,6 +62,14 @@ public final class AccountDirectoryClient {
     return replica.propose(proposal, timeout).thenApply(AccountDirectoryClient::decode);
   }
 
+  /** For a command that may be applied more than once; see {@link Proposal#idempotent}. */
+  public CompletionStage<AccountDirectoryOutcome> proposeIdempotent(
+      DirectoryCommand command, Duration timeout) {
+    return replica
+        .propose(Proposal.idempotent(Bytes.wrap(command.toByteArray())), timeout)
+        .thenApply(AccountDirectoryClient::decode);
+  }
+
   private static AccountDirectoryOutcome decode(ProposalOutcome outcome) {
     return switch (outcome) {
       case ProposalOutcome.Done(var revision, var result) -> decode(revision, result);

@@ -14,6 +14,8 @@ import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
+import dev.usher.directory.room.RoomTable;
+import dev.usher.directory.room.RoomView;
 import dev.usher.directory.till.ShiftTable;
 import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
@@ -46,6 +48,13 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
+  private final RoomTable rooms =
+      new RoomTable(
+          userId ->
+              users
+                  .find(userId)
+                  .filter(user -> user.emailConfirmed() && !user.guest())
+                  .map(AccountDirectoryView.User::userId));
   private final AccountDirectoryView view = new View();
 
   private int clusterVersion = ClusterVersion.V1;
@@ -72,6 +81,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     journal.expire(timeMs);
     ticketKeys.expire(timeMs);
     apiKeys.expire(timeMs);
+    rooms.advance(timeMs);
   }
 
   @Override
@@ -124,6 +134,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case END_SHIFT -> DirectoryResults.of(shifts.end(timeMs, command.getEndShift()));
       case WEBHOOK -> DirectoryResults.of(webhooks.apply(timeMs, command.getWebhook()));
       case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
+      case ROOM -> DirectoryResults.of(rooms.apply(timeMs, command.getRoom()));
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
   }
@@ -170,6 +181,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     if (result.hasDone()) {
       sessions.endAll(command.getUserId(), "");
       paymentMethods.removeAll(command.getUserId());
+      rooms.erase(command.getUserId());
     }
     return result;
   }
@@ -190,6 +202,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             users.nextLockoutEndMs(),
             journal.nextExpiryMs(),
             apiKeys.nextExpiryMs(),
+            rooms.nextDeadlineMs(),
             ticketKeys.nextExpiryMs())
         .flatMapToLong(OptionalLong::stream)
         .min();
@@ -225,6 +238,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
                 .map(key -> DirectorySnapshotPiece.newBuilder().setApiKey(key).build()),
             webhooks.all().stream()
                 .map(row -> DirectorySnapshotPiece.newBuilder().setWebhook(row).build()),
+            rooms.snapshot().map(room -> DirectorySnapshotPiece.newBuilder().setRoom(room).build()),
             linkSecret.stream()
                 .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
@@ -245,6 +259,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     shifts.clear();
     apiKeys.clear();
     webhooks.clear();
+    rooms.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -266,6 +281,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case HOUSE -> house.restore(piece.getHouse());
         case SHIFT -> shifts.put(piece.getShift());
         case SELLER -> house.restore(piece.getSeller());
+        case ROOM -> rooms.restore(piece.getRoom());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
       }
@@ -297,6 +313,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     shifts.all().forEach(digest::add);
     apiKeys.all().forEach(digest::add);
     webhooks.all().forEach(digest::add);
+    rooms.snapshot().forEachOrdered(digest::add);
     return digest.finish();
   }
 
@@ -404,6 +421,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public HouseSettings house() {
       return house.get();
+    }
+
+    @Override
+    public RoomView rooms() {
+      return rooms;
     }
 
     @Override

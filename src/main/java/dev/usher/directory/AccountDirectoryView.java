@@ -6,6 +6,7 @@ import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.WebhookState;
+import dev.usher.directory.room.RoomView;
 import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
 import java.util.List;
@@ -93,6 +94,8 @@ public interface AccountDirectoryView {
         .filter(row -> row.getEndpointId().equals(endpointId))
         .findFirst();
   }
+
+  RoomView rooms();
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

@@ -78,6 +78,10 @@ public enum ErrorReason {
   CARD_NUMBERS_REFUSED(Code.FAILED_PRECONDITION),
   /** The event is not published, or its sale starts later; name. */
   SALE_NOT_STARTED(Code.FAILED_PRECONDITION),
+  /** The event has a waiting room, and it is not the caller's turn; name, room. */
+  QUEUE_TURN_REQUIRED(Code.FAILED_PRECONDITION),
+  /** The waiting room is not in the state that the call needs. */
+  ROOM_STATE(Code.FAILED_PRECONDITION),
   /** The organizer has paused the sale; name. */
   SALE_PAUSED(Code.FAILED_PRECONDITION),
   /** The event is cancelled, so nothing is held, sold or admitted; name. */
@@ -165,6 +169,7 @@ public enum ErrorReason {
   JOURNAL_FULL(Code.RESOURCE_EXHAUSTED),
   DIRECTORY_FULL(Code.RESOURCE_EXHAUSTED),
   PAYMENT_METHOD_LIMIT(Code.RESOURCE_EXHAUSTED),
+  ROOM_FULL(Code.RESOURCE_EXHAUSTED),
 
   // The request is invalid.
   FIELD_INVALID(Code.INVALID_ARGUMENT),
@@ -203,6 +208,7 @@ public enum ErrorReason {
   PROMO_CODE_EXISTS(Code.ALREADY_EXISTS),
   USER_EXISTS(Code.ALREADY_EXISTS),
   SESSION_EXISTS(Code.ALREADY_EXISTS),
+  ROOM_EXISTS(Code.ALREADY_EXISTS),
   PAYMENT_METHOD_EXISTS(Code.ALREADY_EXISTS),
 
   // Temporary. Clients retry UNAVAILABLE automatically, and no other code.
@@ -212,6 +218,7 @@ public enum ErrorReason {
   NOT_READY(Code.UNAVAILABLE, true),
   MEMBER_NOT_YET(Code.UNAVAILABLE, true),
   PROVIDER_UNAVAILABLE(Code.UNAVAILABLE, true),
+  BEACON_UNAVAILABLE(Code.UNAVAILABLE, true),
   OUTCOME_UNKNOWN(Code.UNAVAILABLE, true),
   DEADLINE_PASSED(Code.DEADLINE_EXCEEDED),
   CALL_CANCELLED(Code.CANCELLED),
@@ -254,6 +261,7 @@ public enum ErrorReason {
           PAYMENT_METHOD_REQUIRED,
           SALE_NOT_STARTED,
           SALE_PAUSED,
+          QUEUE_TURN_REQUIRED,
           SALE_ENDED,
           EVENT_CANCELLED,
           REFUND_WINDOW_CLOSED,

@@ -88,6 +88,10 @@ public final class ResourceNames {
     return "paymentMethods/" + id;
   }
 
+  public static String room(String id) {
+    return "rooms/" + id;
+  }
+
   public static String conversation(String id) {
     return "conversations/" + id;
   }

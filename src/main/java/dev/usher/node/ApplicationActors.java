@@ -42,6 +42,8 @@ import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.payment.stripe.StripeWebhookHandler;
 import dev.usher.raft.NodeId;
 import dev.usher.retry.Backoff;
+import dev.usher.room.RoomKeeper;
+import dev.usher.room.WaitingRooms;
 import dev.usher.seats.SeatGroups;
 import dev.usher.sharding.ShardedEntities;
 import dev.usher.trace.CallTracer;
@@ -103,6 +105,8 @@ final class ApplicationActors {
   private final ChatClient chats;
   private final NodeMail mail;
   private final WebhookPoster webhookPoster;
+  private final WaitingRooms rooms;
+  private final RoomKeeper roomKeeper;
 
   /** Starts the local actors and registers the sharded ones with the clustered system. */
   ApplicationActors(
@@ -120,6 +124,13 @@ final class ApplicationActors {
     this.seats = new SeatGroups(replication.seats());
     this.mail = new NodeMail(settings, seats, directory, random);
     this.webhookPoster = new WebhookPoster(settings.webhookAddresses(), InstantSource.system());
+    this.rooms = new WaitingRooms(directory, seats, settings.rooms().beacon(), random);
+    this.roomKeeper =
+        new RoomKeeper(
+            rooms,
+            settings.rooms().turnsPerSecond(provider.clusterRates()),
+            provider::authorizationWait,
+            InstantSource.system());
     this.auth = spawn(authActor(), "auth");
     var orphanSearches =
         new OrphanSearchSchedule(
@@ -214,6 +225,10 @@ final class ApplicationActors {
     };
   }
 
+  RoomKeeper roomKeeper() {
+    return roomKeeper;
+  }
+
   /** Creates the operator's account if it does not exist. */
   void createOperatorAccount(Secret password) {
     spawn(
@@ -241,6 +256,7 @@ final class ApplicationActors {
             replication.clusterControl(), replication.memberControl(), metrics::scrapeLater),
         mail.backend(),
         webhookPoster,
+        rooms,
         webSettings(),
         new EdgeServices.EdgeRuntime(
             ready,

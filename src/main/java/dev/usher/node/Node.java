@@ -154,6 +154,8 @@ public final class Node {
     stops.push(services.mail()::close);
     services.mail().start(metrics.registry());
     stops.push(services.startWebhooks(metrics.registry()));
+    stops.push(services.roomKeeper()::close);
+    services.roomKeeper().start();
     services.createOperatorAccount(operatorPassword);
     clustered.start(system);
     stops.push(() -> await(clustered.stop(), STOP_STEP_TIMEOUT, "the clustered system to leave"));

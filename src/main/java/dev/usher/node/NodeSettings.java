@@ -55,6 +55,7 @@ public record NodeSettings(
     PaymentSettings payment,
     MailSettings mail,
     AddressRule webhookAddresses,
+    RoomSettings rooms,
     Web web,
     LimitSettings limits,
     Optional<URI> tracingEndpoint,
@@ -139,6 +140,7 @@ public record NodeSettings(
         PaymentSettings.read(usher),
         MailSettings.read(usher),
         webhookAddresses(usher),
+        RoomSettings.read(usher),
         new Web(
             usher.getStringList("web.allowed-origins").stream()
                 .map(NodeSettings::origin)

@@ -26,6 +26,7 @@ final class ProviderConnection implements AutoCloseable {
 
   private final URI returnUrl;
   private final PaymentSettings.Rates rates;
+  private final PaymentSettings.Rates clusterRates;
   private final RequestBudget budget;
   private final StripeProvider stripe;
   private final StripeSetupCheck check;
@@ -36,6 +37,7 @@ final class ProviderConnection implements AutoCloseable {
     this.mode = payment.stripeMode(secretKey);
     this.returnUrl = payment.returnUrl().orElseGet(() -> URI.create(ownPage));
     this.rates = payment.rates(secretKey, node.members().size());
+    this.clusterRates = payment.clusterRates(secretKey, node.members().size());
     this.budget = new RequestBudget(rates.total());
     var settings =
         StripeProvider.StripeSettings.of(
@@ -63,6 +65,14 @@ final class ProviderConnection implements AutoCloseable {
 
   StripeSetupCheck check() {
     return check;
+  }
+
+  PaymentSettings.Rates clusterRates() {
+    return clusterRates;
+  }
+
+  Duration authorizationWait() {
+    return budget.authorizationWait();
   }
 
   /**

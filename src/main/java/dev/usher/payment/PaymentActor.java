@@ -229,7 +229,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     }
   }
 
-  private record PendingCall(Call<?> call, Cancellable timer) {}
+  private record PendingCall(Call<?> call, Cancellable timer, long arrivalNanos) {}
 
   private static final String OVERLOADED = "too many payment requests are queued";
   private static final String TIMED_OUT = "the payment provider did not answer in time";
@@ -314,7 +314,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     long id = ++lastCallId;
     var self = getContext().getSelf();
     var timer = getContext().scheduleOnce(call.timeout(), self, new CallTimedOut(id));
-    pending.put(id, new PendingCall(call, timer));
+    pending.put(id, new PendingCall(call, timer, System.nanoTime()));
     lane.waiting.add(id);
     sendWaiting();
     if (lane.priority == Priority.SPARE && !lane.waiting.isEmpty()) {
@@ -370,6 +370,15 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
         .mapToLong(this::waitNanos)
         .min()
         .ifPresent(this::wakeAfter);
+    reportAuthorizationWait();
+  }
+
+  private void reportAuthorizationWait() {
+    var oldest = requireNonNull(lanes.get(Endpoint.AUTHORIZATIONS)).waiting.peek();
+    budget.authorizationsWaitSince(
+        oldest == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(requireNonNull(pending.get(oldest)).arrivalNanos()));
   }
 
   /** Gives the next turn to a lane; null if none can send now. */
@@ -467,6 +476,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     }
     if (laneOf(late.call()).waiting.remove(timeout.callId())) {
       late.call().failNotSent(TIMED_OUT);
+      reportAuthorizationWait();
     } else {
       late.call().fail(TIMED_OUT);
     }

@@ -1,5 +1,7 @@
 package dev.usher.payment;
 
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -19,6 +21,9 @@ public final class RequestBudget {
 
   /** Slots of calls that have not made their first request yet. */
   private int prepaid;
+
+  /** When the oldest authorization that is not sent yet arrived. */
+  private volatile OptionalLong waitingSinceNanos = OptionalLong.empty();
 
   /**
    * @param requestsPerSecond 0 for no limit
@@ -63,6 +68,16 @@ public final class RequestBudget {
     long waitNanos = Math.max(0, waitNanos(false));
     takeSlot();
     return waitNanos;
+  }
+
+  void authorizationsWaitSince(OptionalLong nanos) {
+    waitingSinceNanos = nanos;
+  }
+
+  /** How long the oldest authorization has waited to be sent; zero if none waits. */
+  public Duration authorizationWait() {
+    long nowNanos = nanoTime.getAsLong();
+    return Duration.ofNanos(nowNanos - waitingSinceNanos.orElse(nowNanos));
   }
 
   private void takeSlot() {

@@ -11,6 +11,7 @@ import dev.usher.seats.proto.RecordCaptures;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.room.TurnRule;
 import dev.usher.trace.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -135,6 +136,9 @@ public final class SeatGroups {
       return sha256(
           command.getDeleteVenue().toBuilder().clearCheckedRevision().build().toByteArray());
     }
+    if (command.getCreateHold().getHasTurn() || command.getJoinWaitlist().getHasTurn()) {
+      return sha256(TurnRule.withMark(command, false).toByteArray());
+    }
     if (command.hasSetEventPicture()) {
       var stable = command.getSetEventPicture().toBuilder();
       stable.getPictureBuilder().clearContent();
@@ -175,6 +179,7 @@ public final class SeatGroups {
           PAY_BOOKING,
           RECORD_PAYOUT,
           FENCE_SHIFT,
+          SET_EVENT_ROOM,
           RECORD_VOID,
           RECORD_REFUND,
           CANCEL_BOOKING,
@@ -231,6 +236,7 @@ public final class SeatGroups {
       case PUBLISH_EVENT -> command.getPublishEvent().getEventId();
       case UPDATE_EVENT -> command.getUpdateEvent().getEventId();
       case SET_EVENT_PICTURE -> command.getSetEventPicture().getEventId();
+      case SET_EVENT_ROOM -> command.getSetEventRoom().getEventId();
       case DELETE_EVENT -> command.getDeleteEvent().getEventId();
       case UPDATE_VENUE -> command.getUpdateVenue().getVenueId();
       case USE_VENUE -> command.getUseVenue().getVenueId();

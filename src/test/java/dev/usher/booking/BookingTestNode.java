@@ -161,7 +161,10 @@ public final class BookingTestNode implements BookingCoordinator {
   /** Commits one seat with a payment, as a saga does. */
   public void commit(BookingOrder order, String paymentId) {
     BookingFixture.await(
-        flow.commitSeats(order, new BookingOrder.Price(BookingFixture.PRICE, "EUR"), paymentId));
+        flow.commitSeats(
+            new BookingOrder.BookingIntent(
+                    order, new BookingOrder.Price(BookingFixture.PRICE, "EUR"))
+                .withPayment(paymentId, "")));
   }
 
   @Override

@@ -7,9 +7,11 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.room.RoomFixture;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -88,6 +90,23 @@ class ChatbotActorTest {
             first -> assertThat(first).contains("2 tickets"),
             second -> assertThat(second).contains("3 tickets"),
             third -> assertThat(third).startsWith("Done"));
+  }
+
+  @Test
+  void anEventWithAWaitingRoomIsExplainedAndHeldOnlyDuringTheBuyersTurn() {
+    var room =
+        RoomFixture.of(fixture.directory.replica, List.of(fixture.replica), Optional.empty());
+    room.announce("gala", "tempest");
+    room.enter("gala", "anna");
+    room.second();
+    var chat = spawn();
+
+    chat.tell(say("two tickets for the Tempest", "1"));
+    assertThat(hear().text()).contains("waiting room", "isn't your turn");
+
+    room.pass(RoomFixture.CLOSE);
+    chat.tell(say("two tickets for the Tempest", "2"));
+    assertThat(hear().text()).contains("2 tickets");
   }
 
   @Test

@@ -110,6 +110,17 @@ class PaymentSettingsTest {
   }
 
   @Test
+  void waitingRoomsAdmitHalfOfWhatTheProviderAllows() {
+    var rooms = new RoomSettings(Optional.empty(), 100);
+
+    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_live_1", 3))).isEqualTo(10);
+    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_test_1", 3))).isEqualTo(5);
+    assertThat(rooms.turnsPerSecond(read("requests-per-second = 8").clusterRates("sk_test_1", 3)))
+        .isEqualTo(12);
+    assertThat(rooms.turnsPerSecond(read().clusterRates("sk_test_1", 3))).isEqualTo(100);
+  }
+
+  @Test
   void ratesThatAreSetApply() {
     var raised = "requests-per-second = 30";
 

@@ -256,6 +256,26 @@ class PaymentActorTest {
   }
 
   @Test
+  void theWaitOfAuthorizationsCountsOnlyThoseThatAreNotSent() throws Exception {
+    var held = new HeldProvider();
+    var budget = RequestBudget.unlimited();
+    var payments =
+        KIT.spawn(PaymentActor.create(held.provider, new PaymentActor.Limits(1, 1, 0), budget));
+    authorize(payments, TIMEOUT);
+    held.nextCall();
+    assertThat(budget.authorizationWait()).isZero();
+
+    authorize(payments, SHORT_TIMEOUT).receiveMessage(TIMEOUT);
+    KIT.createTestProbe()
+        .awaitAssert(TIMEOUT, () -> assertThat(budget.authorizationWait()).isZero());
+
+    authorize(payments, TIMEOUT);
+    // Refused because the queue is full, so the one before it waits.
+    authorize(payments, TIMEOUT).receiveMessage(TIMEOUT);
+    assertThat(budget.authorizationWait()).isPositive();
+  }
+
+  @Test
   void capturesGetEveryFourthTurnWhileAuthorizationsWait() throws Exception {
     var held = new HeldProvider();
     var payments = KIT.spawn(PaymentActor.create(held.provider, new PaymentActor.Limits(1, 11, 0)));

@@ -105,6 +105,14 @@ public record ErrorExplanation(
           Map.entry("EXCHANGE_CURRENCY", "Return the old tickets and sell the new ones"),
           Map.entry("TICKET_FORGED", "Send the visitor to the box office"),
           Map.entry("TICKET_OF_OTHER_EVENT", "Send the visitor to the entrance of that event"),
+          Map.entry(
+              "QUEUE_TURN_REQUIRED", "Enter the room, or see your place: usher room enter ROOM"),
+          Map.entry("ROOM_STATE", "See its state: usher room show ROOM"),
+          Map.entry("ROOM_FULL", "Try again when the room has ended"),
+          Map.entry("ROOM_EXISTS", "Choose another id. To list them: usher room list"),
+          Map.entry(
+              "BEACON_UNAVAILABLE",
+              "Try again, or ask an operator to check usher.rooms.beacon-url"),
           Map.entry("SEAT_LIMIT_PER_BOOKING", "Book fewer seats at a time"),
           Map.entry("SEAT_LIMIT_PER_USER", "You have reached this event's limit per person"),
           Map.entry("ACCOUNT_REQUIRED", "Log in with an account: usher login"),

@@ -29,7 +29,7 @@ public final class EventClock {
   }
 
   /** Nodes of an older version name no zone; then it is this machine's. */
-  static ZoneId zone(String name) {
+  public static ZoneId zone(String name) {
     try {
       return name.isEmpty()
           ? ZoneId.systemDefault()

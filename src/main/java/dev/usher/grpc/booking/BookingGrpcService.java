@@ -325,7 +325,8 @@ public final class BookingGrpcService implements BookingServicePowerApi {
 
   private CompletionStage<Hold> proposeHold(
       CreateHold.Builder hold, int seatCount, String requestId, CallContext call) {
-    var eventId = hold.getEventId();
+    var group = seats.groupOf(hold.getEventId());
+    var key = RequestIds.idempotencyKey(call.userId(), "CreateHold", requestId);
     return buyers
         .tryCode(
             hold.getPromoKey(),
@@ -336,12 +337,11 @@ public final class BookingGrpcService implements BookingServicePowerApi {
                     seatCount,
                     call,
                     command ->
-                        propose(
-                            call,
-                            "CreateHold",
-                            requestId,
-                            eventId,
-                            SeatCommand.newBuilder().setCreateHold(command).build())))
+                        buyers
+                            .turns()
+                            .hold(key, command, call.timeout())
+                            .thenApply(
+                                outcome -> ApiErrors.requireApplied(outcome, group.leader()))))
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
   }
 

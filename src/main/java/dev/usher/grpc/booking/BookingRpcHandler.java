@@ -7,7 +7,6 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.auth.Role;
-import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
@@ -54,13 +53,13 @@ public final class BookingRpcHandler {
       TicketCodeService ticketCodes,
       RequestIds requestIds,
       CallLimiter limits,
-      LinkSigners signers) {
+      BuyerRules buyers) {
     this.bookings = bookings;
     this.seats = seats;
     this.ticketCodes = ticketCodes;
     this.requestIds = requestIds;
     this.limits = limits;
-    this.buyers = new BuyerRules(limits, signers);
+    this.buyers = buyers;
   }
 
   BuyerRules buyers() {

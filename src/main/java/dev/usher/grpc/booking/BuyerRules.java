@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.booking.TurnCheck;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -21,13 +22,19 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** What a guest may hold and book, how often codes may be guessed, and the link of a booking. */
-final class BuyerRules {
+public final class BuyerRules {
   private final CallLimiter limits;
   private final LinkSigners signers;
+  private final TurnCheck turns;
 
-  BuyerRules(CallLimiter limits, LinkSigners signers) {
+  public BuyerRules(CallLimiter limits, LinkSigners signers, TurnCheck turns) {
     this.limits = limits;
     this.signers = signers;
+    this.turns = turns;
+  }
+
+  TurnCheck turns() {
+    return turns;
   }
 
   /** Proposes a hold. That of a guest is marked for the log, and counted by network address. */

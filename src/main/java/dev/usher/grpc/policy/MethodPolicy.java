@@ -9,6 +9,7 @@ import dev.usher.api.catalog.v1.CatalogProto;
 import dev.usher.api.chatbot.v1.ChatbotProto;
 import dev.usher.api.cluster.v1.ClusterProto;
 import dev.usher.api.counter.v1.CounterProto;
+import dev.usher.api.customer.v1.CustomerProto;
 import dev.usher.api.exchange.v1.ExchangeProto;
 import dev.usher.api.gate.v1.GateProto;
 import dev.usher.api.health.v1.Health;
@@ -19,6 +20,7 @@ import dev.usher.api.payment.v1.PaymentProto;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
 import dev.usher.api.report.v1.ReportProto;
+import dev.usher.api.room.v1.RoomProto;
 import dev.usher.api.waitlist.v1.WaitlistProto;
 import dev.usher.api.webhook.v1.WebhookProto;
 import dev.usher.auth.Role;
@@ -55,6 +57,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               CatalogProto.getDescriptor(),
               ChatbotProto.getDescriptor(),
               ClusterProto.getDescriptor(),
+              CustomerProto.getDescriptor(),
               CounterProto.getDescriptor(),
               ExchangeProto.getDescriptor(),
               HouseProto.getDescriptor(),
@@ -65,6 +68,7 @@ public record MethodPolicy(String name, MethodDescriptor method, Policy declared
               PaymentProto.getDescriptor(),
               WebhookProto.getDescriptor(),
               ReportProto.getDescriptor(),
+              RoomProto.getDescriptor(),
               Health.description.descriptor())
           .flatMap(file -> file.getServices().stream())
           .flatMap(service -> service.getMethods().stream())

@@ -22,6 +22,8 @@ import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.cluster.v1.ClusterServicePowerApiHandlerFactory;
 import dev.usher.api.counter.v1.CounterService;
 import dev.usher.api.counter.v1.CounterServicePowerApiHandlerFactory;
+import dev.usher.api.customer.v1.CustomerService;
+import dev.usher.api.customer.v1.CustomerServicePowerApiHandlerFactory;
 import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.exchange.v1.ExchangeServicePowerApiHandlerFactory;
 import dev.usher.api.gate.v1.GateService;
@@ -38,6 +40,8 @@ import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.PaymentServicePowerApiHandlerFactory;
 import dev.usher.api.report.v1.ReportService;
 import dev.usher.api.report.v1.ReportServicePowerApiHandlerFactory;
+import dev.usher.api.room.v1.RoomService;
+import dev.usher.api.room.v1.RoomServicePowerApiHandlerFactory;
 import dev.usher.api.waitlist.v1.WaitlistService;
 import dev.usher.api.waitlist.v1.WaitlistServicePowerApiHandlerFactory;
 import dev.usher.api.webhook.v1.WebhookService;
@@ -46,6 +50,7 @@ import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.TurnCheck;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.chat.ChatClient;
 import dev.usher.directory.AccountDirectoryClient;
@@ -65,10 +70,12 @@ import dev.usher.grpc.UnaryFastPath;
 import dev.usher.grpc.WaitingCalls;
 import dev.usher.grpc.account.AuthClient;
 import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.account.CustomerGrpcService;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
@@ -96,6 +103,7 @@ import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
 import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
+import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
@@ -108,6 +116,7 @@ import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
+import dev.usher.room.WaitingRooms;
 import dev.usher.seats.SeatGroups;
 import dev.usher.trace.CallTracer;
 import dev.usher.webhook.WebhookPoster;
@@ -152,6 +161,7 @@ public final class EdgeServices {
       ClusterBackend cluster,
       MailBackend mail,
       WebhookPoster webhooks,
+      WaitingRooms rooms,
       WebSettings web,
       EdgeRuntime runtime) {}
 
@@ -233,6 +243,8 @@ public final class EdgeServices {
           LedgerService.description,
           ReportService.description,
           PaymentService.description,
+          RoomService.description,
+          CustomerService.description,
           MailService.description,
           WaitlistService.description,
           ChatbotService.description,
@@ -412,6 +424,20 @@ public final class EdgeServices {
     handlers.put(
         ReportService.name,
         ReportServicePowerApiHandlerFactory.create(reports(), exceptionMapper, system)::apply);
+    handlers.put(
+        CustomerService.name,
+        CustomerServicePowerApiHandlerFactory.create(
+                new CustomerGrpcService(authorizer(), deps.payments().directory()),
+                exceptionMapper,
+                system)
+            ::apply);
+    handlers.put(
+        RoomService.name,
+        RoomServicePowerApiHandlerFactory.create(
+                new RoomGrpcService(authorizer(), deps.rooms(), deps.runtime().clock()),
+                exceptionMapper,
+                system)
+            ::apply);
     handlers.put(RequestRouter.REFLECTION, reflection());
     handlers.put(
         HouseService.name,
@@ -510,7 +536,13 @@ public final class EdgeServices {
             authorizer(),
             deps.seats(),
             new BookingRpcHandler(
-                deps.bookings(), deps.seats(), ticketCodes, requestIds, limits, signers),
+                deps.bookings(),
+                deps.seats(),
+                ticketCodes,
+                requestIds,
+                limits,
+                new BuyerRules(
+                    limits, signers, new TurnCheck(deps.seats(), deps.payments().directory()))),
             new CreditRpcHandler(deps.bookings(), deps.seats(), requestIds, InstantSource.system()),
             new PdfRpcHandler(
                 deps.seats(),

@@ -100,6 +100,9 @@ public final class EventMapper {
     if (!row.getPictureId().isEmpty()) {
       out.setPictureUri(PictureRoute.PATH + row.getPictureId());
     }
+    if (!row.getRoomId().isEmpty()) {
+      out.setRoom(ResourceNames.room(row.getRoomId()));
+    }
     if (row.getDurationMinutes() > 0) {
       out.setDuration(Durations.fromMinutes(row.getDurationMinutes()));
     }

@@ -11,6 +11,7 @@ import dev.usher.api.waitlist.v1.RemoveWishRequest;
 import dev.usher.api.waitlist.v1.WaitlistServicePowerApi;
 import dev.usher.api.waitlist.v1.Wish;
 import dev.usher.booking.ResourceIds;
+import dev.usher.booking.TurnCheck;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -42,6 +43,7 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
   private final RequestIds requestIds;
   private final InstantSource clock;
   private final WishLists lists;
+  private final TurnCheck turns;
 
   public WaitlistGrpcService(
       CallAuthorizer authorizer,
@@ -56,6 +58,7 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
     this.requestIds = requestIds;
     this.clock = clock;
     this.lists = new WishLists(seats, directory, clock);
+    this.turns = new TurnCheck(seats, directory);
   }
 
   @Override
@@ -93,6 +96,7 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
     violations.check();
     requireSupported(eventId);
     requireReachable(call);
+    var key = RequestIds.idempotencyKey(call.userId(), "JoinWaitlist", requestId);
     var join =
         JoinWaitlist.newBuilder()
             .setEventId(eventId)
@@ -104,9 +108,9 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
             view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()),
             call.timeout())
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-        .thenApply(event -> join.setTerms(spelledAs(event, terms)))
-        .thenApply(command -> SeatCommand.newBuilder().setJoinWaitlist(command).build())
-        .thenCompose(command -> propose(eventId, "JoinWaitlist", requestId, command, call))
+        .thenApply(event -> join.setTerms(spelledAs(event, terms)).build())
+        .thenCompose(command -> turns.joinWaitlist(key, command, call.timeout()))
+        .thenApply(outcome -> requireApplied(eventId, outcome))
         .thenCompose(applied -> readBack(eventId, join.getWishId(), call));
   }
 
@@ -169,16 +173,15 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
             .setWishId(name.id())
             .setUserId(ownerId);
     var command = SeatCommand.newBuilder().setLeaveWaitlist(leave).build();
-    return propose(name.eventId(), "LeaveWaitlist", requestId, command, call)
+    var key = RequestIds.idempotencyKey(call.userId(), "LeaveWaitlist", requestId);
+    return seats
+        .propose(key, command, call.timeout())
+        .thenApply(outcome -> requireApplied(name.eventId(), outcome))
         .thenApply(applied -> Empty.getDefaultInstance());
   }
 
-  private CompletionStage<SeatOutcome.Applied> propose(
-      String eventId, String method, String requestId, SeatCommand command, CallContext call) {
-    var key = RequestIds.idempotencyKey(call.userId(), method, requestId);
-    return seats
-        .propose(key, command, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader()));
+  private SeatOutcome.Applied requireApplied(String eventId, SeatOutcome outcome) {
+    return ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader());
   }
 
   private void requireSupported(String eventId) {

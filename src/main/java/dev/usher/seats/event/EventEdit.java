@@ -29,6 +29,7 @@ public final class EventEdit {
           "moved_from_time",
           "move_time",
           "picture_id",
+          "room_id",
           "cancellation");
 
   private static final Map<String, FieldDescriptor> EDITABLE =

@@ -10,6 +10,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.room.TurnRule;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import java.util.List;
 import java.util.Optional;
@@ -148,6 +149,7 @@ final class CommitBookingHandler {
                 .codes()
                 .checkUse(event.id(), command.getPromoKey(), timeMs, count)
                 .or(() -> event.checkOnSale(timeMs, promo))
+                .or(() -> TurnRule.check(event.row(), command.getHasTurn() || command.getByStaff()))
             : event.checkHoldPayable(timeMs, promo);
     if (notOnSale.isPresent()) {
       return new Rejected(notOnSale.get());

@@ -13,7 +13,9 @@ import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SetEventRoom;
 import dev.usher.seats.proto.UpdateEvent;
+import dev.usher.seats.room.TurnRule;
 import dev.usher.seats.state.EventTable.LiveEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +76,19 @@ final class EventUpdateHandler {
         .or(() -> checkTimes(event.row(), row, timeMs))
         .<EventPreview>map(SeatGroupView.Refused::new)
         .orElseGet(() -> event.view(row, prices));
+  }
+
+  /** Buyers' bookings do not change, so the ledger has no record of it. */
+  SeatResult setRoom(long index, SetEventRoom command) {
+    var malformed = SeatCommandChecks.ids("room_id", command.getRoomId());
+    var event = events.find(command.getEventId());
+    if (malformed.isPresent() || event.isEmpty()) {
+      return SeatResults.refused(
+          malformed.orElseGet(
+              () -> SeatResults.notFound(SeatResourceName.event(command.getEventId()))));
+    }
+    TurnRule.change(event.get().row(), command).ifPresent(row -> events.put(index, row));
+    return SeatResults.done();
   }
 
   SeatResult copyVenue(long index, long timeMs, CopyVenueDetails command) {

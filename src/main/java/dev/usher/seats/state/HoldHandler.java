@@ -14,6 +14,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.UpdateHold;
 import dev.usher.seats.proto.WishRecord;
+import dev.usher.seats.room.TurnRule;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.table.Tables;
 import java.time.Duration;
@@ -223,6 +224,7 @@ final class HoldHandler {
         .or(() -> checkTtl(command.getTtlMillis()))
         .or(() -> codes.checkUse(event.id(), command.getPromoKey(), timeMs, wantedSeats(command)))
         .or(() -> event.checkOnSale(timeMs, promo))
+        .or(() -> TurnRule.check(event.row(), command.getHasTurn() || command.getByStaff()))
         .or(() -> checkUnusedHolds(event, timeMs, command.getUserId()))
         .or(() -> checkHeldSeats(event, command))
         .or(() -> checkAllSeats(event, command.getUserId(), wantedSeats(command)));

@@ -266,6 +266,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
       case HOLD_AT_COUNTER, SELL_TICKETS, PAY_BOOKING, RECORD_PAYOUT, FENCE_SHIFT ->
           counter.apply(index, timeMs, command);
       case SET_EVENT_PICTURE -> pictures.set(index, timeMs, command.getSetEventPicture());
+      case SET_EVENT_ROOM -> updates.setRoom(index, command.getSetEventRoom());
       case DELETE_EVENT -> deletions.deleteEvent(index, command.getDeleteEvent());
       case UPDATE_VENUE -> venues.update(index, command.getUpdateVenue());
       case COPY_VENUE_DETAILS -> updates.copyVenue(index, timeMs, command.getCopyVenueDetails());

@@ -10,6 +10,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.proto.WishTerms;
+import dev.usher.seats.room.TurnRule;
 import dev.usher.seats.state.EventTable.LiveEvent;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.waitlist.WishTable;
@@ -65,6 +66,7 @@ final class WaitlistHandler {
     var problem =
         checkFields(wish)
             .or(() -> event.checkOnSale(timeMs, PromoTerms.getDefaultInstance()))
+            .or(() -> TurnRule.check(event.row(), command.getHasTurn()))
             .or(() -> earlier.filter(this::isOpen).map(WaitlistHandler::exists))
             .or(() -> offers.checkLimits(event, wish))
             .or(() -> checkSeats(event, wish.getTerms()))

@@ -44,6 +44,8 @@ import dev.usher.replica.PeerAddress;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.retry.Backoff;
+import dev.usher.room.Beacon;
+import dev.usher.room.WaitingRooms;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -125,6 +127,10 @@ public final class EdgeFixture implements AutoCloseable {
   public final EdgeServer server;
   public final GrpcTestClient client;
   public volatile boolean ready = true;
+
+  /** Of the client ports that are bound from now on. */
+  public Optional<Beacon> beacon = Optional.empty();
+
   private boolean acceptsCardNumbers = true;
 
   public EdgeFixture(PaymentProvider provider) {
@@ -278,6 +284,7 @@ public final class EdgeFixture implements AutoCloseable {
                 new PdfPrinter(List.of()),
                 Optional.empty()),
             webhookPoster,
+            new WaitingRooms(directory, theSeats, beacon, new SecureRandom()),
             WEB,
             new EdgeServices.EdgeRuntime(
                 () -> ready,

@@ -97,6 +97,7 @@ class LedgerProperties {
       boolean needsV5 =
           CATALOG_CHANGES.contains(entry.command().getCommandCase())
               || entry.command().hasBlockSeats()
+              || entry.command().hasSetEventRoom()
               || entry.command().hasUnblockSeats()
               || entry.command().hasSetPromoCode()
               || entry.command().hasDeletePromoCode();

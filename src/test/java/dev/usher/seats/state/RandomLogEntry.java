@@ -53,6 +53,8 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
     RETURN,
     CREDIT,
     CATALOG,
+    ROOM,
+    WITH_TURN,
     MAIL,
     WEBHOOK_CURSOR,
     BLOCK,
@@ -210,6 +212,12 @@ record RandomLogEntry(SeatCommand command, Duration delay) {
                   ? TestCredits.giveBack(bookingId, userId, seats[0])
                   : TestCredits.takeBack(bookingId, amount == 9, seats);
           case CREDIT -> TestCredits.credit(bookingId, amount * 250L, seats[0]);
+          case ROOM -> TurnRuleTest.setRoom("room-" + hold % 2, amount > 3);
+          case WITH_TURN ->
+              TurnRuleTest.withTurn(
+                  amount % 2 == 0
+                      ? SeatGroupStateFixture.hold(holdId, userId, seats)
+                      : SeatGroupStateFixture.commit(bookingId, userId, seatsTotal, seats));
           case CATALOG -> TestCatalog.any(amount, hold);
           case BLOCK ->
               TestSeats.until(

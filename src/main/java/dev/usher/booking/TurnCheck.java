@@ -1,0 +1,83 @@
+package dev.usher.booking;
+
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.room.RoomView;
+import dev.usher.directory.room.RoomView.Turn;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.JoinWaitlist;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.room.TurnRule;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Gives a command the mark that an event with a waiting room needs, if it is the user's turn (G22).
+ * The system group is asked only after the seat group has missed the mark, so other events pay
+ * nothing. The log keeps no refusal, so both proposals have the same request key.
+ */
+public record TurnCheck(SeatGroups seats, AccountDirectoryClient directory) {
+  public CompletionStage<SeatOutcome> hold(String requestKey, CreateHold hold, Duration timeout) {
+    return propose(
+        requestKey,
+        SeatCommand.newBuilder().setCreateHold(hold).build(),
+        () -> mayBuy(hold.getEventId(), hold.getUserId(), timeout),
+        timeout);
+  }
+
+  /** Nobody has to watch the queue of a sold-out event: a turn that is over counts too. */
+  public CompletionStage<SeatOutcome> joinWaitlist(
+      String requestKey, JoinWaitlist join, Duration timeout) {
+    return propose(
+        requestKey,
+        SeatCommand.newBuilder().setJoinWaitlist(join).build(),
+        () -> passes(join.getEventId(), join.getUserId(), Set.of(Turn.RUNNING, Turn.OVER), timeout),
+        timeout);
+  }
+
+  private CompletionStage<SeatOutcome> propose(
+      String requestKey,
+      SeatCommand command,
+      Supplier<CompletionStage<Boolean>> check,
+      Duration timeout) {
+    return seats
+        .propose(requestKey, command, timeout)
+        .thenCompose(
+            first -> {
+              var unchanged = CompletableFuture.completedStage(first);
+              if (!(first instanceof SeatOutcome.Refused refused
+                  && TurnRule.isRefusal(refused.refusal()))) {
+                return unchanged;
+              }
+              var marked = TurnRule.withMark(command, true);
+              return check
+                  .get()
+                  .thenCompose(
+                      passes -> passes ? seats.propose(requestKey, marked, timeout) : unchanged);
+            });
+  }
+
+  CompletionStage<Boolean> mayBuy(String eventId, String userId, Duration timeout) {
+    return passes(eventId, userId, Set.of(Turn.RUNNING), timeout);
+  }
+
+  /** Linearizable. Also true if the room has ended, and the seat group does not know it yet. */
+  private CompletionStage<Boolean> passes(
+      String eventId, String userId, Set<Turn> accepted, Duration timeout) {
+    return directory.read(
+        view -> {
+          RoomView rooms = view.rooms();
+          var room = rooms.ofEvent(eventId);
+          return room.isEmpty()
+              || rooms
+                  .entrant(room.get().id(), userId)
+                  .filter(entrant -> accepted.contains(entrant.turn()))
+                  .isPresent();
+        },
+        timeout);
+  }
+}

@@ -1,0 +1,244 @@
+package dev.usher.cli.room;
+
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.api.room.v1.CreateRoomRequest;
+import dev.usher.api.room.v1.DeleteRoomRequest;
+import dev.usher.api.room.v1.EndRoomRequest;
+import dev.usher.api.room.v1.EnterRoomRequest;
+import dev.usher.api.room.v1.GetRoomRequest;
+import dev.usher.api.room.v1.ListRoomsRequest;
+import dev.usher.api.room.v1.RecordRoundRequest;
+import dev.usher.api.room.v1.Room;
+import dev.usher.api.room.v1.RoomServiceGrpc;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CatalogLookup;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.event.EventClock;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Times;
+import dev.usher.text.Characters;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher room}. */
+public final class RoomCommands {
+  private RoomCommands() {}
+
+  public static CommandGroup group(CliContext cli) {
+    return CommandGroup.of(
+        "room",
+        "Announce, enter and watch waiting rooms.",
+        new Announce(cli),
+        new ListRooms(cli),
+        new ShowRoom(cli),
+        new Enter(cli),
+        new TypeRound(cli),
+        new End(cli),
+        new DeleteRoom(cli));
+  }
+
+  public static CommandGroup drawGroup(CliContext cli) {
+    return CommandGroup.of("draw", "Check the draw of a waiting room.", new VerifyDrawCommand(cli));
+  }
+
+  static String name(String typed) {
+    return ShortNames.expand("rooms", Characters.trim(typed).toLowerCase(Locale.ROOT));
+  }
+
+  static Room get(UsherClient client, String name) {
+    return client.call(
+        RoomServiceGrpc.getGetRoomMethod(), GetRoomRequest.newBuilder().setName(name).build());
+  }
+
+  private abstract static class OneRoom extends ApiCommand {
+    @Parameters(index = "0", paramLabel = "ROOM", description = "Room, for example gala.")
+    String room = "";
+
+    OneRoom(CliContext cli) {
+      super(cli);
+    }
+
+    int show(UsherClient client, Room shown) {
+      return print(shown, () -> RoomText.details(shown, new EventClock(client)));
+    }
+  }
+
+  @Command(
+      name = "announce",
+      header = "Sell events through a waiting room, in an order that is drawn.",
+      description = {
+        "",
+        "From now on the events need a turn. Whoever enters before the close takes part in the"
+            + " draw. Turns begin after it, once the sale is open. Requires the role organizer."
+      },
+      footer = {
+        "",
+        "Example:",
+        "  usher room announce gala gala-1 gala-2 --close '2030-03-01 10:00'"
+      })
+  static final class Announce extends OneRoom {
+    @Parameters(
+        index = "1..*",
+        arity = "1..*",
+        split = ",",
+        paramLabel = "EVENT",
+        description = "Its events.")
+    List<String> events = List.of();
+
+    @Option(
+        names = "--close",
+        required = true,
+        paramLabel = "TIME",
+        description = "End of the entries for the draw, in the zone of the first event.")
+    String close = "";
+
+    Announce(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var names = events.stream().map(typed -> CatalogLookup.event(client, typed)).toList();
+      var first =
+          client.call(
+              CatalogServiceGrpc.getGetEventMethod(),
+              GetEventRequest.newBuilder().setName(names.getFirst()).build());
+      var request = CreateRoomRequest.newBuilder().setRoomId(ShortNames.id(name(room)));
+      request
+          .getRoomBuilder()
+          .addAllEvents(names)
+          .setCloseTime(Times.parse(close, EventClock.zone(first.getTimeZone())));
+      return show(client, client.call(RoomServiceGrpc.getCreateRoomMethod(), request.build()));
+    }
+  }
+
+  @Command(name = "list", header = "List the waiting rooms. For staff.")
+  static final class ListRooms extends ApiCommand {
+    ListRooms(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var rooms =
+          client
+              .call(RoomServiceGrpc.getListRoomsMethod(), ListRoomsRequest.getDefaultInstance())
+              .getRoomsList();
+      return print(rooms, () -> RoomText.table(rooms, new EventClock(client)));
+    }
+  }
+
+  @Command(name = "show", header = "Show a waiting room. Needs no login.")
+  static final class ShowRoom extends OneRoom {
+    ShowRoom(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      return show(client, get(client, name(room)));
+    }
+  }
+
+  @Command(
+      name = "enter",
+      header = "Enter a waiting room, or show your place in it.",
+      description = {
+        "",
+        "Needs an account with a confirmed address. With --output json it prints your signed stub,"
+            + " for `usher draw verify --stub`."
+      })
+  static final class Enter extends OneRoom {
+    Enter(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request = EnterRoomRequest.newBuilder().setName(name(room)).build();
+      var entry = client.call(RoomServiceGrpc.getEnterRoomMethod(), request);
+      return print(
+          entry, () -> RoomText.entry(entry, get(client, name(room)), new EventClock(client)));
+    }
+  }
+
+  @Command(
+      name = "round",
+      header = "Type in the beacon's round when the nodes cannot reach it.",
+      description = {
+        "",
+        "Only the announced round is accepted, and it cannot be corrected: copy it from a relay."
+            + " Requires the role operator."
+      })
+  static final class TypeRound extends OneRoom {
+    @Option(names = "--round", required = true, paramLabel = "N", description = "Its number.")
+    long round;
+
+    @Option(
+        names = "--randomness",
+        required = true,
+        paramLabel = "HEX",
+        description = "Its 64 hexadecimal digits.")
+    String randomness = "";
+
+    TypeRound(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          RecordRoundRequest.newBuilder()
+              .setName(name(room))
+              .setRound(round)
+              .setRandomness(Characters.trim(randomness));
+      return show(client, client.call(RoomServiceGrpc.getRecordRoundMethod(), request.build()));
+    }
+  }
+
+  @Command(
+      name = "end",
+      header = "Sell a room's events to everybody again.",
+      description = {
+        "",
+        "Those who still wait lose their places. It cannot be undone. Requires the role organizer."
+      })
+  static final class End extends OneRoom {
+    End(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request = EndRoomRequest.newBuilder().setName(name(room)).build();
+      return show(client, client.call(RoomServiceGrpc.getEndRoomMethod(), request));
+    }
+  }
+
+  @Command(
+      name = "delete",
+      header = "Delete a room that has ended.",
+      description = {
+        "",
+        "Afterwards its draw can be checked only with saved files: usher draw verify ROOM --save"
+            + " DIR. Requires the role organizer."
+      })
+  static final class DeleteRoom extends OneRoom {
+    DeleteRoom(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request = DeleteRoomRequest.newBuilder().setName(name(room)).build();
+      var deleted = client.call(RoomServiceGrpc.getDeleteRoomMethod(), request);
+      return print(deleted, () -> "Deleted " + name(room) + ".");
+    }
+  }
+}

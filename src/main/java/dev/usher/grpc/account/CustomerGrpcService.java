@@ -1,0 +1,95 @@
+package dev.usher.grpc.account;
+
+import dev.usher.api.customer.v1.CustomerServicePowerApi;
+import dev.usher.api.customer.v1.ImportCustomersRequest;
+import dev.usher.api.customer.v1.ImportCustomersResponse;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.CustomerImport;
+import dev.usher.auth.CustomerImport.ImportedAccount;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallAuthorizer;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.text.EmailAddresses;
+import dev.usher.text.InvalidTextException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.grpc.javadsl.Metadata;
+
+/** Creates customers' accounts in bulk. */
+public final class CustomerGrpcService implements CustomerServicePowerApi {
+  private static final int MAX_EMAILS = 200;
+
+  private final CallAuthorizer authorizer;
+  private final AccountDirectoryClient directory;
+  private final CustomerImport accounts;
+
+  public CustomerGrpcService(CallAuthorizer authorizer, AccountDirectoryClient directory) {
+    this.authorizer = authorizer;
+    this.directory = directory;
+    this.accounts = new CustomerImport(directory);
+  }
+
+  @Override
+  public CompletionStage<ImportCustomersResponse> importCustomers(
+      ImportCustomersRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> importCustomers(in, call));
+  }
+
+  private CompletionStage<ImportCustomersResponse> importCustomers(
+      ImportCustomersRequest in, CallContext call) {
+    var emails = parse(in.getEmailsList());
+    if (directory.replica().clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    var all =
+        emails.stream()
+            .map(email -> accounts.create(email, in.getCreateSessions(), call.timeout()))
+            .map(CompletionStage::toCompletableFuture)
+            .toList();
+    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
+        .thenApply(done -> response(all.stream().map(CompletableFuture::join).toList()));
+  }
+
+  private static Set<String> parse(List<String> typed) {
+    var violations = new Violations();
+    if (typed.isEmpty() || typed.size() > MAX_EMAILS) {
+      violations.add("emails", "must be 1 to " + MAX_EMAILS + " addresses");
+    }
+    var emails = new LinkedHashSet<String>();
+    for (int i = 0; i < typed.size(); i++) {
+      try {
+        emails.add(EmailAddresses.read(typed.get(i)));
+      } catch (InvalidTextException e) {
+        violations.add("emails[" + i + "]", String.valueOf(e.getMessage()));
+      }
+    }
+    violations.check();
+    return emails;
+  }
+
+  private ImportCustomersResponse response(List<ImportedAccount> imported) {
+    var response = ImportCustomersResponse.newBuilder();
+    for (var account : imported) {
+      if (!(account.outcome() instanceof AccountDirectoryOutcome.Refused refused
+          && refused.refusal().getReason().equals(ErrorReason.USER_EXISTS.name()))) {
+        ApiErrors.requireApplied(account.outcome(), directory.replica().leader());
+        response
+            .addCustomersBuilder()
+            .setUser(ResourceNames.user(account.userId()))
+            .setEmail(account.email())
+            .setToken(account.token().map(Secret::value).orElse(""));
+      }
+    }
+    return response.build();
+  }
+}

@@ -1,0 +1,142 @@
+package dev.usher.room;
+
+import static dev.usher.room.TurnPacer.await;
+import static dev.usher.room.WaitingRooms.TIMEOUT;
+
+import dev.usher.directory.proto.DrawLots;
+import dev.usher.directory.proto.ReportBusyPayments;
+import dev.usher.directory.proto.RoomCommand;
+import dev.usher.directory.room.RoomStatus;
+import dev.usher.directory.room.RoomView;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the rooms on, each second. The leader of the system group draws the lots, gives turns and
+ * repairs the marks of events; every node reports when its authorizations wait. The log refuses
+ * what a former leader proposes too late.
+ */
+public final class RoomKeeper implements AutoCloseable {
+  static final Duration MAX_AUTHORIZATION_WAIT = Duration.ofSeconds(2);
+
+  private static final Logger log = LoggerFactory.getLogger(RoomKeeper.class);
+  private static final long WARNING_INTERVAL_MS = 60_000;
+
+  private final WaitingRooms rooms;
+  private final TurnPacer pacer;
+  private final Supplier<Duration> authorizationWait;
+  private final InstantSource clock;
+
+  /** Two threads, so that a silent beacon does not stop the turns of other rooms. */
+  private final ScheduledExecutorService timer =
+      Executors.newScheduledThreadPool(
+          2, Thread.ofPlatform().name("usher-rooms-", 1).daemon().factory());
+
+  private volatile long warnedMs;
+
+  /**
+   * @param turnsPerSecond of all rooms together
+   * @param authorizationWait how long this node's oldest authorization has waited to be sent
+   */
+  public RoomKeeper(
+      WaitingRooms rooms,
+      double turnsPerSecond,
+      Supplier<Duration> authorizationWait,
+      InstantSource clock) {
+    this.rooms = rooms;
+    this.pacer = new TurnPacer(rooms, turnsPerSecond, clock);
+    this.authorizationWait = authorizationWait;
+    this.clock = clock;
+  }
+
+  public void start() {
+    var unusedDraws = timer.scheduleWithFixedDelay(() -> run(this::draw), 1, 1, TimeUnit.SECONDS);
+    var unusedTurns = timer.scheduleAtFixedRate(() -> run(this::admit), 1, 1, TimeUnit.SECONDS);
+  }
+
+  private void run(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException e) {
+      warn("rooms=stalled cause=" + e);
+    }
+  }
+
+  private void warn(String message) {
+    if (clock.millis() - warnedMs >= WARNING_INTERVAL_MS && !timer.isShutdown()) {
+      warnedMs = clock.millis();
+      log.warn("{}", message);
+    }
+  }
+
+  private boolean isLeader() {
+    return rooms.directory().replica().isLeader();
+  }
+
+  private List<RoomStatus> all() {
+    return await(rooms.readStale(RoomView::all));
+  }
+
+  /** One round of draws. Blocks. */
+  public void draw() {
+    for (var room : isLeader() ? all() : List.<RoomStatus>of()) {
+      if (room.isSealed()
+          && !room.isDrawn()
+          && !room.hasEnded()
+          && clock.millis() >= room.terms().getRoundTimeMillis()) {
+        draw(room);
+      }
+    }
+  }
+
+  private void draw(RoomStatus room) {
+    long round = room.terms().getRound();
+    try {
+      var randomness =
+          room.hasBeacon()
+              ? rooms
+                  .beacon()
+                  .orElseThrow(() -> new IOException("usher.rooms.beacon-url is not set"))
+                  .randomness(room.terms())
+              : rooms.randomBytes();
+      var draw = DrawLots.newBuilder().setRoomId(room.id()).setRound(round);
+      await(
+          rooms.propose(RoomCommand.newBuilder().setDraw(draw.setRandomness(randomness)), TIMEOUT));
+    } catch (IOException e) {
+      warn(
+          "room=%s waits for round %d of the beacon; to type it in: usher room round. cause=%s"
+              .formatted(room.id(), round, e));
+    }
+  }
+
+  /** One round of turns. Blocks. */
+  public void admit() {
+    if (authorizationWait.get().compareTo(MAX_AUTHORIZATION_WAIT) > 0
+        && all().stream().anyMatch(RoomKeeper::givesTurns)) {
+      var report = ReportBusyPayments.getDefaultInstance();
+      await(rooms.propose(RoomCommand.newBuilder().setReportBusyPayments(report), TIMEOUT));
+    }
+    if (isLeader()) {
+      var all = all();
+      all.forEach(room -> await(rooms.markEvents(room, TIMEOUT)));
+      pacer.admit(all.stream().filter(RoomKeeper::givesTurns).toList());
+    }
+  }
+
+  private static boolean givesTurns(RoomStatus room) {
+    return room.isDrawn() && !room.hasEnded();
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
+}

@@ -1,0 +1,172 @@
+/** An event's waiting room. It has a page of its own, so that those who wait do not watch the seats. */
+import { useAction } from '../shared/action.js';
+import { announce, Refusal, Waiting } from '../shared/parts.js';
+import { html, useEffect, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { call, callCached } from '../shared/rpc.js';
+import { askForLogin, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { dateAndTime, duration, number } from '../shared/words.js';
+import { EventFrame } from './event-intro.js';
+import { NotFound } from './pages.js';
+import { DrawProof } from './room-proof.js';
+import { ROOMS, turnLeftMs, useRoom } from './room-watch.js';
+import { t } from './room-words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { RoomEntryJson, RoomJson } from '@api/room/v1/room_service_pb.js' */
+
+const CONFIRMATION_POLL_MS = 3_000;
+
+/** @param {{ to: string }} props */
+function Forward({ to }) {
+  useEffect(() => navigate(to, { replace: true }), [to]);
+  return html`<div class="narrow"><${Waiting} /></div>`;
+}
+
+/**
+ * On the event's page: shows the seats during the buyer's turn, and otherwise leads to the room.
+ *
+ * @param {{ event: EventJson, seats: unknown }} props
+ */
+export function RoomGate({ event, seats }) {
+  const { room, entry } = useRoom(event.room ?? '');
+  if (!room) return html`<div class="narrow"><${Waiting} /></div>`;
+  if (room.state === 'STATE_ENDED') return seats;
+  if (entry?.state !== 'STATE_TURN') return html`<${Forward} to="/${event.name}/room" />`;
+  return html`<${TurnClock} entry=${entry} />${seats}`;
+}
+
+/** @param {{ entry: RoomEntryJson }} props */
+function TurnClock({ entry }) {
+  const [, render] = useState(0);
+  useEffect(() => {
+    announce(t.yourTurn);
+    const timer = setInterval(() => render(Math.ceil(turnLeftMs(entry) / 1_000)), 500);
+    return () => clearInterval(timer);
+  }, [entry.turnEndTime]);
+  return html`
+    <div class="wide code-entry">
+      <div class="note" data-tone="offer">
+        <strong>${t.yourTurn} · <span role="timer">${duration(Math.max(0, turnLeftMs(entry)))}</span></strong>
+        <p>${t.turnText}</p>
+      </div>
+    </div>`;
+}
+
+/** @param {{ id: string }} props */
+export function RoomPage({ id }) {
+  const name = `events/${id}`;
+  const {
+    value: event,
+    error,
+    reload,
+  } = useLoaded(() => callCached('catalog.CatalogService', 'GetEvent', { name }), [id]);
+  if (['not_found', 'invalid_argument'].includes(error?.code ?? '')) return html`<${NotFound} />`;
+  if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
+  if (!event) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  const isOver = !event.room || event.saleState === 'SALE_STATE_ENDED';
+  return isOver
+    ? html`<${Forward} to="/${name}" />`
+    : html`<${EventFrame} event=${event}><${Room} event=${event} /><//>`;
+}
+
+/** @param {{ event: EventJson }} props */
+function Room({ event }) {
+  const { room, entry, refresh } = useRoom(event.room ?? '');
+  if (!room) return html`<div class="narrow"><${Waiting} /></div>`;
+  const canChoose = entry?.state === 'STATE_TURN' && room.pace !== 'PACE_SOLD_OUT';
+  if (canChoose || room.state === 'STATE_ENDED') return html`<${Forward} to="/${event.name}" />`;
+  const Stage = !entry ? Entrance : entry.state !== 'STATE_WAITING' ? AfterWaiting : entry.place ? Queue : BeforeDraw;
+  return html`
+    <div class="wide room">
+      <section class="order" aria-label=${t.room}><${Stage} ...${{ event, room, entry }} onEntered=${refresh} /></section>
+      <${DrawProof} room=${room} entry=${entry} />
+    </div>`;
+}
+
+/** @param {{ event: EventJson, room: RoomJson, onEntered: () => void }} props */
+function Entrance({ event, room, onEntered }) {
+  const person = useStore(user);
+  const [isWanted, setWanted] = useState(false);
+  const enter = useAction(async () => {
+    if (!isAccount(user.value) && !(await askForLogin({ why: 'room' }))) return;
+    setWanted(true);
+    if (!user.value?.emailConfirmed) return;
+    await withSession(() => call(ROOMS, 'EnterRoom', { name: room.name }));
+    announce(t.youAreIn);
+    onEntered();
+  });
+  const mustConfirm = isWanted && isAccount(person) && !person?.emailConfirmed;
+  // The link may be opened on another device.
+  useEffect(() => {
+    if (!mustConfirm) return;
+    const timer = setInterval(loadUser, CONFIRMATION_POLL_MS);
+    return () => clearInterval(timer);
+  }, [mustConfirm]);
+  useEffect(() => {
+    if (isWanted && person?.emailConfirmed) enter.run();
+  }, [person?.emailConfirmed]);
+  if (mustConfirm) return html`<${Confirmation} email=${person?.email} />`;
+  const isSoldOut = room.pace === 'PACE_SOLD_OUT';
+  const late = isSoldOut ? t.enterForList : t.enterLate;
+  return html`
+    <h2>${isSoldOut ? t.soldOut : t.soldThroughRoom}</h2>
+    <p>${room.state === 'STATE_OPEN' ? t.enterUntil(dateAndTime(room.closeTime ?? '', event.timeZone)) : late}</p>
+    ${enter.error && html`<${Refusal} error=${enter.error} />`}
+    <p><button class="primary" disabled=${enter.isBusy} onClick=${enter.run}>${t.enter}</button></p>
+    <p class="hint">${t.needsAccount}</p>`;
+}
+
+/** @param {{ email: string }} props */
+function Confirmation({ email }) {
+  const [isSent, setSent] = useState(false);
+  const send = useAction(async () => {
+    await withSession(() => call('auth.AuthService', 'SendConfirmationLink', {}));
+    setSent(true);
+  });
+  return html`
+    <h2>${t.confirm}</h2>
+    <p>${t.confirmText(email)}</p>
+    ${send.error && html`<${Refusal} error=${send.error} />`}
+    <p><button class="quiet" disabled=${send.isBusy} onClick=${send.run}>${t.sendLink}</button></p>
+    <p class="hint" role="status">${isSent ? t.linkSent : ''}</p>`;
+}
+
+/** @param {{ event: EventJson, room: RoomJson, entry: RoomEntryJson }} props */
+function BeforeDraw({ event, room, entry }) {
+  const isOpen = room.state === 'STATE_OPEN';
+  return html`
+    <h2>${isOpen ? t.youAreIn : t.drawing}</h2>
+    <p>${isOpen ? t.drawAt(dateAndTime(room.closeTime ?? '', event.timeZone)) : t.drawingText(number(room.seal?.count ?? 0))}</p>
+    <p class="hint">${t.entry(number(entry.number ?? 0))} ${t.keepsPlace}</p>`;
+}
+
+/** @param {{ event: EventJson, room: RoomJson, entry: RoomEntryJson }} props */
+function Queue({ event, room, entry: { place = 1, late } }) {
+  const { admittedCount = 0, turnsPerMinute, pace = 'PACE_UNSPECIFIED' } = room;
+  const position = Math.max(1, place - admittedCount);
+  const startsLater =
+    pace === 'PACE_SALE_CLOSED' && event.saleState === 'SALE_STATE_NOT_STARTED' && event.saleStartTime;
+  const minutes =
+    turnsPerMinute && ['PACE_MOVING', 'PACE_SOLD_OUT'].includes(pace) && Math.ceil(position / turnsPerMinute);
+  return html`
+    <h2>${pace === 'PACE_SOLD_OUT' ? t.soldOut : t.inQueue}</h2>
+    <p class="place">${t.yourPlace} <b>${number(position)}</b></p>
+    <progress max=${place} value=${place - position} aria-label=${t.progress}></progress>
+    <p role="status">${startsLater ? t.saleStarts(dateAndTime(startsLater, event.timeZone)) : t.pace[pace]}</p>
+    ${minutes && html`<p>${t.estimate(minutes)}</p>`}
+    <p class="hint">${late ? t.cameLate : t.drew(number(place), number(room.seal?.count ?? 0))} ${t.stay}</p>`;
+}
+
+/** @param {{ event: EventJson, room: RoomJson, entry: RoomEntryJson }} props */
+function AfterWaiting({ event, room }) {
+  const hasWaitlist = useLoaded(sendsMail, []).value;
+  if (room.pace !== 'PACE_SOLD_OUT') return html`<h2>${t.turnOver}</h2><p>${t.turnOverText}</p>`;
+  return html`
+    <h2>${t.soldOut}</h2>
+    ${
+      hasWaitlist &&
+      html`<p>${t.waitlistText}</p><p><a class="button primary" href="/${event.name}/waitlist">${t.toWaitlist}</a></p>`
+    }`;
+}
