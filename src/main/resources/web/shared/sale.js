@@ -14,6 +14,12 @@ import { nanos } from './words.js';
 /** How often a page reads the map while the node has no room for its stream. */
 const POLL_MS = 5_000;
 
+/** The answer to a session that has ended removes its cookie, so the second call is that of a visitor. */
+function readEvent(name) {
+  const read = () => call('catalog.CatalogService', 'GetEvent', { name });
+  return read().catch((error) => (error.code === 'unauthenticated' ? read() : Promise.reject(error)));
+}
+
 export class Sale {
   event = null;
   plan = null;
@@ -30,7 +36,7 @@ export class Sale {
 
   constructor(name) {
     this.name = name;
-    const event = call('catalog.CatalogService', 'GetEvent', { name });
+    const event = readEvent(name);
     const snapshot = new Promise((resolve, reject) => this.#watch(resolve, reject));
     const plan = snapshot.then((map) => callCached('catalog.CatalogService', 'GetSeatingPlan', { name: map.seatingPlan }));
     this.ready = Promise.all([event, snapshot, plan]).then(([found, map, seats]) => {
@@ -75,11 +81,12 @@ export class Sale {
         onError: (error) => {
           // The changes since then are gone from the log: start with a new snapshot.
           const isCompacted = error.reason === 'REVISION_COMPACTED';
+          const canRestart = isCompacted || error.code === 'unauthenticated';
           const isFull = error.code === 'resource_exhausted';
           this.#revision = '0';
           if (isFull) poll().catch(onFailure);
-          else if (!isCompacted) onFailure(error);
-          return isCompacted || isFull;
+          else if (!canRestart) onFailure(error);
+          return canRestart || isFull;
         },
       },
     );

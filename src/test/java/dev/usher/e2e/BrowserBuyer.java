@@ -45,7 +45,7 @@ final class BrowserBuyer implements AutoCloseable {
   /** Exceptions that the pages' scripts did not catch. */
   final List<String> scriptErrors = new ArrayList<>();
 
-  private final String site;
+  final String site;
   private final String userId;
 
   BrowserBuyer(EndToEndFixture fixture, Chromium browser) throws IOException {

@@ -4,6 +4,7 @@ import static dev.usher.e2e.BrowserBuyer.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.microsoft.playwright.options.Cookie;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
@@ -60,6 +61,19 @@ class SeatChoiceIT {
   @AfterAll
   static void closeBrowser() {
     Optional.ofNullable(browser).ifPresent(Chromium::close);
+  }
+
+  @Test
+  void aVisitorWhoseSessionHasEndedSeesTheMap(EndToEndFixture fixture) throws IOException {
+    var event = publish(fixture, theatre("ended-session"));
+    try (var buyer = new BrowserBuyer(fixture, Objects.requireNonNull(browser))) {
+      buyer.window.addCookies(List.of(new Cookie("usher_session", "ended").setUrl(buyer.site)));
+
+      var tab = buyer.openTab(event);
+
+      tab.locator("canvas").waitFor();
+      assertThat(tab.locator("main").innerText()).doesNotContain("Please log in");
+    }
   }
 
   @Test
