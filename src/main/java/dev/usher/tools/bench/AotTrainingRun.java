@@ -136,7 +136,7 @@ public final class AotTrainingRun {
   }
 
   private void playRush(String event) {
-    try (var rush = Rush.start(RUSH, layout, event)) {
+    try (var rush = Rush.start(RUSH, layout, event, Optional.empty())) {
       rush.awaitEnd(CALL_TIMEOUT);
       System.out.println(rush.tally().counts());
     } catch (InterruptedException e) {

@@ -41,12 +41,13 @@ import picocli.CommandLine.Option;
       "Examples:",
       "  usher bench-onsale",
       "  usher bench-onsale --buyers 2000 --lookers 0 -o json",
-      "  usher bench-onsale --stripe-limits --kill-leader"
+      "  usher bench-onsale --room --stripe-limits --kill-leader"
     })
 public final class OnSaleBenchCommand implements Callable<Integer> {
   private static final int SEATS_PER_ROW = 50;
   private static final int MAX_SEATS = 20_000;
   private static final int MAX_SEATS_EACH = 10;
+  private static final Duration ROOM_MARGIN = Duration.ofSeconds(5);
   private static final Duration TICK = Duration.ofMillis(500);
   private static final Duration RECONCILE_TIMEOUT = Duration.ofMinutes(5);
 
@@ -99,6 +100,12 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "Seconds that the nodes are idle before the sale (default: ${DEFAULT-VALUE}).")
   int idleSeconds = 20;
+
+  @Option(
+      names = "--room",
+      description =
+          "Put a waiting room in front. Buyers have accounts, and times count from their turns.")
+  boolean room;
 
   @Option(
       names = "--stripe-limits",
@@ -175,7 +182,12 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     progress.begin("Leaving the nodes idle for " + idleSeconds + " s");
     Thread.sleep(Duration.ofSeconds(idleSeconds));
     progress.begin("Selling");
-    var rush = Rush.start(plan, sale.cluster().layout(), sale.event().getName());
+    var event = sale.event().getName();
+    var queue =
+        room
+            ? Optional.of(RoomQueue.announce(sale.operator(), event, buyers, plan.arrival().plus(ROOM_MARGIN)))
+            : Optional.<RoomQueue>empty();
+    var rush = Rush.start(plan, sale.cluster().layout(), event, queue);
     try (rush) {
       follow(rush, sale, progress);
     }

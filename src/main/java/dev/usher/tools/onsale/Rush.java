@@ -1,5 +1,6 @@
 package dev.usher.tools.onsale;
 
+import java.util.Optional;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.local.ClusterLayout;
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A crowd of strangers who arrive at one event of a local cluster, each on a virtual thread. Buyers
- * take the best seats as guests and pay with a new card, without time to think.
+ * take the best seats and pay with a new card, without time to think: as guests, or after their turn in a waiting room.
  */
 public final class Rush implements AutoCloseable {
   static final int MAX_VISITORS = 100_000;
@@ -50,12 +51,14 @@ public final class Rush implements AutoCloseable {
 
   private final RushPlan plan;
   private final String event;
+  private final Optional<RoomQueue> room;
   private final List<NodeAddress> nodes;
   private final ProviderForms provider;
   private final RushTally tally = new RushTally();
   private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
 
-  private Rush(RushPlan plan, ClusterLayout layout, String event) {
+  private Rush(RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
+    this.room = room;
     this.plan = plan;
     this.event = event;
     this.nodes = layout.clientAddresses();
@@ -66,8 +69,8 @@ public final class Rush implements AutoCloseable {
    * @param layout of a cluster that sends mail, without which there are no guests
    * @param event its name, {@code events/…}
    */
-  public static Rush start(RushPlan plan, ClusterLayout layout, String event) {
-    var rush = new Rush(plan, layout, event);
+  public static Rush start(RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
+    var rush = new Rush(plan, layout, event, room);
     for (int number = 0; number < plan.visitors(); number++) {
       int visitor = number;
       rush.visitors.execute(() -> rush.visit(visitor));
@@ -93,29 +96,43 @@ public final class Rush implements AutoCloseable {
       Thread.sleep(due.minus(tally.now()));
       var arrival = tally.arrive();
       var stranger = new Stranger(browser, event, provider, tally);
-      stranger.look();
-      tally.sawMap(arrival);
-      if (position == 0) {
-        buy(stranger, buyer, arrival);
-      } else {
+      if (position > 0) {
+        stranger.look(arrival);
         Thread.sleep(LOOK);
+      } else if (room.isPresent()) {
+        buyInTurn(stranger, buyer, room.get());
+      } else {
+        buyAsGuest(stranger, buyer, arrival);
       }
     } catch (ShownError | InterruptedException e) {
       tally.gaveUp();
     }
   }
 
-  private void buy(Stranger stranger, int buyer, Duration arrival)
+  private void buyAsGuest(Stranger stranger, int buyer, Duration arrival)
       throws ShownError, InterruptedException {
+    stranger.look(arrival);
     stranger.becomeGuest();
     var hold = stranger.hold(plan.seatsEach());
-    if (hold.isEmpty()) {
+    if (hold.isPresent()) {
+      stranger.giveAddress("buyer-" + buyer + "@example.org");
+      stranger.pay(hold.get(), plan.cardOf(buyer), buyer, arrival);
+    }
+  }
+
+  private void buyInTurn(Stranger stranger, int buyer, RoomQueue queue)
+      throws ShownError, InterruptedException {
+    var place = queue.awaitTurn(stranger, buyer);
+    if (place.isEmpty()) {
       tally.soldOut();
       return;
     }
-    stranger.giveAddress("buyer-" + buyer + "@example.org");
-    stranger.pay(hold.get(), plan.cardOf(buyer));
-    tally.bought(buyer, hold.get().path("revision").asLong(), arrival);
+    var turn = tally.turnBegan();
+    stranger.look(turn);
+    var hold = stranger.hold(plan.seatsEach());
+    if (hold.isPresent()) {
+      stranger.pay(hold.get(), plan.cardOf(buyer), place.getAsInt(), turn);
+    }
   }
 
   /** Sends away those who are still there. */

@@ -1,5 +1,7 @@
 package dev.usher.tools.onsale;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.Objects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,7 @@ public final class RushTally {
   public record Counts(int arrived, int sawMap, int bought, int soldOut, int gaveUp, int errors) {}
 
   private final long startNanos = System.nanoTime();
+  private final AtomicReference<Duration> opening = new AtomicReference<>(Duration.ZERO);
   private final AtomicInteger arrived = new AtomicInteger();
   private final AtomicInteger soldOut = new AtomicInteger();
   private final AtomicInteger gaveUp = new AtomicInteger();
@@ -45,12 +48,24 @@ public final class RushTally {
     return now();
   }
 
+  /** A turn in the waiting room has begun. The sale is measured from the first. */
+  Duration turnBegan() {
+    var now = now();
+    opening.compareAndSet(Duration.ZERO, now);
+    return now;
+  }
+
   void sawMap(Duration arrival) {
-    maps.add(new Reached(arrival, now()));
+    maps.add(reached(arrival));
+  }
+
+  private Reached reached(Duration arrival) {
+    var opened = Objects.requireNonNull(opening.get());
+    return new Reached(arrival.minus(opened), now().minus(opened));
   }
 
   void bought(int turn, long revision, Duration arrival) {
-    served.add(new Served(turn, revision, new Reached(arrival, now())));
+    served.add(new Served(turn, revision, reached(arrival)));
   }
 
   void soldOut() {

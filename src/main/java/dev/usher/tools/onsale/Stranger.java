@@ -46,7 +46,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   }
 
   /** Opens the event's page, and returns when it can draw the map. */
-  void look() throws ShownError, InterruptedException {
+  void look(Duration arrival) throws ShownError, InterruptedException {
     patiently(
         () -> {
           browser.download("/" + event);
@@ -57,6 +57,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
           browser.download(StrangerBrowser.cached(CATALOG + "GetSeatingPlan", plan));
           return seats;
         });
+    tally.sawMap(arrival);
   }
 
   void becomeGuest() throws ShownError, InterruptedException {
@@ -73,6 +74,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
             return Optional.of(browser.call(BOOKING + "CreateHold", request));
           } catch (ShownError e) {
             if (SOLD_OUT.contains(e.reason())) {
+              tally.soldOut();
               return Optional.empty();
             }
             throw e;
@@ -87,8 +89,12 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
         () -> browser.call(AUTH + "UpdateContact", Map.of("name", "users/me", "email", email)));
   }
 
-  /** Pays with a new card, and returns when the tickets are on the screen. */
-  void pay(JsonNode hold, TestCard card) throws ShownError, InterruptedException {
+  /**
+   * Pays with a new card, and returns when the tickets are on the screen.
+   *
+   * @param turn the buyer's place in the fair order
+   */
+  void pay(JsonNode hold, TestCard card, int turn, Duration arrival) throws ShownError, InterruptedException {
     var order =
         Map.of(
             "parent", event,
@@ -99,6 +105,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
     var booking = patiently(() -> confirm(order));
     var tickets = Map.of("name", booking, "includeQrCodes", true, "includeSeats", true);
     patiently(() -> browser.call(BOOKING + "GetBooking", tickets));
+    tally.bought(turn, hold.path("revision").asLong(), arrival);
   }
 
   private String confirm(Map<String, ?> order) throws ShownError, InterruptedException {

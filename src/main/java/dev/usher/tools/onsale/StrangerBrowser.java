@@ -90,9 +90,13 @@ final class StrangerBrowser implements AutoCloseable {
     this.stream = new BrowserConnection(nodes.get(node));
   }
 
-  /** Reads a page or a file. */
-  byte[] get(String path) throws ShownError, InterruptedException {
-    return retry(timeoutMs -> BrowserConnection.body(sendGet(path)));
+  void logIn(String token) {
+    cookie = "usher_session=" + token;
+  }
+
+  JsonNode callCached(String method, Map<String, ?> message)
+      throws ShownError, InterruptedException {
+    return retry(timeoutMs -> json(sendGet(cached(method, message))));
   }
 
   /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */

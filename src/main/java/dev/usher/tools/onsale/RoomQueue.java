@@ -1,0 +1,98 @@
+package dev.usher.tools.onsale;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.customer.v1.CustomerServiceGrpc;
+import dev.usher.api.customer.v1.ImportCustomersRequest;
+import dev.usher.api.room.v1.CreateRoomRequest;
+import dev.usher.api.room.v1.Room;
+import dev.usher.api.room.v1.RoomServiceGrpc;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.UUID;
+import java.util.stream.IntStream;
+
+/**
+ * The waiting room of a rush, and the accounts that it needs.
+ *
+ * @param tokens a session for each buyer
+ */
+public record RoomQueue(String room, List<String> tokens) {
+  private static final String ROOMS = "room.RoomService/";
+  private static final int ACCOUNTS_PER_CALL = 200;
+  private static final Duration IMPORT_TIMEOUT = Duration.ofMinutes(1);
+
+  // These are the times of room-watch.js.
+  private static final long POLL_MS = 2_000;
+  private static final long MAX_POLL_MS = 45_000;
+  private static final long MS_PER_PLACE = 25;
+  private static final long MS_PER_ENTRY = 3;
+
+  /**
+   * Creates the accounts, and then a room for the event.
+   *
+   * @param open how long from then on entries take part in the draw
+   */
+  public static RoomQueue announce(UsherClient operator, String event, int buyers, Duration open) {
+    var id = "rush-" + UUID.randomUUID().toString().substring(0, 8);
+    var tokens = new ArrayList<String>();
+    for (int first = 0; first < buyers; first += ACCOUNTS_PER_CALL) {
+      var request = ImportCustomersRequest.newBuilder().setCreateSessions(true);
+      IntStream.range(first, Math.min(buyers, first + ACCOUNTS_PER_CALL))
+          .forEach(buyer -> request.addEmails(id + "-" + buyer + "@example.org"));
+      operator
+          .withDeadline(IMPORT_TIMEOUT)
+          .withAttemptTimeout(IMPORT_TIMEOUT)
+          .call(CustomerServiceGrpc.getImportCustomersMethod(), request.build())
+          .getCustomersList()
+          .forEach(customer -> tokens.add(customer.getToken()));
+    }
+    if (tokens.size() < buyers) {
+      throw new IllegalStateException("only " + tokens.size() + " accounts could be logged in");
+    }
+    var close = Timestamps.fromMillis(System.currentTimeMillis() + open.toMillis());
+    var room =
+        operator.call(
+            RoomServiceGrpc.getCreateRoomMethod(),
+            CreateRoomRequest.newBuilder()
+                .setRoomId(id)
+                .setRoom(Room.newBuilder().addEvents(event).setCloseTime(close))
+                .build());
+    return new RoomQueue(room.getName(), List.copyOf(tokens));
+  }
+
+  /** Enters, and returns the buyer's place when the turn has come. Empty if it sold out before. */
+  OptionalInt awaitTurn(Stranger stranger, int buyer) throws ShownError, InterruptedException {
+    var browser = stranger.browser();
+    var name = Map.of("name", room);
+    browser.logIn(tokens.get(buyer));
+    var entry = stranger.patiently(() -> browser.call(ROOMS + "EnterRoom", name));
+    while (true) {
+      var status = stranger.patiently(() -> browser.callCached(ROOMS + "GetRoom", name));
+      if (status.path("pace").asText().equals("PACE_SOLD_OUT")) {
+        return OptionalInt.empty();
+      }
+      if (status.has("randomness") && ahead(entry, status) <= 0) {
+        entry = stranger.patiently(() -> browser.call(ROOMS + "GetRoomEntry", name));
+      }
+      if (entry.path("state").asText().equals("STATE_TURN")) {
+        return OptionalInt.of(entry.path("place").asInt());
+      }
+      long pauseMs =
+          status.has("randomness")
+              ? MS_PER_PLACE * ahead(entry, status)
+              : MS_PER_ENTRY * status.path("entryCount").asInt();
+      Thread.sleep(Math.clamp(pauseMs, POLL_MS, MAX_POLL_MS));
+    }
+  }
+
+  /** 0 or less also while the place is unknown. */
+  private static int ahead(JsonNode entry, JsonNode status) {
+    return entry.path("place").asInt() - status.path("admittedCount").asInt();
+  }
+}
