@@ -20,6 +20,7 @@ import { b } from './booking-words.js';
 import { REPORTS } from './report-parts.js';
 import { t } from './report-words.js';
 import { search } from './search.js';
+import { MoveDialog } from './seat-move.js';
 
 /** @import { BookingLineJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { BookingHistoryJson } from '@api/report/v1/report_service_pb.js' */
@@ -35,6 +36,7 @@ const DIALOGS = {
   writeOff: WriteOffDialog,
   resend: ResendDialog,
   reissue: ReissueDialog,
+  move: MoveDialog,
 };
 
 /** A ticket names only its present seat, and the history also has former ones. @param {string} event */
@@ -106,8 +108,9 @@ function Booking({ shown, reload }) {
 /** @param {Part} props */
 function Actions({ booking: { state, captured }, open }) {
   const isValid = state === 'STATE_CONFIRMED';
-  /** @type {['reissue' | 'credit' | 'giveBack', boolean][]} */
+  /** @type {['move' | 'reissue' | 'credit' | 'giveBack', boolean][]} */
   const all = [
+    ['move', isValid && hasRole('BOX_OFFICE')],
     ['reissue', isValid && hasRole('BOX_OFFICE')],
     ['credit', !isFree(captured) && hasRole('FINANCE')],
     ['giveBack', isValid || state === 'STATE_RESERVED' || state === 'STATE_COMMITTED'],

@@ -101,6 +101,8 @@ export function VenuePlan({ plan: json, onChoose }) {
     const hasSeats = json.seats?.some(({ standingArea }) => !standingArea);
     return { plan: hasSeats && new Plan(Object(json), Object(categories.map((name) => [name]))), legend: categories };
   }, [json]);
-  const areas = (json.standingAreas ?? []).map(({ displayName, capacity }) => html`<p>${w.standingPlaces(displayName, capacity)}</p>`);
+  const areas = (json.standingAreas ?? []).map(
+    ({ displayName, capacity }) => html`<p>${w.standingPlaces(displayName, capacity)}</p>`,
+  );
   return html`<div class="stack">${plan && html`<${PlanView} plan=${plan} legend=${legend} onChoose=${onChoose} />`}${areas}</div>`;
 }

@@ -55,7 +55,8 @@ record BrowserOffice(Page page) {
    * @param prices by category, as typed
    * @return the event's name in the API
    */
-  String createEvent(String name, String venue, LocalDate day, String time, Map<String, String> prices) {
+  String createEvent(
+      String name, String venue, LocalDate day, String time, Map<String, String> prices) {
     link("Venues").click();
     link(venue).click();
     link("New event").click();
@@ -79,7 +80,9 @@ record BrowserOffice(Page page) {
   /** Presses a button of the open dialog, and waits until that has closed. */
   void confirm(String label) {
     var dialog = page.getByRole(AriaRole.DIALOG);
-    var button = dialog.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(label).setExact(true));
+    var button =
+        dialog.getByRole(
+            AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(label).setExact(true));
     button.click(new Locator.ClickOptions().setTrial(true));
     assertAccessible();
     button.click();
@@ -91,7 +94,8 @@ record BrowserOffice(Page page) {
   }
 
   Locator button(String name) {
-    return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    return page.getByRole(
+        AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
   }
 
   Locator link(String name) {

@@ -31,11 +31,23 @@ class OfficeIT {
     try (var browser = found.get()) {
       var address = "http://" + fixture.node("node-1").clientAddress() + "/office";
       var layout = fixture.cluster().layout();
-      var office = BrowserOffice.logIn(browser.open(address), layout.operatorEmail(), layout.operatorPassword());
+      var office =
+          BrowserOffice.logIn(
+              browser.open(address), layout.operatorEmail(), layout.operatorPassword());
 
-      office.drawHall("Drawn studio", "Asia/Tokyo",
-          List.of(new RowsOfHall("Stalls", "A-B", "2+4+2", "Front"), new RowsOfHall("Stalls", "C-E", "10", "Back")));
-      var name = office.createEvent(NAME, "Drawn studio", LocalDate.of(2042, 3, 1), "7.30 pm", Map.of("Front", "12,50", "Back", "9.5"));
+      office.drawHall(
+          "Drawn studio",
+          "Asia/Tokyo",
+          List.of(
+              new RowsOfHall("Stalls", "A-B", "2+4+2", "Front"),
+              new RowsOfHall("Stalls", "C-E", "10", "Back")));
+      var name =
+          office.createEvent(
+              NAME,
+              "Drawn studio",
+              LocalDate.of(2042, 3, 1),
+              "7.30 pm",
+              Map.of("Front", "12,50", "Back", "9.5"));
       office.publish();
 
       var event = onlyEvent(fixture);
@@ -61,19 +73,28 @@ class OfficeIT {
     return events.getEvents(0);
   }
 
-  private static void editWhileSomebodyElseDoes(BrowserOffice office, EndToEndFixture fixture, String name) {
+  private static void editWhileSomebodyElseDoes(
+      BrowserOffice office, EndToEndFixture fixture, String name) {
     office.link("Edit").click();
     office.field("Description").fill("Mine");
     var theirs = Event.newBuilder().setName(name).setDescription("Theirs").setMinimumAge(12);
-    fixture.sale().operator().call(CatalogServiceGrpc.getUpdateEventMethod(), UpdateEventRequest.newBuilder().setEvent(theirs).build());
+    fixture
+        .sale()
+        .operator()
+        .call(
+            CatalogServiceGrpc.getUpdateEventMethod(),
+            UpdateEventRequest.newBuilder().setEvent(theirs).build());
 
     office.button("Save").click();
-    assertThat(office.page().getByRole(AriaRole.ALERT).textContent()).contains("Not saved yet", "“Theirs”", "From age");
+    assertThat(office.page().getByRole(AriaRole.ALERT).textContent())
+        .contains("Not saved yet", "“Theirs”", "From age");
     assertThat(office.field("Description")).hasValue("Mine");
     office.button("Save").click();
     office.page().getByText("Saved.").waitFor();
 
-    assertThat(onlyEvent(fixture)).extracting(Event::getDescription, Event::getMinimumAge).containsExactly("Mine", 12);
+    assertThat(onlyEvent(fixture))
+        .extracting(Event::getDescription, Event::getMinimumAge)
+        .containsExactly("Mine", 12);
   }
 
   private static void blockARow(BrowserOffice office) {

@@ -4,12 +4,12 @@ import static dev.usher.e2e.BrowserBuyer.click;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.microsoft.playwright.options.Cookie;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateEventRequest;

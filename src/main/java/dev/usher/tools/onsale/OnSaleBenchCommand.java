@@ -185,7 +185,9 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     var event = sale.event().getName();
     var queue =
         room
-            ? Optional.of(RoomQueue.announce(sale.operator(), event, buyers, plan.arrival().plus(ROOM_MARGIN)))
+            ? Optional.of(
+                RoomQueue.announce(
+                    sale.operator(), event, buyers, plan.arrival().plus(ROOM_MARGIN)))
             : Optional.<RoomQueue>empty();
     var rush = Rush.start(plan, sale.cluster().layout(), event, queue);
     try (rush) {

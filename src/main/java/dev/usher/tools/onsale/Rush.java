@@ -1,19 +1,20 @@
 package dev.usher.tools.onsale;
 
-import java.util.Optional;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
  * A crowd of strangers who arrive at one event of a local cluster, each on a virtual thread. Buyers
- * take the best seats and pay with a new card, without time to think: as guests, or after their turn in a waiting room.
+ * take the best seats and pay with a new card, without time to think: as guests, or after their
+ * turn in a waiting room.
  */
 public final class Rush implements AutoCloseable {
   static final int MAX_VISITORS = 100_000;
@@ -69,7 +70,8 @@ public final class Rush implements AutoCloseable {
    * @param layout of a cluster that sends mail, without which there are no guests
    * @param event its name, {@code events/…}
    */
-  public static Rush start(RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
+  public static Rush start(
+      RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
     var rush = new Rush(plan, layout, event, room);
     for (int number = 0; number < plan.visitors(); number++) {
       int visitor = number;

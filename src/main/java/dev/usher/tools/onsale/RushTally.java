@@ -1,15 +1,15 @@
 package dev.usher.tools.onsale;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.Objects;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** What the visitors of a rush have met so far. Times count from its start. Thread-safe. */
 public final class RushTally {

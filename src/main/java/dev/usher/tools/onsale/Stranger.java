@@ -94,7 +94,8 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
    *
    * @param turn the buyer's place in the fair order
    */
-  void pay(JsonNode hold, TestCard card, int turn, Duration arrival) throws ShownError, InterruptedException {
+  void pay(JsonNode hold, TestCard card, int turn, Duration arrival)
+      throws ShownError, InterruptedException {
     var order =
         Map.of(
             "parent", event,

@@ -82,7 +82,8 @@ class StaffInputTest {
 
   private static void assertResults(String module, String setUp, String expected) throws Exception {
     var calls =
-        expected.lines()
+        expected
+            .lines()
             .map(line -> line.substring(0, line.indexOf(" -> ")))
             .map(call -> "console.log(`%1$s -> ${%1$s}`);".formatted(call))
             .collect(Collectors.joining("\n"));

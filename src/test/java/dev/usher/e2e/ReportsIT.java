@@ -1,0 +1,231 @@
+package dev.usher.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import dev.usher.api.auth.v1.AuthServiceGrpc;
+import dev.usher.api.auth.v1.CreateUserRequest;
+import dev.usher.api.auth.v1.Role;
+import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.report.v1.GetSalesReportRequest;
+import dev.usher.api.report.v1.ReportServiceGrpc;
+import dev.usher.api.report.v1.SalesReport;
+import dev.usher.cli.client.TestCard;
+import dev.usher.cli.term.Amounts;
+import dev.usher.tools.scenario.Buyer;
+import dev.usher.tools.scenario.OrganizerClient;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Locale;
+import java.util.UUID;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The box office finds a booking and changes it, and finance reads the books, in a browser. */
+@ExtendWith(EndToEndFixture.FixtureResolver.class)
+class ReportsIT {
+  private static final String TITLE = "=Intendanz <b>&";
+  private static final String BUYER = "Øystein Küppersbusch";
+  private static final String EMAIL = "kueppersbusch@reports.example";
+
+  @Test
+  void aBookingIsFoundChangedAndCounted(EndToEndFixture fixture) throws IOException {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    var booking = sellThreeTickets(fixture);
+    try (var browser = found.get()) {
+      var page = browser.open("http://" + fixture.node("node-1").clientAddress() + "/office");
+      var scriptErrors = new ArrayList<String>();
+      page.onPageError(scriptErrors::add);
+      var office = logInAsStaff(fixture, page);
+
+      find(office, booking);
+      returnOneAndCreditAnother(office);
+      moveAndSendAgain(office);
+      fixture.awaitSettlements();
+      var changed =
+          fixture
+              .sale()
+              .operator()
+              .call(
+                  BookingServiceGrpc.getGetBookingMethod(),
+                  GetBookingRequest.newBuilder().setName(booking.getName()).build());
+      assertThat(changed.getRefunded()).isEqualTo(Amounts.parse("22.50", "EUR"));
+      assertThat(changed.getSeatsList()).hasSize(2).doesNotContain(booking.getSeats(1));
+
+      readTheEventsLists(office);
+      readTheDaysReport(office, fixture, booking);
+      office.link("Money owed").click();
+      office.button("Reconcile").click();
+      page.getByText("Everything agrees").waitFor();
+      office.assertAccessible();
+      assertThat(scriptErrors).isEmpty();
+    }
+  }
+
+  private static Booking sellThreeTickets(EndToEndFixture fixture) throws IOException {
+    var organizer = new OrganizerClient(fixture.sale().operator());
+    var venue =
+        organizer.importVenue("reports", Files.readAllBytes(Path.of("conf/venues/theatre.json")));
+    var start = Instant.parse("2042-04-05T17:30:00Z");
+    var event =
+        organizer.publish("reports", TITLE, venue, Amounts.parse("20", "EUR"), start).getName();
+    var buyer = Buyer.create(fixture.sale().anonymous(), EMAIL, BUYER, TestCard.OK.card());
+    var request = buyer.bookingRequest(event, event + "/seats/stalls-d-5").toBuilder();
+    request
+        .getBookingBuilder()
+        .addSeats(event + "/seats/stalls-d-6")
+        .addSeats(event + "/seats/stalls-d-7");
+    return fixture.confirmed(
+        buyer, buyer.client().call(BookingServiceGrpc.getCreateBookingMethod(), request.build()));
+  }
+
+  private static BrowserOffice logInAsStaff(EndToEndFixture fixture, Page page) {
+    var user =
+        User.newBuilder()
+            .setEmail("clara@reports.example")
+            .setDisplayName("Clara")
+            .addRoles(Role.ROLE_BOX_OFFICE)
+            .addRoles(Role.ROLE_FINANCE);
+    var password = UUID.randomUUID().toString();
+    fixture
+        .sale()
+        .operator()
+        .call(
+            AuthServiceGrpc.getCreateUserMethod(),
+            CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
+    return BrowserOffice.logIn(page, user.getEmail(), password);
+  }
+
+  private static void find(BrowserOffice office, Booking booking) {
+    var page = office.page();
+    office.field("Find a booking").waitFor();
+    page.keyboard().press("/");
+    page.keyboard().type("oystein KUPPERS\n");
+    office.link(booking.getNumber()).waitFor();
+    office.assertAccessible();
+
+    office
+        .field("Find a booking")
+        .fill(booking.getNumber().toLowerCase(Locale.ROOT).replace('-', ' '));
+    page.keyboard().press("Enter");
+    page.waitForURL("**/office/" + booking.getName());
+    page.getByText(BUYER).waitFor();
+    office.assertAccessible();
+  }
+
+  private static void returnOneAndCreditAnother(BrowserOffice office) {
+    var page = office.page();
+    office.button("Return").click();
+    ticket(office, 6).uncheck();
+    ticket(office, 7).uncheck();
+    office.field("Reason").fill("ill");
+    page.locator(".sums dd").getByText("€20.00").last().waitFor();
+    office.confirm("Return tickets");
+    page.locator(".history").getByText("by Clara").waitFor();
+
+    office.button("Credit").click();
+    ticket(office, 6).uncheck();
+    office.field("Amount for each ticket").fill("2,5");
+    office.field("Reason").fill("pillar");
+    page.locator(".sums dd").getByText("€2.50").last().waitFor();
+    office.assertAccessible();
+    office.button("Credit tickets").dblclick();
+    page.getByText("€2.50 credited").waitFor();
+  }
+
+  private static void moveAndSendAgain(BrowserOffice office) {
+    var page = office.page();
+    office.button("Move").click();
+    ticket(office, 7).uncheck();
+    page.locator("dialog canvas").press("ArrowRight");
+    page.keyboard().press("Enter");
+    office.confirm("Move");
+    page.locator(".history").getByText("Moved to other seats").waitFor();
+
+    office.button("Reissue").click();
+    office.confirm("Issue new codes");
+    office.button("Send tickets again").click();
+    office.confirm("Send tickets again");
+    page.getByText("The tickets are queued for " + EMAIL).waitFor();
+    var pdf = page.waitForDownload(office.button("Tickets and receipts (PDF)")::click);
+    assertThat(pdf.path()).content(StandardCharsets.ISO_8859_1).startsWith("%PDF");
+    office.assertAccessible();
+  }
+
+  private static Locator ticket(BrowserOffice office, int seat) {
+    return office
+        .page()
+        .getByRole(AriaRole.CHECKBOX, new Page.GetByRoleOptions().setName("row D, seat " + seat));
+  }
+
+  private static void readTheEventsLists(BrowserOffice office) {
+    var page = office.page();
+    page.locator("a.back").click();
+    page.getByText("Partly returned").waitFor();
+    office.button("Door list").click();
+    page.getByText("Tickets: 2 · Let in: 0").waitFor();
+    office.assertAccessible();
+    office.link("Sales").click();
+    page.locator(".figures").getByText("€37.50").first().waitFor();
+    page.locator(".chart canvas").waitFor();
+    office.assertAccessible();
+    office.link("Live sales").click();
+    page.getByText("Best selling").waitFor();
+    office.assertAccessible();
+  }
+
+  private static void readTheDaysReport(
+      BrowserOffice office, EndToEndFixture fixture, Booking booking) throws IOException {
+    var request =
+        GetSalesReportRequest.newBuilder()
+            .setGrouping(GetSalesReportRequest.Grouping.GROUPING_DAY)
+            .setEvent(booking.getName().split("/bookings/", 2)[0]);
+    // The last day, since the test may have run past midnight.
+    var own = sales(fixture, request).getCurrencies(0).getRowsList().getLast();
+    request
+        .clearEvent()
+        .getSaleDaysBuilder()
+        .setFirstDay(own.getPeriod())
+        .setLastDay(own.getPeriod());
+    var ofAll = sales(fixture, request).getCurrencies(0).getTotals().getSales();
+
+    var report = DayReport.open(office, LocalDate.parse(own.getPeriod()));
+
+    assertThat(digits(report.figure("Sales"))).isEqualTo(Amounts.decimal(ofAll).toPlainString());
+    var amount = Amounts.decimal(own.getTotals().getSales());
+    assertThat(digits(report.by("Event").row("Sales: Event", TITLE).getLast()))
+        .isEqualTo(amount.toPlainString());
+    try (var workbook = new ReadableWorkbook(report.download("Sales", "Excel").toFile())) {
+      assertThat(workbook.getFirstSheet().read())
+          .filteredOn(row -> row.getCellText(1).equals(TITLE))
+          .singleElement()
+          .satisfies(row -> assertThat(row.getCell(7).asNumber()).isEqualByComparingTo(amount));
+    }
+    assertThat(report.download("Ledger", "CSV")).content().contains("'" + TITLE);
+    office.assertAccessible();
+  }
+
+  private static SalesReport sales(EndToEndFixture fixture, GetSalesReportRequest.Builder request) {
+    return fixture
+        .sale()
+        .operator()
+        .call(ReportServiceGrpc.getGetSalesReportMethod(), request.build());
+  }
+
+  private static String digits(String amount) {
+    return amount.replaceAll("[€,]", "");
+  }
+}
