@@ -1,6 +1,8 @@
 // The page of `usher demo --web`. The demo's process sends the whole state whenever it has changed.
 import { html, render } from './assets/shared/preact.js';
 import { HallMap } from './assets/shared/hall.js';
+import { Rush, RushButton } from './rush.js';
+import { Staff } from './staff.js';
 
 const $ = (id) => document.getElementById(id);
 const number = new Intl.NumberFormat('en-GB');
@@ -189,7 +191,7 @@ function Totals({ totals, service, seatsFrom, event }) {
     <div class="proof">
       ${count(totals.sold + totals.others, 'tickets that buyers have')}${equals}
       ${count(totals.booked, `seats booked, says ${seatsFrom}`)}${equals}
-      ${count(totals.captured, `payments, ${money(totals.capturedMinor, price)}`)}
+      ${count(totals.captured, `seats paid for, ${money(totals.capturedMinor, price)}`)}
     </div>
     <div class="service">
       <div class=${`count errors ${service.errors ? 'bad' : 'good'}`} title=${service.lastError}>
@@ -305,7 +307,11 @@ function draw() {
   if (!state) return;
   render(html`<${Nodes} nodes=${state.nodes} />`, $('nodes'));
   render(html`<${News} news=${state.news} />`, $('news'));
-  render(html`<${RaceButton} race=${state.race} />`, $('race-button'));
+  render(html`<${RaceButton} race=${state.race} />
+    <${RushButton} rush=${state.rush} onStart=${() => act('rush')} />
+    <button type="button" onClick=${() => $('staff').showModal()}>Office, counter and gate</button>`, $('buttons'));
+  render(html`<${Rush} rush=${state.rush} kills=${state.kills} shopPage=${shopPage} />`, $('rush'));
+  render(html`<${Staff} staff=${state.staff} shopPage=${shopPage} />`, $('staff'));
   render(html`<${Race} race=${state.race} />`, $('race'));
   render(html`<${Totals} totals=${state.totals} service=${state.service} seatsFrom=${state.seatsFrom}
     event=${event} />`, $('totals'));

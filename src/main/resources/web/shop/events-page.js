@@ -89,9 +89,9 @@ function Programme({ productions }) {
 }
 
 function Bills({ bills, mayFeature }) {
-  const { shown, more } = useFirst(bills);
-  const [{ production, dates }] = bills;
-  const hasFeature = mayFeature && Boolean(production.pictureUri) && dates.some(canBook);
+  const next = bills.find(({ dates }) => dates.some(canBook));
+  const hasFeature = mayFeature && Boolean(next?.production.pictureUri);
+  const { shown, more } = useFirst(hasFeature ? [next, ...bills.filter((bill) => bill !== next)] : bills);
   return html`
     <ul class="bills">
       ${shown.map(

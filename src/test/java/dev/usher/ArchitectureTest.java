@@ -471,7 +471,7 @@ class ArchitectureTest {
     allow("cli.operations", "cli..", "backup", "tls", "auth.audit");
     allow("cli", "sheet", "cli..", "ticket", "tls");
     allow("tools.scenario", "cli..");
-    allow("tools.demo", "cli..", "tools.scenario", "grpc.web");
+    allow("tools.demo", "cli..", "tools.scenario", "tools.onsale", "grpc.web");
     allow("tools.load", "cli..", "tools.scenario");
     allow("tools.simulate", "cli..");
     allow("tools.chateval", "cli..", "chat..", "seats");

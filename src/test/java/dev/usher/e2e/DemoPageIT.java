@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -55,6 +57,55 @@ class DemoPageIT {
     }
   }
 
+  @Test
+  void aRushSellsOutThroughAKillAndStaffFindTheirPages(EndToEndFixture fixture) throws IOException {
+    var found = Chromium.find();
+    assumeTrue(found.isPresent(), "Install Chromium and Node.js to test the pages.");
+    try (var browser = found.get();
+        var demo = WebDemo.start(saleOfTheatre(fixture, "page-rush"), 0)) {
+      demo.addSeason(
+          saleOfTheatre(fixture, "page-next").event(),
+          List.of(saleOfTheatre(fixture, "page-later").event()));
+      var page = browser.open(demo.address());
+      page.setDefaultTimeout((double) EndToEndFixture.LONG_TIMEOUT.toMillis());
+      visitTheCounter(page);
+
+      button(page.locator("#buttons"), "Start a rush").click();
+      page.locator(".rush-counts .arrived").getByText("300").waitFor();
+      button(page.locator(".node.leads"), "Kill").click();
+      button(page.locator("#buttons"), "Another rush").waitFor();
+
+      assertThat(page.locator("#rush").innerText()).contains("Sold out: 159 seats");
+      assertThat(
+              Stream.of("arrived", "waiting", "served", "late", "seen")
+                  .map(kind -> rushCount(page, kind)))
+          .containsExactly(300, 0, 159, 141, 0);
+      assertThat(page.locator("#rush line").count()).as("kills during the rush").isOne();
+      assertThat(Chromium.barriers(page)).isEmpty();
+      // Payments for other events are not among those of the hall on the page.
+      page.locator(".equals:not(.settling)").first().waitFor();
+    }
+    fixture.cluster().start(progress -> {});
+    fixture.assertSeatsAndMoneyAgree();
+  }
+
+  private static void visitTheCounter(Page page) {
+    button(page.locator("#buttons"), "Office, counter and gate").click();
+    var password = page.locator("#password").textContent();
+    assertThat(page.locator("#staff a").allTextContents()).contains("/office", "/counter", "/gate");
+    assertThat(Chromium.barriers(page)).isEmpty();
+    var row = page.locator("#staff tr", new Page.LocatorOptions().setHasText("Box office"));
+    try (var counter = page.context().waitForPage(row.getByText("/counter")::click)) {
+      BrowserOffice.logIn(counter, row.locator("code").textContent(), password);
+      counter.getByText("Work at this till").first().waitFor();
+    }
+    button(page.locator("#staff"), "Close").click();
+  }
+
+  static int rushCount(Page page, String kind) {
+    return Integer.parseInt(page.locator(".rush-counts ." + kind + " b").textContent());
+  }
+
   /**
    * An event of which no seat is sold.
    *
@@ -81,12 +132,12 @@ class DemoPageIT {
         sale.sandbox());
   }
 
-  private static Locator button(Locator card, String name) {
+  static Locator button(Locator card, String name) {
     return card.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name));
   }
 
   private static int sold(Page page) {
-    return Integer.parseInt(page.locator(".count b").first().textContent());
+    return Integer.parseInt(page.locator(".proof b").first().textContent());
   }
 
   static void awaitSold(Page page, int count) {

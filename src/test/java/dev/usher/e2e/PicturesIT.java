@@ -9,6 +9,7 @@ import dev.usher.Tool;
 import dev.usher.tools.demo.DemoProgramme;
 import dev.usher.tools.demo.WebDemo;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,50 +20,66 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Makes the pictures of the README. Run it with {@code bin/screenshots}. */
+/** Makes the pictures of the README and the guides. Run it with {@code bin/screenshots}. */
 @Tool("usher.pictures")
 @ExtendWith(EndToEndFixture.FixtureResolver.class)
 class PicturesIT {
   private static final Path DIRECTORY = Path.of(System.getProperty("usher.pictures", "."));
-  private static final int SOLD_BEFORE_FILM = 120;
+  private static final int SOLD_BEFORE_FILM = 100;
 
   @Test
-  void makesAFilmOfTheDemoAndPicturesOfTheShop(EndToEndFixture fixture) throws Exception {
+  void makesAFilmOfTheDemoAndPicturesOfShopAndStaffPages(EndToEndFixture fixture) throws Exception {
     var programme = new DemoProgramme(fixture.sale().operator(), Instant.now());
-    programme.fill();
+    var dates = programme.firstDates(programme.fill());
     programme.describeOpeningNight(fixture.sale().event());
-    try (var browser = Chromium.find().orElseThrow()) {
-      var shop = browser.open(address(fixture));
-      shop.setViewportSize(1280, 1080);
-      shop.locator(".feature").waitFor();
-      shop.waitForLoadState(LoadState.NETWORKIDLE);
-      shop.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve("programme.png")));
-    }
+    var preview = programme.addPreview();
     var opera = DemoPageIT.saleOfTheatre(fixture, "opera");
     programme.setPoster(opera.event(), "magic-flute");
     try (var browser = Chromium.find().orElseThrow();
         var demo = WebDemo.start(opera, 0)) {
+      demo.addSeason(preview, dates);
       var page = browser.open(demo.address());
-      DemoPageIT.awaitSold(page, SOLD_BEFORE_FILM);
-      var film = Film.start(page);
-      page.waitForTimeout(1_500);
-      press(page, page.locator(".node.leads").getByRole(AriaRole.BUTTON, name("Kill")));
-      page.waitForTimeout(5_000);
-      press(page, page.getByText("buyers, one seat").first());
-      page.getByText("were refused and not charged").waitFor();
-      page.waitForTimeout(3_500);
-      film.save(DIRECTORY.resolve("demo.webp"));
+      var password = page.locator("#password").textContent();
+      var ticket = page.locator("#ticket").textContent();
+      browser.closeWindows();
 
-      var sale = browser.open(address(fixture) + "/events/opera");
-      sale.setViewportSize(1280, 900);
-      press(sale, sale.getByText("Find the best seats"));
-      sale.locator(".choice").waitFor();
-      press(sale, sale.getByLabel("Whole hall"));
-      sale.mouse().move(0, 0);
-      sale.waitForTimeout(1_000);
-      sale.locator("#pointer").evaluate("pointer => pointer.remove()");
-      sale.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve("seat-map.png")));
+      var guides = new GuidePictures(browser, address(fixture), password, DIRECTORY);
+      var hamlet = dates.getFirst().getName();
+      guides.ofOrganizer(hamlet);
+      guides.ofBoxOffice(hamlet, preview.getName());
+      guides.ofGate(preview.getDisplayName(), ticket);
+      shop(browser.open(address(fixture)), hamlet);
+      browser.closeWindows();
+      film(browser.open(demo.address()));
     }
+  }
+
+  private static void shop(Page page, String event) {
+    page.setViewportSize(1280, 1080);
+    page.locator(".feature").waitFor();
+    page.waitForLoadState(LoadState.NETWORKIDLE);
+    page.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve("programme.png")));
+
+    page.setViewportSize(1280, 900);
+    page.navigate(URI.create(page.url()).resolve("/" + event).toString());
+    BrowserBuyer.click(page, "Find the best seats");
+    page.locator(".choice").waitFor();
+    page.getByLabel("Whole hall").click();
+    page.mouse().move(0, 0);
+    page.waitForTimeout(1_000);
+    page.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve("seat-map.png")));
+  }
+
+  private static void film(Page page) throws IOException, InterruptedException {
+    DemoPageIT.awaitSold(page, SOLD_BEFORE_FILM);
+    var film = Film.start(page);
+    page.waitForTimeout(1_500);
+    press(page, page.locator(".node.leads").getByRole(AriaRole.BUTTON, name("Kill")));
+    page.waitForTimeout(5_000);
+    press(page, page.getByText("buyers, one seat").first());
+    page.getByText("were refused and not charged").waitFor();
+    page.waitForTimeout(3_500);
+    film.save(DIRECTORY.resolve("demo.webp"));
   }
 
   /** Of a node that is up. */

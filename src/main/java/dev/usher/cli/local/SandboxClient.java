@@ -128,8 +128,17 @@ public final class SandboxClient implements AutoCloseable {
    * @throws LocalCluster.LocalClusterException if the sandbox does not answer
    */
   public LedgerTotals ledgerTotals(String currency) {
+    return readTotals(currency, "/usher/summary");
+  }
+
+  /** Only the payments for one event, {@code events/…}. */
+  public LedgerTotals ledgerTotals(String currency, String event) {
+    return readTotals(currency, "/usher/summary?event=" + event);
+  }
+
+  private LedgerTotals readTotals(String currency, String path) {
     try {
-      JsonNode summary = MAPPER.readTree(send(request("/usher/summary")).body());
+      JsonNode summary = MAPPER.readTree(send(request(path)).body());
       return new LedgerTotals(
           required(summary, "/open/count").asInt(),
           required(summary, "/captured/count").asInt(),

@@ -264,12 +264,22 @@ final class LedgerState {
     return found.reversed().stream().map(intents::get);
   }
 
-  Summary summary() {
+  /** Of all payments, or of those for the bookings of one event. */
+  Summary summary(Optional<String> event) {
+    var prefix = event.map(name -> name + "/").orElse("");
+    var chosen =
+        intents.stream()
+            .filter(intent -> intent.metadata().getOrDefault("booking", "").startsWith(prefix))
+            .toList();
+    int refundCount =
+        chosen.stream()
+            .mapToInt(intent -> refundIdsByIntent.getOrDefault(intent.id(), List.of()).size())
+            .sum();
     var captured = new TreeMap<String, Long>();
     var refunded = new TreeMap<String, Long>();
     var openTotal = new TreeMap<String, Long>();
     var counts = new EnumMap<PaymentIntentStatus, Integer>(PaymentIntentStatus.class);
-    for (var intent : intents) {
+    for (var intent : chosen) {
       counts.merge(intent.status(), 1, Integer::sum);
       captured.merge(intent.currency(), intent.capturedMinor(), Long::sum);
       refunded.merge(intent.currency(), intent.refundedMinor(), Long::sum);
@@ -278,10 +288,10 @@ final class LedgerState {
       }
     }
     return new Summary(
-        intents.size(),
+        chosen.size(),
         new Sum(counts.getOrDefault(PaymentIntentStatus.REQUIRES_CAPTURE, 0), openTotal),
         new Sum(counts.getOrDefault(PaymentIntentStatus.SUCCEEDED, 0), captured),
-        new Sum(refunds.size(), refunded),
+        new Sum(refundCount, refunded),
         counts.getOrDefault(PaymentIntentStatus.CANCELED, 0),
         counts.getOrDefault(PaymentIntentStatus.REQUIRES_PAYMENT_METHOD, 0));
   }

@@ -26,7 +26,8 @@ import javax.crypto.spec.SecretKeySpec;
  * PaymentIntents, refunds and disputes. Its own:
  *
  * <ul>
- *   <li>{@code GET /usher/summary}: counts and sums, see {@link LedgerState.Summary}
+ *   <li>{@code GET /usher/summary[?event=events/ID]}: counts and sums, see {@link
+ *       LedgerState.Summary}
  *   <li>{@code /usher/faults}: see {@link FaultInjector}
  *   <li>{@code POST /usher/refunds}, {@code POST /usher/disputes}: see {@link RefundsAndDisputes}
  *   <li>{@code GET /health}
@@ -218,7 +219,9 @@ final class SandboxApi {
     var params = FormParams.parse(request.form());
     return switch (request.toString()) {
       case "GET /usher/summary" ->
-          Response.json(200, StripeJsonWriter.toText(ledger.read(LedgerState::summary)));
+          Response.json(
+              200,
+              StripeJsonWriter.toText(ledger.read(state -> state.summary(params.find("event")))));
       case "GET /usher/faults" -> faults.list();
       case "GET /usher/rate-limited" -> faults.rateLimited();
       case "POST /usher/faults" -> faults.configure(params);

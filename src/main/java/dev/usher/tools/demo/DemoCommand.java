@@ -17,6 +17,7 @@ import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.upgrade.OldJsonKeys;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
@@ -33,8 +34,9 @@ import picocli.CommandLine.Option;
           + " Finally compares all bookings with seats and payments.",
       "",
       "With --web the cluster stays up, and a page shows the hall, the buyers and the nodes. You"
-          + " kill nodes there, or cut them off from the others, while tickets are sold. Ctrl-C"
-          + " ends it.",
+          + " kill nodes there, or cut them off from the others, while tickets are sold or a crowd"
+          + " rushes a sale. It has logins for the office, the counter and the gate. Ctrl-C ends"
+          + " it.",
       "",
       "Exit code 1: a check failed. The nodes' data and logs are kept."
     },
@@ -121,14 +123,15 @@ public final class DemoCommand implements Callable<Integer> {
     progress.begin("Putting a season on sale");
     try (var sale =
             SaleClusterFixture.open(temporary.cluster(), "theatre", seatingPlan, seatPrice);
-        var demo = WebDemo.start(withProgramme(sale), network, port)) {
+        var demo = startWithSeason(sale, network)) {
       progress.done("Buyers are coming in. Watch them, and kill nodes:");
       cli.terminal()
           .out()
           .println(
               "\n  "
                   + demo.address()
-                  + "\n\nThe page links to the theatre's shop. The mails of your bookings: "
+                  + "\n\n"
+                  + "The page links to the theatre's shop, office, counter and gate. Its mails: "
                   + layout.mailPage().orElseThrow()
                   + "\nCtrl-C ends the demo.");
       new CountDownLatch(1).await();
@@ -139,11 +142,14 @@ public final class DemoCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static SaleClusterFixture withProgramme(SaleClusterFixture sale) {
+  private WebDemo startWithSeason(SaleClusterFixture sale, Optional<PartitionProxy> network) {
     var programme = new DemoProgramme(sale.operator(), Instant.now());
-    programme.fill();
+    var season = programme.fill();
     programme.describeOpeningNight(sale.event());
-    return sale;
+    var preview = programme.addPreview();
+    var demo = WebDemo.start(sale, network, port);
+    demo.addSeason(preview, programme.firstDates(season));
+    return demo;
   }
 
   private static String json(List<CheckList.Check> checks, boolean passed) {

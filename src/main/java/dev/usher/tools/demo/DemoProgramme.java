@@ -31,6 +31,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Amounts;
+import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.DayOfWeek;
@@ -69,6 +70,9 @@ public final class DemoProgramme {
   /** The season's weeks count from this Monday. */
   private final LocalDate monday;
 
+  /** 20:00, and at least two hours ahead. */
+  private final Instant nextEvening;
+
   public DemoProgramme(UsherClient organizer, Instant now) {
     this.organizer = organizer;
     try {
@@ -80,6 +84,7 @@ public final class DemoProgramme {
     zone = ZoneId.of(house.getTimeZone());
     monday =
         now.atZone(zone).toLocalDate().with(TemporalAdjusters.previousOrSame(DayOfWeek.MONDAY));
+    nextEvening = now.atZone(zone).plusHours(6).with(LocalTime.of(20, 0)).toInstant();
   }
 
   String houseName() {
@@ -120,6 +125,26 @@ public final class DemoProgramme {
         CatalogServiceGrpc.getUpdateEventMethod(),
         UpdateEventRequest.newBuilder().setEvent(described).setRequestId(newRequestId()).build());
     setPoster(event, "opening-night");
+  }
+
+  /** Puts a performance on sale for the next evening, after {@link #fill}. */
+  public Event addPreview() {
+    var hall = venue(data.path("venues").get(1));
+    var price = Amounts.parse("18", "EUR");
+    var preview =
+        new OrganizerClient(organizer)
+            .publish("preview", "Public rehearsal", hall, price, nextEvening);
+    setPoster(preview, "cherry-orchard");
+    return preview;
+  }
+
+  /** The first two dates of each production that is on sale. */
+  public List<Event> firstDates(List<Event> season) {
+    var seen = new HashMap<String, Integer>();
+    return season.stream()
+        .filter(event -> event.getSaleStartTime().getSeconds() < nextEvening.getEpochSecond())
+        .filter(event -> seen.merge(event.getRun(), 1, Integer::sum) <= 2)
+        .toList();
   }
 
   private void setHouse() {

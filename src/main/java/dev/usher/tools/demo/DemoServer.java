@@ -142,10 +142,12 @@ final class DemoServer implements AutoCloseable {
     try {
       switch (call) {
         case "GET " -> file(exchange, "/demo/demo.html");
-        case "GET demo.js", "GET demo.css" -> file(exchange, "/demo/" + path);
+        case "GET demo.js", "GET rush.js", "GET staff.js", "GET demo.css", "GET panels.css" ->
+            file(exchange, "/demo/" + path);
         case "GET plan" -> json(exchange, demo.plan());
         case "GET state" -> stream(exchange);
         case "POST race" -> json(exchange, "{\"started\":" + demo.startRace() + "}");
+        case "POST rush" -> json(exchange, "{\"started\":" + demo.startRush() + "}");
         case "POST reconcile" -> json(exchange, demo.reconcile());
         case "POST verify" -> json(exchange, demo.verify());
         case "POST you/hold" ->

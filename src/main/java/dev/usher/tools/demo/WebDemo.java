@@ -2,6 +2,7 @@ package dev.usher.tools.demo;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.VerifyConsistencyRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
@@ -9,7 +10,7 @@ import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.LocalCluster.LocalClusterException;
-import dev.usher.cli.local.SandboxClient.LedgerTotals;
+import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.tools.scenario.SaleClusterFixture;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +49,6 @@ public final class WebDemo implements AutoCloseable {
   private static final int MAX_NEWS = 30;
 
   private final SaleClusterFixture sale;
-  private final LedgerTotals ledgerBefore;
   private final LiveSeats hall;
   private final DemoNodes nodes;
   private final BuyerRequestTracker record = new BuyerRequestTracker();
@@ -58,7 +59,12 @@ public final class WebDemo implements AutoCloseable {
   /** Guarded by itself; the newest entry is the last. */
   private final Deque<News> news = new ArrayDeque<>();
 
+  /** When nodes were killed since the latest rush began, in milliseconds since 1970. */
+  private final List<Long> kills = new CopyOnWriteArrayList<>();
+
   private @Nullable DemoServer server;
+  private volatile @Nullable DemoRush rush;
+  private volatile DemoSeason.@Nullable StaffAccess staff;
   private volatile Totals totals = new Totals(0, 0, 0, 0, 0, true);
 
   /**
@@ -75,8 +81,8 @@ public final class WebDemo implements AutoCloseable {
    * @param others booked seats of buyers that this process does not simulate, for example on the
    *     buyer's page
    * @param booked booked seats on the nodes' seat map
-   * @param captured payments that the provider has captured and not refunded
-   * @param capturedMinor their sum in the currency's smallest unit
+   * @param captured seats that the provider has the money for: captured and not refunded
+   * @param capturedMinor that money in the currency's smallest unit
    * @param agree whether all counts are the same
    */
   record Totals(
@@ -90,6 +96,9 @@ public final class WebDemo implements AutoCloseable {
       List<DemoNodes.Card> nodes,
       List<Crowd.Dot> buyers,
       Crowd.@Nullable RaceView race,
+      DemoRush.@Nullable RushView rush,
+      List<Long> kills,
+      DemoSeason.@Nullable StaffAccess staff,
       Totals totals,
       BuyerRequestTracker.Service service,
       VisitorBookingSession.View you,
@@ -97,7 +106,6 @@ public final class WebDemo implements AutoCloseable {
 
   private WebDemo(SaleClusterFixture sale, Optional<PartitionProxy> network) {
     this.sale = sale;
-    this.ledgerBefore = sale.ledgerTotals();
     var buyers = sale.anonymous().withDeadline(PATIENCE).withAttemptTimeout(ATTEMPT_TIMEOUT);
     var reader = sale.anonymous().withDeadline(READ_TIMEOUT).withAttemptTimeout(ATTEMPT_TIMEOUT);
     var operator = sale.operator().withDeadline(READ_TIMEOUT).withAttemptTimeout(ATTEMPT_TIMEOUT);
@@ -132,6 +140,21 @@ public final class WebDemo implements AutoCloseable {
   /** The address of the page. Anyone who has it can kill the nodes. */
   public String address() {
     return requireNonNull(server).address();
+  }
+
+  /**
+   * Makes the staff's logins and a season's sales in the background; see {@link DemoSeason#fill}.
+   */
+  public void addSeason(Event next, List<Event> later) {
+    var operator = sale.operator().withDeadline(PATIENCE);
+    observers.execute(
+        () -> {
+          try {
+            staff = DemoSeason.fill(operator, next, later);
+          } catch (CallFailedException | IllegalStateException e) {
+            tell("The staff's logins and sales could not be made: " + e.getMessage());
+          }
+        });
   }
 
   private void observe(Duration interval, Runnable read) {
@@ -173,6 +196,9 @@ public final class WebDemo implements AutoCloseable {
           nodes.cards(),
           crowd.dots(),
           crowd.race().orElse(null),
+          Optional.ofNullable(rush).map(DemoRush::view).orElse(null),
+          List.copyOf(kills),
+          staff,
           totals,
           record.service(),
           visitor.view(),
@@ -188,6 +214,19 @@ public final class WebDemo implements AutoCloseable {
     return crowd.startRace();
   }
 
+  /** False if a rush is under way. */
+  synchronized boolean startRush() {
+    var latest = rush;
+    if (latest != null && !latest.view().done()) {
+      return false;
+    }
+    var next = new DemoRush(sale);
+    rush = next;
+    kills.clear();
+    observers.execute(next::run);
+    return true;
+  }
+
   /**
    * Applies an action to a node.
    *
@@ -199,6 +238,7 @@ public final class WebDemo implements AutoCloseable {
     switch (action) {
       case KILL -> {
         record.killed();
+        kills.add(System.currentTimeMillis());
         crowd.hurry();
         tell(node + (leads ? ", which led the sale," : "") + " was killed with SIGKILL");
       }
@@ -264,7 +304,8 @@ public final class WebDemo implements AutoCloseable {
       if (!seats.node().equals(before)) {
         tell("This page now reads the seats from " + nodes.name(seats.node()));
       }
-      LedgerTotals ledger = sale.ledgerTotals();
+      var ledger = sale.sandbox().ledgerTotals(sale.price().getCurrencyCode(), hall.event());
+      long keptMinor = ledger.capturedMinor() - ledger.refundedMinor();
       var sold = record.sold();
       var booked = BitSet.valueOf(seats.map().getBooked().toByteArray());
       int others =
@@ -273,7 +314,7 @@ public final class WebDemo implements AutoCloseable {
                   .mapToObj(hall::name)
                   .filter(seat -> !sold.contains(seat) && !record.isAsked(seat))
                   .count();
-      int captured = kept(ledger) - kept(ledgerBefore);
+      int captured = (int) (keptMinor / Math.max(1, Amounts.minor(sale.price())));
       boolean agree = sold.size() + others == seats.booked() && seats.booked() == captured;
       long now = System.nanoTime();
       if (agree) {
@@ -281,24 +322,9 @@ public final class WebDemo implements AutoCloseable {
       }
       // Bookings under way are on one side only, for a moment.
       if (agree || now - agreedNanos > TOTALS_TIMEOUT.toNanos()) {
-        totals =
-            new Totals(
-                sold.size(),
-                others,
-                seats.booked(),
-                captured,
-                keptMinor(ledger) - keptMinor(ledgerBefore),
-                agree);
+        totals = new Totals(sold.size(), others, seats.booked(), captured, keptMinor, agree);
       }
     }
-  }
-
-  private static int kept(LedgerTotals ledger) {
-    return ledger.captures() - ledger.refunds();
-  }
-
-  private static long keptMinor(LedgerTotals ledger) {
-    return ledger.capturedMinor() - ledger.refundedMinor();
   }
 
   /** Reads the nodes' status, and reports when the sale resumes after a kill. */

@@ -138,4 +138,12 @@ class PaymentQueriesTest {
                 + "\"refunded\":{\"count\":1,\"total\":{\"eur\":40}},"
                 + "\"voided\":1,\"declined\":1}");
   }
+
+  @Test
+  void theSummaryOfAnEventHasOnlyItsPayments() throws Exception {
+    fixture.authorize("b1", 1, fixture.method());
+
+    assertThat(fixture.get("/usher/summary?event=events/e1").body()).contains("\"payments\":1");
+    assertThat(fixture.get("/usher/summary?event=events/e").body()).contains("\"payments\":0");
+  }
 }
