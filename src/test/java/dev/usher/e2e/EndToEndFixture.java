@@ -46,19 +46,19 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * with one event on sale and an SMTP server. Shared by all tests with
  * {@code @ExtendWith(EndToEndFixture.FixtureResolver.class)}; all nodes run when a test starts.
  */
-final class EndToEndFixture implements AutoCloseable {
+public final class EndToEndFixture implements AutoCloseable {
   static final String GROUP = "groups/seats-0";
   private static final double TIME_SCALE = 3;
   private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
   /** Limit for anything a test waits for. */
-  static final Duration TIMEOUT = Duration.ofSeconds(60);
+  public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
    * Limit for a call that waits until the whole cluster has restarted, and for authorizations whose
    * saga has died: they are voided after a minute.
    */
-  static final Duration LONG_TIMEOUT = Duration.ofMinutes(3);
+  public static final Duration LONG_TIMEOUT = Duration.ofMinutes(3);
 
   private final LocalCluster cluster;
   private final Thread onExit;
@@ -96,7 +96,7 @@ final class EndToEndFixture implements AutoCloseable {
   }
 
   /** A cluster of its own, for settings that cannot change after the first start. */
-  static EndToEndFixture open(String... settings) {
+  public static EndToEndFixture open(String... settings) {
     var mail = new TestMailServer();
     var layout = ClusterLayoutWriter.write(newDirectory(), TIME_SCALE);
     ClusterLayoutWriter.withSettings(layout, mail.settings());
@@ -135,20 +135,20 @@ final class EndToEndFixture implements AutoCloseable {
     }
   }
 
-  SaleClusterFixture sale() {
+  public SaleClusterFixture sale() {
     return sale;
   }
 
   /** Those of {@link #buyers} get no mail; use {@link Buyer#create} with another address. */
-  TestMailServer mail() {
+  public TestMailServer mail() {
     return mail;
   }
 
-  LocalCluster cluster() {
+  public LocalCluster cluster() {
     return cluster;
   }
 
-  String event() {
+  public String event() {
     return sale.event().getName();
   }
 
@@ -204,7 +204,7 @@ final class EndToEndFixture implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
-  ClusterStatus status() {
+  public ClusterStatus status() {
     return sale.operator()
         .call(
             ClusterServiceGrpc.getGetClusterStatusMethod(),
@@ -219,11 +219,11 @@ final class EndToEndFixture implements AutoCloseable {
         .orElseThrow(() -> new AssertionError("no leader of " + GROUP));
   }
 
-  ProcessSpec node(String id) {
+  public ProcessSpec node(String id) {
     return cluster.layout().node(id).orElseThrow();
   }
 
-  int indexOf(String id) {
+  public int indexOf(String id) {
     return cluster.layout().nodes().indexOf(node(id));
   }
 
@@ -241,14 +241,14 @@ final class EndToEndFixture implements AutoCloseable {
    * Waits until no saga, settlement or mail is pending, then checks that the audit finds no
    * difference.
    */
-  void assertSeatsAndMoneyAgree() {
+  public void assertSeatsAndMoneyAgree() {
     awaitSettlements();
     assertThat(Poll.untilTrue(LONG_TIMEOUT, this::isAllMailSent)).as("mail is sent (G19)").isTrue();
     assertThat(reconcile().getDifferencesList()).isEmpty();
     assertThat(sale.ledgerTotals().openAuthorizations()).isZero();
   }
 
-  void awaitSettlements() {
+  public void awaitSettlements() {
     assertThat(Poll.untilTrue(LONG_TIMEOUT, () -> pendingCount(reconcile()) == 0))
         .as("no saga or settlement is pending (G6)")
         .isTrue();
@@ -264,8 +264,10 @@ final class EndToEndFixture implements AutoCloseable {
             group -> group.getStarted() && group.getBacklogCount() + group.getNoticeCount() == 0);
   }
 
-  private ReconcilePaymentsResponse reconcile() {
+  public ReconcilePaymentsResponse reconcile() {
     return sale.operator()
+        .withDeadline(TIMEOUT)
+        .withAttemptTimeout(TIMEOUT.dividedBy(3))
         .call(
             PaymentServiceGrpc.getReconcilePaymentsMethod(),
             ReconcilePaymentsRequest.getDefaultInstance());
@@ -276,7 +278,7 @@ final class EndToEndFixture implements AutoCloseable {
   }
 
   /** Waits until a booking is confirmed. */
-  Booking confirmed(Buyer buyer, Booking booking) {
+  public Booking confirmed(Buyer buyer, Booking booking) {
     return Poll.until(
             TIMEOUT,
             () ->
