@@ -12,6 +12,9 @@ export const ROOMS = 'room.RoomService';
 
 const POLL_MS = 2_000;
 const SLOW_POLL_MS = 15_000;
+const MAX_POLL_MS = 45_000;
+const MS_PER_PLACE = 25;
+const MS_PER_ENTRY = 3;
 const NO_ENTRY = ['not_found', 'unauthenticated', 'permission_denied'];
 
 /** @param {RoomEntryJson} entry */
@@ -43,11 +46,17 @@ async function read(name, known) {
   return { room, entry };
 }
 
-/** @param {RoomJson} [room] */
-function pauseMs(room) {
+/**
+ * The larger the crowd and the later the turn, the less often a page asks, so that asking does not slow the sale.
+ *
+ * @param {Watched} watched
+ */
+function pauseMs({ room, entry }) {
   const isFar = Date.parse(room?.closeTime ?? '') - serverNow() > 2 * SLOW_POLL_MS;
+  const ahead = (entry?.place ?? 0) - (room?.admittedCount ?? 0);
+  const crowdMs = room?.randomness ? MS_PER_PLACE * ahead : MS_PER_ENTRY * (room?.entryCount ?? 0);
   // Everybody who waits would ask in the same millisecond.
-  return (isFar ? SLOW_POLL_MS : POLL_MS) * (0.75 + Math.random() / 2);
+  return Math.max(isFar ? SLOW_POLL_MS : POLL_MS, Math.min(crowdMs, MAX_POLL_MS)) * (0.75 + Math.random() / 2);
 }
 
 /** @param {string} name the room's */
@@ -64,7 +73,7 @@ export function useRoom(name) {
       const next = await read(name, known);
       if (!isCurrent) return;
       setWatched((shown) => (next.entry === undefined ? shown : next));
-      timer = setTimeout(poll, pauseMs(next.room), next);
+      timer = setTimeout(poll, pauseMs(next), next);
     };
     poll({});
     // Another tab may have entered, and the timers of a hidden tab are slow.
