@@ -410,6 +410,7 @@ class ArchitectureTest {
     allow(
         "grpc.service",
         "webhook",
+        "ticket",
         "room",
         "auth.link",
         "planfile",
