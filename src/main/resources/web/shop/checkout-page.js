@@ -1,6 +1,7 @@
 /** The address of a hold: the reserved seats and their payment, or what became of them. */
 import { useAction } from '../shared/action.js';
 import { newRequestId } from '../shared/ids.js';
+import { Lazy } from '../shared/page-loader.js';
 import { announce, Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useEffect, useMemo, useState } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
@@ -17,7 +18,6 @@ import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { Purchase } from './purchase.js';
 import { HeldCode, HeldTickets, Included } from './ticket-kinds.js';
-import { GiveUp } from './wishes.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -79,7 +79,7 @@ function Checkout({ sale, hold, purchase }) {
     ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
     ${
       hold.offer
-        ? html`<div class="aside"><${GiveUp} isOffer action=${giveBack} /></div>`
+        ? html`<div class="aside"><${Lazy} module="wishes.js" component="GiveUp" props=${{ isOffer: true, action: giveBack }} /></div>`
         : html`<p class="aside"><button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBack}</button></p>`
     }`;
 }
