@@ -77,7 +77,7 @@ class FloodTest {
               flood(threads, refusedOnce, "127.0.0.12", ChatbotService.name + "/SendMessage"),
               flood(threads, refusedOnce, "127.0.0.13", BookingService.name + "/WatchSeats"));
       try {
-        assertThat(refusedOnce.await(EdgeFixture.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+        assertThat(refusedOnce.await(1, TimeUnit.MINUTES)).isTrue();
         assertThat(unfinished.open(100)).isEqualTo(20);
 
         for (int i = 0; i < BUYERS; i++) {
