@@ -2,11 +2,14 @@ package dev.usher.backup;
 
 import static dev.usher.backup.BackupClusterFixture.TIMEOUT;
 import static dev.usher.backup.BackupClusterFixture.get;
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
@@ -18,6 +21,7 @@ import dev.usher.replica.statemachine.StateExport;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -25,6 +29,9 @@ import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.state.TestCounter;
+import dev.usher.seats.state.TestScans;
+import dev.usher.seats.state.TestWishes;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -33,8 +40,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -62,7 +72,7 @@ class SnapshotRestoreTest {
       seats(
           old,
           "publish",
-          SeatCommand.newBuilder().setPublishEvent(PublishEvent.newBuilder().setEventId("hamlet")));
+          SeatCommand.newBuilder().setPublishEvent(PublishEvent.newBuilder().setEventId(EVENT)));
       seats(old, "book-1", booking("b1", "A-1"));
       signUp(old, "alice");
 
@@ -146,6 +156,89 @@ class SnapshotRestoreTest {
       assertThat(state(again, "A-1")).isEqualTo(SeatGroupView.SeatState.BOOKED);
       assertThat(state(again, "A-2")).isEqualTo(SeatGroupView.SeatState.BOOKED);
     }
+  }
+
+  @Test
+  void theWorkOfTheBoxOfficeIsRestored() throws Exception {
+    var saved = directory.resolve("house.usnap");
+    Map<String, List<?>> before;
+    try (var old = new BackupClusterFixture(KIT, "old", directory.resolve("old"), OLD)) {
+      fillTheSystemGroup(old);
+      fillTheSeatGroup(old);
+      before = workOfTheBoxOffice(old);
+      old.save(saved);
+    }
+    assertThat(before).allSatisfy((kind, rows) -> assertThat(rows).as(kind).hasSize(1));
+
+    var node = NEW[0];
+    SnapshotRestore.restore(
+        directory.resolve(node.value()), alone("new", node), List.of(saved), false);
+
+    try (var fresh = new BackupClusterFixture(KIT, "new", directory, node)) {
+      assertThat(workOfTheBoxOffice(fresh)).isEqualTo(before);
+    }
+  }
+
+  private static void fillTheSystemGroup(BackupClusterFixture cluster) {
+    signUp(cluster, "clara");
+    var secret = ByteString.copyFromUtf8("s".repeat(32));
+    var command = DirectoryCommand.newBuilder();
+    command.getConfirmEmailBuilder().setUserId("clara").setEmail("clara@example.org");
+    system(cluster, command);
+    var shift = command.getStartShiftBuilder().setTillId("main").setUserId("clara");
+    shift.setRequestId("open").setFloatMinor(100_00).setCurrency("EUR");
+    system(cluster, command);
+    var key = command.getApiKeyBuilder().setKeyId("door").setSecretSha256(secret);
+    key.getCreateBuilder().addRoles("GATE");
+    system(cluster, command);
+    var webhook = command.getWebhookBuilder().setEndpointId("books").setSecret(secret);
+    webhook.getCreateBuilder().setUri("https://books.example/usher");
+    system(cluster, command);
+    var room = command.getRoomBuilder().getAnnounceBuilder().setRoomId("premiere");
+    room.addEventIds(EVENT).setCloseTimeMillis(3_000_000_000_000L).setPrivateKey(secret);
+    system(cluster, command);
+    var entry = command.getRoomBuilder().getEnterBuilder().addEntrantsBuilder();
+    entry.setRoomId("premiere").setUserId("clara");
+    system(cluster, command);
+  }
+
+  private static void fillTheSeatGroup(BackupClusterFixture cluster) {
+    seats(cluster, "event", createEvent());
+    var command = SeatCommand.newBuilder();
+    command.getPublishEventBuilder().setEventId(EVENT);
+    seats(cluster, "publish", command);
+    seats(cluster, "sell", TestCounter.cash("sold", "A-1", "A-2"));
+    seats(cluster, "reserve", TestCounter.reserve("reserved", 0, "A-3"));
+    seats(cluster, "wish", TestWishes.join("alice", TestWishes.seats(1)));
+    for (var door : List.of("north", "south")) {
+      seats(cluster, door, TestScans.apply(TestScans.scan(door, "sold", "A-1", true)));
+    }
+    var cursor = command.getWebhookCursorBuilder().getPutBuilder();
+    cursor.setEndpointId("books").setRun(1).setStep(1).setLedgerNumber(1);
+    assertThat(get(SeatGroups.propose(cluster.seats(), "", command.build(), TIMEOUT)))
+        .isInstanceOf(SeatOutcome.Applied.class);
+  }
+
+  private static Map<String, List<?>> workOfTheBoxOffice(BackupClusterFixture cluster) {
+    Function<SeatGroupView, Map<String, List<?>>> ofSeats =
+        view ->
+            Map.of(
+                "wishes", view.waitlist().ofUser("alice"),
+                "shift totals", List.of(view.counter().shift("main", 1)),
+                "reservations", view.counter().reservations(new CounterView.Page("", "", 10)),
+                "gate conflicts", view.scans().conflicts(),
+                "webhook cursors", view.webhookCursors());
+    Function<AccountDirectoryView, Map<String, List<?>>> ofSystem =
+        view ->
+            Map.of(
+                "shifts", view.shifts().all(),
+                "keys", view.apiKeys().all(),
+                "webhook endpoints", view.webhookEndpoints(),
+                "rooms", view.rooms().all(),
+                "room entries", view.rooms().entrant("premiere", "clara").stream().toList());
+    var work = new TreeMap<>(get(cluster.seats().read(ofSeats, TIMEOUT)));
+    work.putAll(get(cluster.system().read(ofSystem, TIMEOUT)));
+    return work;
   }
 
   @Test
@@ -281,8 +374,7 @@ class SnapshotRestoreTest {
   }
 
   private static SeatGroupView.SeatState state(BackupClusterFixture cluster, String seat) {
-    return get(
-        cluster.seats().read(view -> view.seat("hamlet", seat).orElseThrow().state(), TIMEOUT));
+    return get(cluster.seats().read(view -> view.seat(EVENT, seat).orElseThrow().state(), TIMEOUT));
   }
 
   private static void seats(BackupClusterFixture cluster, String key, SeatCommand.Builder command) {
@@ -299,12 +391,15 @@ class SnapshotRestoreTest {
                     .setUserId(user)
                     .setEmail(user + "@example.org")
                     .setPasswordHash("none")
-                    .addRoles("CUSTOMER"))
-            .build();
+                    .addRoles("CUSTOMER"));
+    system(cluster, command);
+  }
+
+  private static void system(BackupClusterFixture cluster, DirectoryCommand.Builder command) {
     assertThat(
             get(
                 new AccountDirectoryClient(cluster.system())
-                    .propose("", Bytes.EMPTY, command, TIMEOUT)))
+                    .propose("", Bytes.EMPTY, command.build(), TIMEOUT)))
         .isInstanceOf(AccountDirectoryOutcome.Applied.class);
   }
 
@@ -312,7 +407,7 @@ class SnapshotRestoreTest {
     return SeatCommand.newBuilder()
         .setCommitBooking(
             CommitBooking.newBuilder()
-                .setEventId("hamlet")
+                .setEventId(EVENT)
                 .setBookingId(id)
                 .setUserId("alice")
                 .addSeatIds(seat)
@@ -336,7 +431,7 @@ class SnapshotRestoreTest {
     return SeatCommand.newBuilder()
         .setCreateEvent(
             CreateEvent.newBuilder()
-                .setEventId("hamlet")
+                .setEventId(EVENT)
                 .setDisplayName("Hamlet")
                 .setVenueId("globe")
                 .setVenueDisplayName("The Globe")

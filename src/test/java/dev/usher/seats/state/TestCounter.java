@@ -16,7 +16,7 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /** Commands of the counter: the clerk "clara" at the till "main", in its first shift. */
-final class TestCounter {
+public final class TestCounter {
   static final String CLERK = "clara";
   static final String TILL = "main";
 
@@ -93,11 +93,11 @@ final class TestCounter {
     return SeatCommand.newBuilder().setSellTickets(sale);
   }
 
-  static SeatCommand.Builder cash(String bookingId, String... seatIds) {
+  public static SeatCommand.Builder cash(String bookingId, String... seatIds) {
     return sale(bookingId, sale -> sale.addPayments(money(Method.METHOD_CASH, 0)), seatIds);
   }
 
-  static SeatCommand.Builder reserve(String bookingId, long payByMs, String... seatIds) {
+  public static SeatCommand.Builder reserve(String bookingId, long payByMs, String... seatIds) {
     return sale(bookingId, sale -> sale.setPayByMillis(payByMs), seatIds);
   }
 

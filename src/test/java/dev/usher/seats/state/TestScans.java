@@ -8,10 +8,10 @@ import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
 
 /** Commands of the gate, for a {@link SeatGroupStateFixture}. */
-final class TestScans {
+public final class TestScans {
   private TestScans() {}
 
-  static ScanRecord scan(String id, String bookingId, String seatId, boolean isOffline) {
+  public static ScanRecord scan(String id, String bookingId, String seatId, boolean isOffline) {
     return ScanRecord.newBuilder()
         .setScanId(id)
         .setBookingId(bookingId)
@@ -20,7 +20,7 @@ final class TestScans {
         .build();
   }
 
-  static SeatCommand.Builder apply(ScanRecord... scans) {
+  public static SeatCommand.Builder apply(ScanRecord... scans) {
     var command = SeatCommand.newBuilder();
     command.getApplyScansBuilder().setEventId(EVENT).addAllScans(List.of(scans));
     return command;

@@ -9,15 +9,15 @@ import dev.usher.seats.proto.WishTerms;
 import java.util.List;
 
 /** Commands for the waiting list. */
-final class TestWishes {
+public final class TestWishes {
   private TestWishes() {}
 
-  static WishTerms.Builder seats(int count) {
+  public static WishTerms.Builder seats(int count) {
     return WishTerms.newBuilder().setCount(count);
   }
 
   /** The wish, and so its offer, has the id "w-" + user id. */
-  static SeatCommand.Builder join(String userId, WishTerms.Builder terms) {
+  public static SeatCommand.Builder join(String userId, WishTerms.Builder terms) {
     var command = SeatCommand.newBuilder();
     command
         .getJoinWaitlistBuilder()

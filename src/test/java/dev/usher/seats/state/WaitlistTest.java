@@ -15,13 +15,16 @@ import static dev.usher.seats.state.TestWishes.leave;
 import static dev.usher.seats.state.TestWishes.seats;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.waitlist.WishTable;
 import java.time.Duration;
@@ -103,6 +106,48 @@ class WaitlistTest {
     assertThat(group.state("a-1")).isEqualTo(SeatState.FREE);
     group.advanceTime(WishTable.RETENTION);
     assertThat(group.view().waitlist().userIds()).isEmpty();
+  }
+
+  @Test
+  void theSeatThatAMovedTicketLeavesIsOffered() {
+    takeBack("b-1");
+    group.done(join("ann", seats(1).setCategory("Stalls")));
+
+    group.done(TestTransfers.move("a", "a-3", "b-1"));
+
+    assertThat(offered("ann")).containsExactly("a-3");
+    group.refused(ErrorReason.SEAT_UNAVAILABLE, TestTransfers.move("a", "b-1", "a-3"));
+  }
+
+  @Test
+  void anExchangedSeatIsOfferedOnlyWhenTheExchangeHasEnded() {
+    takeBack("b-1");
+    group.done(join("ann", seats(1).setCategory("Stalls")));
+    var order =
+        TestExchanges.order(
+            Exchanges.ref(EVENT, "a"), List.of("a-3"), Exchanges.ref(EVENT, "new"), List.of("b-1"));
+    var locked = group.done(SeatCommand.newBuilder().setExchange(order.lock())).getBooking();
+    var sold = group.done(SeatCommand.newBuilder().setSellTickets(order.sale(locked))).getBooking();
+    assertThat(offered("ann")).isEmpty();
+
+    var end = ExchangeHandlerTest.unlock("a", "new");
+    end.getExchangeBuilder().getEndLockBuilder().setCarriedMinor(Exchanges.carriedIn(sold));
+    group.done(end);
+
+    assertThat(offered("ann")).containsExactly("a-3");
+  }
+
+  @Test
+  void theSeatsOfALapsedReservationAreOfferedBeforeAnybodyCanHoldThem() {
+    takeBack("a-1", "a-2");
+    group.done(TestCounter.reserve("r", group.timeMs() + 60_000, "a-1", "a-2"));
+    group.done(join("ann", seats(2)));
+
+    group
+        .after(Duration.ofMinutes(1))
+        .refused(ErrorReason.SEAT_UNAVAILABLE, hold("h", "eve", "a-1"));
+
+    assertThat(offered("ann")).containsExactly("a-1", "a-2");
   }
 
   @Test
