@@ -72,6 +72,7 @@ class PicturesIT {
 
   private static void film(Page page) throws IOException, InterruptedException {
     DemoPageIT.awaitSold(page, SOLD_BEFORE_FILM);
+    page.waitForTimeout(2_000); // until the map has its final size
     var film = Film.start(page);
     page.waitForTimeout(1_500);
     press(page, page.locator(".node.leads").getByRole(AriaRole.BUTTON, name("Kill")));
