@@ -52,7 +52,7 @@ record BrowserOffice(Page page) {
    * Ends on the page of the draft.
    *
    * @param time at the venue, as typed
-   * @param prices by category, as typed
+   * @param prices in euros by category, as typed
    * @return the event's name in the API
    */
   String createEvent(
@@ -63,6 +63,7 @@ record BrowserOffice(Page page) {
     field("Start: Date").fill(day.toString());
     field("Start: Time").fill(time);
     field("Name").fill(name);
+    field("Currency").selectOption("EUR");
     prices.forEach((category, price) -> field(category).fill(price));
     assertAccessible();
     button("Create the draft").dblclick();
@@ -98,8 +99,10 @@ record BrowserOffice(Page page) {
         AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
   }
 
+  /** The navigation's, if the page has another of this name. */
   Locator link(String name) {
-    return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+    return page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true))
+        .first();
   }
 
   void assertAccessible() {
