@@ -36,6 +36,14 @@ final class BrowserCounter {
     page.navigate(site + "/counter");
   }
 
+  /** Goes to the counter from a page of the office. */
+  BrowserCounter(Page office) {
+    page = office;
+    page.onPageError(scriptErrors::add);
+    page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
+    new BrowserOffice(page).link("Counter").click();
+  }
+
   /** In euros. */
   void openShift(String till, String cash) {
     page.locator("[name=till]").fill(till);

@@ -28,6 +28,43 @@ record BrowserOffice(Page page) {
     return office;
   }
 
+  /** Replaces the temporary password. */
+  static BrowserOffice logInForTheFirstTime(Page page, String email, String password) {
+    var office = new BrowserOffice(page);
+    office.field("Email").fill(email);
+    office.field("Password").fill(password);
+    page.keyboard().press("Enter");
+    page.getByLabel("New password").fill("a long phrase of their own");
+    office.confirm("Log in");
+    return office;
+  }
+
+  /**
+   * @param role part of the role's description
+   * @return the temporary password
+   */
+  String addPerson(String name, String email, String role) {
+    link("Staff").click();
+    button("Add a person").click();
+    field("Name").fill(name);
+    field("Email").fill(email);
+    page.getByLabel(role).check();
+    confirm("Add a person");
+    return page.locator(".shown-once").textContent();
+  }
+
+  /** On an event's tab "Gate". Returns the link that the device opens. */
+  String setUpDevice(String gate) {
+    page.getByText("Set up a device").click();
+    page.getByLabel("Name of this gate").fill(gate);
+    page.getByText("Show the QR code").click();
+    page.getByAltText("QR code that sets up the device").waitFor();
+    assertAccessible();
+    var link = page.getByLabel("Link").inputValue();
+    page.keyboard().press("Escape");
+    return link;
+  }
+
   void drawHall(String name, String zone, List<RowsOfHall> parts) {
     link("Venues").click();
     link("New venue").click();

@@ -48,8 +48,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  */
 public final class EndToEndFixture implements AutoCloseable {
   static final String GROUP = "groups/seats-0";
-  private static final double TIME_SCALE = 3;
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+  static final double TIME_SCALE = 3;
+  static final Duration START_LIMIT = Duration.ofMinutes(2);
 
   /** Limit for anything a test waits for. */
   public static final Duration TIMEOUT = Duration.ofSeconds(60);

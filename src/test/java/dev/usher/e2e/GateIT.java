@@ -82,7 +82,7 @@ class GateIT {
       var returned =
           ReturnTicketsRequest.newBuilder().setName(party.getName()).addSeats(party.getSeats(3));
       clerk.call(BookingServiceGrpc.getReturnTicketsMethod(), returned.setReason("ill").build());
-      var gate = new BrowserGate(browser, setUpDevice(office));
+      var gate = new BrowserGate(browser, new BrowserOffice(office).setUpDevice("North door"));
       assertThat(gate.page.url()).isEqualTo(site + "/gate");
 
       scanByCamera(gate, party);
@@ -120,17 +120,6 @@ class GateIT {
     var office = window.newPage();
     office.navigate(site + "/office/" + event + "/gate");
     return office;
-  }
-
-  private static String setUpDevice(Page office) {
-    office.getByText("Set up a device").click();
-    office.getByLabel("Name of this gate").fill("North door");
-    office.getByText("Show the QR code").click();
-    office.getByAltText("QR code that sets up the device").waitFor();
-    assertFits(office);
-    var link = office.getByLabel("Link").inputValue();
-    office.keyboard().press("Escape");
-    return link;
   }
 
   private static void scanByCamera(BrowserGate gate, Booking party) {

@@ -115,19 +115,9 @@ class OfficeIT {
   }
 
   private static void aNewColleagueSeesOnlyTheirRole(BrowserOffice office, Page theirs) {
-    office.link("Staff").click();
-    office.button("Add a person").click();
-    office.field("Name").fill("Books");
-    office.field("Email").fill("office-books@example.org");
-    office.page().getByLabel("Reports, exports").check();
-    office.confirm("Add a person");
-
-    var colleague = new BrowserOffice(theirs);
-    colleague.field("Email").fill("office-books@example.org");
-    colleague.field("Password").fill(office.page().locator(".shown-once").textContent());
-    theirs.keyboard().press("Enter");
-    theirs.getByLabel("New password").fill("a long phrase of their own");
-    colleague.confirm("Log in");
+    var email = "office-books@example.org";
+    var password = office.addPerson("Books", email, "Reports, exports");
+    var colleague = BrowserOffice.logInForTheFirstTime(theirs, email, password);
 
     theirs.getByText("This page is not for your role").waitFor();
     assertThat(colleague.link("Venues")).hasCount(0);
