@@ -1,5 +1,6 @@
 /** Parts that several pages of the counter use. */
 import { useAction } from '../shared/action.js';
+import { savePdf } from '../shared/download.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { path } from '../shared/router.js';
 import { describeSeats, difference, language, money, nanos } from '../shared/words.js';
@@ -13,7 +14,6 @@ import { t } from './words.js';
 /** @import { ShiftJson, TenderJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 
-const DOWNLOAD_MS = 60_000;
 
 /**
  * Gives the keyboard to the first such control inside an element: when that appears, and after a link has given it to
@@ -77,16 +77,13 @@ export const ReasonField = (field) =>
 /** @param {{ booking: BookingJson, shortcut?: string }} props saves the tickets and receipts as one PDF */
 export function PrintButton({ booking: { name }, shortcut }) {
   const { run, isBusy, error } = useAction(async () => {
-    const { fileName = '', content = '' } = await api(
+    const pdf = await api(
       'booking.BookingService',
       'GetBookingPdf',
       { name, language: language.value },
       { attemptMs: 25_000 },
     );
-    const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
-    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/pdf' }));
-    Object.assign(document.createElement('a'), { href, download: fileName }).click();
-    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+    savePdf(pdf);
   });
   return html`
     <button type="button" class="quiet" name="print" aria-keyshortcuts=${shortcut} aria-busy=${isBusy} onClick=${() => run()}>

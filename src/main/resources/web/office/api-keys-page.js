@@ -12,6 +12,7 @@ import { Badge, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
+import { listEvents } from './catalog.js';
 import { ChoicesField, SecretDialog } from './integration-parts.js';
 
 /** @import { ApiKeyJson } from '@api/apikey/v1/api_key_service_pb.js' */
@@ -85,13 +86,7 @@ const roleText = (role) => Object(s.roles)[role.slice('ROLE_'.length)] ?? t.cust
 const mayChange = ({ roles }) => hasRole('OPERATOR') || (hasRole('BOX_OFFICE') && String(roles) === 'ROLE_GATE');
 
 async function comingEvents() {
-  const events = [];
-  let pageToken = '';
-  do {
-    const page = await api('catalog.CatalogService', 'ListEvents', { orderBy: 'start_time', pageSize: 500, pageToken });
-    events.push(...(page.events ?? []));
-    pageToken = page.nextPageToken ?? '';
-  } while (pageToken);
+  const events = await listEvents({});
   return events.filter(({ startTime = '' }) => Date.parse(startTime) > serverNow() - DAY_MS);
 }
 

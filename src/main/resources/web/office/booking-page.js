@@ -6,7 +6,7 @@ import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, language } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
-import { savePdf } from '../staff/download.js';
+import { savePdf } from '../shared/download.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';

@@ -2,6 +2,7 @@
 import { useAction } from '../shared/action.js';
 import { lastPart } from '../shared/ids.js';
 import { Note, Refusal } from '../shared/parts.js';
+import { savePdf } from '../shared/download.js';
 import { html } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { askForLogin, sendsMail, user } from '../shared/session.js';
@@ -19,7 +20,6 @@ import { t } from './ticket-words.js';
 
 /** The page of an older booking does not speak of its mail: mail may have been off then. */
 const MAIL_NEWS_MS = 3_600_000;
-const DOWNLOAD_MS = 60_000;
 
 /** @returns {boolean} whether this shop sends mail */
 export const useHasMail = () => Boolean(useLoaded(sendsMail, []).value);
@@ -60,13 +60,10 @@ export function MailFacts({ booking: { mailProblem, createTime = '', user: buyer
 function PdfButton({ source, look, children }) {
   const { run, isBusy, error } = useAction(async () => {
     const request = { name: source.name, language: language.value };
-    const { fileName = '', content = '' } = await source.authorized((options) =>
+    const pdf = await source.authorized((options) =>
       call('booking.BookingService', 'GetBookingPdf', request, { ...options, attemptMs: 25_000 }),
     );
-    const bytes = Uint8Array.from(atob(content), (character) => character.charCodeAt(0));
-    const href = URL.createObjectURL(new Blob([bytes], { type: 'application/pdf' }));
-    Object.assign(document.createElement('a'), { href, download: fileName }).click();
-    setTimeout(() => URL.revokeObjectURL(href), DOWNLOAD_MS);
+    savePdf(pdf);
   });
   return html`
     <button class=${look} disabled=${isBusy} onClick=${run}>${children}</button>
