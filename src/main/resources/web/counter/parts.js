@@ -14,7 +14,6 @@ import { t } from './words.js';
 /** @import { ShiftJson, TenderJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 
-
 /**
  * Gives the keyboard to the first such control inside an element: when that appears, and after a link has given it to
  * `main` in the next frame.

@@ -1,12 +1,12 @@
 /** One booking: who bought what, its money, mail and history, and what staff can do with it. */
 import { useAction } from '../shared/action.js';
+import { savePdf } from '../shared/download.js';
 import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, language } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
-import { savePdf } from '../shared/download.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';

@@ -1,10 +1,10 @@
 /** Saves reports as files. */
 import { useAction } from '../shared/action.js';
+import { fromBase64, saveFile } from '../shared/download.js';
 import { html } from '../shared/preact.js';
 import { CallError, stream } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
 import { language } from '../shared/words.js';
-import { fromBase64, saveFile } from '../shared/download.js';
 import { Icon } from '../staff/icons.js';
 import { Problem } from '../staff/notice.js';
 import { t } from './report-words.js';

@@ -1,8 +1,8 @@
 /** What stands around the tickets of a booking: confirmation, downloads, receipts, and the copy on this device. */
 import { useAction } from '../shared/action.js';
+import { savePdf } from '../shared/download.js';
 import { lastPart } from '../shared/ids.js';
 import { Note, Refusal } from '../shared/parts.js';
-import { savePdf } from '../shared/download.js';
 import { html } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { askForLogin, sendsMail, user } from '../shared/session.js';
