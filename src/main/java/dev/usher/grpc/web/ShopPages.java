@@ -99,7 +99,9 @@ final class ShopPages {
               render(new Rendering(WebFiles.INDEX, table.frameModules(), head), table);
               return Map.of(
                   PageSet.SHOP, table, PageSet.STAFF, new PageTable(files, PageSet.STAFF));
-            });
+            },
+            // With two cores the common pool has one thread, which calls need too.
+            task -> Thread.ofPlatform().name("usher-pages").daemon().start(task));
   }
 
   /** All paths but those of other files, which have an extension. */

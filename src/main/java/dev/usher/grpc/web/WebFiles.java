@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -66,6 +67,7 @@ public final class WebFiles {
   private static final class Packaged {
     static final Map<String, byte[]> FILES = withStyles(withLibraries(withoutJsDoc(read())));
     static final String HASH = hash(FILES);
+    static final Map<String, List<String>> IMPORTS = new ConcurrentHashMap<>();
     static final Map<String, WebFile> ASSETS =
         FILES.entrySet().stream()
             .collect(
@@ -134,13 +136,19 @@ public final class WebFiles {
     while (!open.isEmpty()) {
       var module = open.remove();
       if (read(module).isPresent() && found.add(module)) {
-        IMPORT
-            .matcher(text(module))
-            .results()
-            .forEach(match -> open.add(URI.create(module).resolve(match.group(1)).toString()));
+        open.addAll(
+            isEdited() ? imports(module) : Packaged.IMPORTS.computeIfAbsent(module, this::imports));
       }
     }
     return found;
+  }
+
+  private List<String> imports(String module) {
+    return IMPORT
+        .matcher(text(module))
+        .results()
+        .map(match -> URI.create(module).resolve(match.group(1)).toString())
+        .toList();
   }
 
   static WebFile asset(String name, byte[] content) {
