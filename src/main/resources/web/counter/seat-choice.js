@@ -100,8 +100,15 @@ export function useSeatChoice(sale) {
         choose([...seats, seat], wish.standing, kindIds.toSpliced(seats.length, 0, FULL));
     },
     /** @type {(area: Area, count: number) => void} */
-    setStanding: ({ areaId }, count) =>
-      choose(seats, { ...wish.standing, [areaId]: count }, kindIds.slice(0, seats.length)),
+    setStanding: ({ areaId }, count) => {
+      const next = { ...wish.standing, [areaId]: count };
+      const areaIds = standing.flatMap((area) => Array(area.count).fill(area.areaId));
+      const kept = Object.entries(next).flatMap(([id, length]) => {
+        const own = kindIds.slice(seats.length).filter((_, i) => areaIds[i] === id);
+        return Array.from({ length }, (_, i) => own[i] ?? FULL);
+      });
+      choose(seats, next, [...kindIds.slice(0, seats.length), ...kept]);
+    },
   };
 }
 

@@ -5,7 +5,7 @@ import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, isFree, language } from '../shared/words.js';
+import { dateAndTime, difference, isFree, language } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
@@ -106,13 +106,14 @@ function Booking({ shown, reload }) {
 }
 
 /** @param {Part} props */
-function Actions({ booking: { state, captured }, open }) {
+function Actions({ booking: { state, captured, lines }, open }) {
+  const isCredited = lines?.every(({ sold, credited }) => isFree(difference(sold?.price, credited)));
   const isValid = state === 'STATE_CONFIRMED';
   /** @type {['move' | 'reissue' | 'credit' | 'giveBack', boolean][]} */
   const all = [
     ['move', isValid && hasRole('BOX_OFFICE')],
     ['reissue', isValid && hasRole('BOX_OFFICE')],
-    ['credit', !isFree(captured) && hasRole('FINANCE')],
+    ['credit', !isFree(captured) && !isCredited && hasRole('FINANCE')],
     ['giveBack', isValid || state === 'STATE_RESERVED' || state === 'STATE_COMMITTED'],
   ];
   return all.map(
@@ -193,6 +194,7 @@ function Money({ booking }) {
         [b.payBy, counter.paymentDue && when(counter.payByTime, houseZone())],
       ]} />
       ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
+      ${(counter.payoutDue || counter.paymentDue) && hasRole('BOX_OFFICE') && html`<a class="button quiet" href="/counter/${name}">${b.toCounter}</a>`}
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
       ${
         (documents.length > 0 || booking.tickets) &&

@@ -58,7 +58,7 @@ export function EventTable({ isRun, ...table }) {
   const columns = [
     isRun ? { title: labels.startTime, cell: start } : { title: e.event, cell: named },
     { title: e.state, cell: (event) => html`<${EventBadge} event=${event} />` },
-    { title: e.taken, kind: 'number', isMinor: true, cell: taken },
+    { title: e.taken, kind: 'number', isMinor: true, cell: (event) => (event.cancellation ? '–' : taken(event)) },
     { title: e.sales, kind: 'number', isMinor: true, cell: sum },
   ];
   return html`<${Table} label=${s.events} ...${table} columns=${columns} href=${pathOf} />`;

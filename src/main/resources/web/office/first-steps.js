@@ -15,6 +15,8 @@ const t = ownWords({
     title: 'Welcome',
     text: 'Four steps put your first event on sale. You can leave at any point, and go on here.',
     done: 'Done',
+    noBoxOffice: 'Counter and Gate need the role “Box office”, which you do not have.',
+    takeRole: 'Give yourself the role under Staff',
     steps: [
       ['Your house', 'Its name, logo and colour make the shop yours. Receipts need the seller.', 'Set up the house'],
       ['A hall', 'Draw it from rows and blocks, or read a spreadsheet or a seating plan.', 'Add a hall'],
@@ -26,6 +28,8 @@ const t = ownWords({
     title: 'Willkommen',
     text: 'In vier Schritten ist Ihre erste Veranstaltung im Verkauf. Sie können jederzeit unterbrechen und hier weitermachen.',
     done: 'Erledigt',
+    noBoxOffice: 'Für Kasse und Einlass fehlt Ihnen die Rolle „Kasse“.',
+    takeRole: 'Geben Sie sich die Rolle unter Team',
     steps: [
       ['Ihr Haus', 'Name, Logo und Farbe machen den Shop zu Ihrem. Belege brauchen den Verkäufer.', 'Haus einrichten'],
       [
@@ -62,6 +66,7 @@ export function FirstSteps({ draft, hasVenue }) {
     { isDone: false, href: draft && (draft.run ? `/office/runs/${draft.run}` : pathOf(draft)) },
   ];
   const next = steps.findIndex(({ isDone }) => !isDone);
+  const lacksBoxOffice = hasRole('OPERATOR') && !hasRole('BOX_OFFICE');
   return html`
     <div class="stack first-steps" data-alone=${!draft}>
       ${!draft && html`<${PageHeader} title=${t.title} text=${t.text} />`}
@@ -76,5 +81,6 @@ export function FirstSteps({ draft, hasVenue }) {
             </li>`;
         })}
       </ol>
+      ${lacksBoxOffice && html`<p class="hint">${t.noBoxOffice} <a href="/office/staff">${t.takeRole}</a>.</p>`}
     </div>`;
 }
