@@ -198,6 +198,9 @@ final class StrangerBrowser implements AutoCloseable {
       try {
         return attempt.make(ATTEMPT_MS + moreMs);
       } catch (IOException e) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
         error = new ShownError("no node answers", true, 0);
       } catch (ShownError e) {
         error = e;
