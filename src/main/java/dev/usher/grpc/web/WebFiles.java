@@ -190,7 +190,8 @@ public final class WebFiles {
 
   private Optional<byte[]> read(String name) {
     if (directory.isPresent() && JOINED_STYLES.containsKey(name)) {
-      return Optional.ofNullable(withStyles(withLibraries(readDirectory(directory.get()))).get(name));
+      return Optional.ofNullable(
+          withStyles(withLibraries(readDirectory(directory.get()))).get(name));
     }
     var edited =
         directory

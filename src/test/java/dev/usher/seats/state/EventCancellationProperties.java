@@ -65,7 +65,10 @@ class EventCancellationProperties {
     assertThat(event.row().getCancellation().getComplete()).isTrue();
     int blocked = view.blocks(EVENT).stream().mapToInt(block -> block.blocked()).sum();
     assertThat(event.freeSeatCount() + blocked).isEqualTo(event.seatCount());
-    assertThat(restarting.model.nextDeadlineMs()).isEmpty();
+    var releases = view.blocks(EVENT).stream().mapToLong(block -> block.releaseMs());
+    assertThat(restarting.model.nextDeadlineMs())
+        .as("only blocks are left to wait for")
+        .isEqualTo(releases.filter(releaseMs -> releaseMs > 0).min());
     assertThat(view.bookingsAfter("", "", 1000))
         .noneMatch(BookingTable::hasSeats)
         .allMatch(booking -> BookingMoney.value(booking) == 0)
