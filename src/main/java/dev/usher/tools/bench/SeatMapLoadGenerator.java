@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -36,6 +37,9 @@ import java.util.function.Consumer;
  */
 final class SeatMapLoadGenerator implements AutoCloseable {
   static final int LOADS_PER_SECOND = 100;
+
+  /** Further loads are left out, which the reported rate shows. They would pile up without end. */
+  private static final int MAX_PENDING_LOADS = 16;
 
   /** Below a node's limit of 1,024 streams, even if all of them fail over to one node. */
   private static final int WATCHERS_PER_CONNECTION = 1_000;
@@ -60,6 +64,7 @@ final class SeatMapLoadGenerator implements AutoCloseable {
   private final LoadGenerator.LatencyRecorder delays = new LoadGenerator.LatencyRecorder();
   private final LoadGenerator.LatencyRecorder loads = new LoadGenerator.LatencyRecorder();
   private final LongAccumulator mapBytes = new LongAccumulator(Math::max, 0);
+  private final Semaphore pendingLoads = new Semaphore(MAX_PENDING_LOADS);
   private final AtomicInteger nextNode = new AtomicInteger();
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
   private final ExecutorService loaders = Executors.newVirtualThreadPerTaskExecutor();
@@ -141,6 +146,9 @@ final class SeatMapLoadGenerator implements AutoCloseable {
   }
 
   private void measureMapLoad() {
+    if (!pendingLoads.tryAcquire()) {
+      return;
+    }
     long begin = System.nanoTime();
     try {
       var response = loadMap(client.startingAt(nextNode.getAndIncrement()), audience.event);
@@ -153,6 +161,8 @@ final class SeatMapLoadGenerator implements AutoCloseable {
       if (window.contains(System.nanoTime())) {
         onFailure.accept("map load: " + e.getMessage());
       }
+    } finally {
+      pendingLoads.release();
     }
   }
 
