@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Controls a payment sandbox: injects faults (docs/payments.md, Faults), refunds and disputes, and
+ * Controls a payment sandbox: injects faults (docs/sandbox.md, Faults), refunds and disputes, and
  * reads its ledger. Thread-safe.
  */
 public final class SandboxClient implements AutoCloseable {
