@@ -2,13 +2,12 @@
 import { useAction } from '../shared/action.js';
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
-import { BOOKED, seatStates } from '../shared/plan.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { money, nanos, number, price, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
-import { Card, Facts, Figures } from '../staff/layout.js';
+import { Card, Facts } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
@@ -17,6 +16,7 @@ import { CancelDialog, DeleteDialog, t as d, MessageDialog, MoveDialog, useCance
 import { e, labels } from './event-words.js';
 import { Task } from './parts.js';
 import { PictureCard } from './picture-card.js';
+import { getSeats, SeatFigures } from './seat-figures.js';
 
 /** @import { CategoryPriceJson, EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -27,11 +27,6 @@ const t = ownWords({
     draft: 'This is a draft',
     draftText: 'Buyers do not see it yet. Block the seats that are not for sale before you publish it.',
     published: 'Published.',
-    sold: 'Sold',
-    reserved: 'Reserved',
-    blocked: 'Blocked',
-    free: 'Free',
-    of: (n = '') => `of ${n} seats`,
     details: 'Details',
     run: 'Run',
     allDates: 'All dates',
@@ -63,11 +58,6 @@ const t = ownWords({
     draftText:
       'Im Shop ist er noch nicht zu sehen. Sperren Sie vor dem Veröffentlichen, was nicht verkauft werden soll.',
     published: 'Veröffentlicht.',
-    sold: 'Verkauft',
-    reserved: 'Reserviert',
-    blocked: 'Gesperrt',
-    free: 'Frei',
-    of: (n = '') => `von ${n} Plätzen`,
     details: 'Angaben',
     run: 'Serie',
     allDates: 'Alle Termine',
@@ -135,7 +125,7 @@ export function EventOverview(props) {
       <//></ul>`
     }
     <${Problem} error=${publish.error} />
-    ${event.cancellation ? html`<${Cancellation} ...${props} />` : html`<${SeatFigures} event=${event} />`}
+    ${event.cancellation ? html`<${Cancellation} ...${props} />` : html`<${Seats} event=${event} />`}
     <div class="columns overview">
       <div class="stack">
         <${Card} title=${t.details} actions=${event.state !== 'STATE_DRAFT' && shop}><${Facts} rows=${facts} /><//>
@@ -149,23 +139,9 @@ export function EventOverview(props) {
 }
 
 /** @param {{ event: EventJson }} props */
-function SeatFigures({ event: { name: parent, seatCount = 0 } }) {
-  const { value } = useLoaded(async () => {
-    const [{ map }, listed] = await Promise.all([
-      api('booking.BookingService', 'ListSeats', { parent, mapOnly: true }),
-      hasRole('ORGANIZER', 'BOX_OFFICE') ? api('booking.BookingService', 'ListBlocks', { parent }) : undefined,
-    ]);
-    const states = seatStates(map, seatCount);
-    const blocked = (listed?.blocks ?? []).reduce((all, { blockedCount = 0 }) => all + blockedCount, 0);
-    const [sold, taken] = [states.filter((state) => state === BOOKED).length, states.filter(Boolean).length];
-    return { sold, blocked, reserved: Math.max(0, taken - sold - blocked), free: seatCount - taken };
-  }, [parent]);
-  /** @param {'sold' | 'reserved' | 'blocked' | 'free'} key */
-  const figure = (key) => ({ label: t[key], value: value ? number(value[key]) : '–' });
-  const held = hasRole('ORGANIZER', 'BOX_OFFICE')
-    ? [figure('reserved'), figure('blocked')]
-    : [{ ...figure('reserved'), label: `${t.reserved} / ${t.blocked}` }];
-  return html`<${Figures} figures=${[{ ...figure('sold'), hint: t.of(number(seatCount)) }, ...held, figure('free')]} />`;
+function Seats({ event: { name } }) {
+  const { value, error, reload } = useLoaded(() => getSeats(name), [name]);
+  return error ? html`<${Problem} error=${error} retry=${reload} />` : html`<${SeatFigures} seats=${value} />`;
 }
 
 /** @param {{ event: EventJson }} props */

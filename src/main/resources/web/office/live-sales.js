@@ -1,15 +1,15 @@
 /** Sales as they happen: of the house, and of one event. */
 import { html } from '../shared/preact.js';
 import { clock, nanos, number } from '../shared/words.js';
-import { api } from '../staff/api.js';
 import { Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
-import { houseZone } from '../staff/words.js';
+import { houseZone, s } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
 import { addDays, periods, pointsOf, today } from './report-days.js';
 import { figuresOf, getSales, SalesTable, Share, useLive } from './report-parts.js';
 import { t } from './report-words.js';
+import { getSeats, SeatFigures } from './seat-figures.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { LedgerTotalsJson } from '@api/ledger/v1/ledger_service_pb.js' */
@@ -17,9 +17,6 @@ import { t } from './report-words.js';
 
 const DAYS = 30;
 const BEST_EVENTS = 8;
-
-/** @param {string} [name] */
-const getEvent = (name) => api('catalog.CatalogService', 'GetEvent', { name });
 
 /** @type {(report: SalesReportJson, currencyCode?: string) => NonNullable<SalesReportJson['currencies']>[number]} */
 const inCurrency = ({ currencies = [] }, currencyCode) =>
@@ -29,12 +26,6 @@ const inCurrency = ({ currencies = [] }, currencyCode) =>
 const best = (rows = []) =>
   rows.toSorted((a, b) => nanos(b.totals?.sales) - nanos(a.totals?.sales)).slice(0, BEST_EVENTS);
 
-/** Sold, held and blocked. @param {EventJson} [event] */
-function taken({ seatCount = 0, freeSeatCount = 0 } = {}) {
-  const count = seatCount - freeSeatCount;
-  return { count, seatCount, text: `${number(count)} / ${number(seatCount)}` };
-}
-
 /** All reports end with the same records, so that they agree. */
 async function loadHouse() {
   const days = { firstDay: addDays(today(), 1 - DAYS), lastDay: today() };
@@ -42,9 +33,9 @@ async function loadHouse() {
   const { ends } = byDay;
   const byHour = await getSales({ grouping: 'GROUPING_HOUR', saleDays: periods().today, ends });
   const byEvent = await getSales({ grouping: 'GROUPING_EVENT', saleDays: days, ends });
-  const shown = (byEvent.currencies ?? []).flatMap(({ rows }) => best(rows));
-  const events = await Promise.all(shown.map(({ event }) => getEvent(event?.name)));
-  return { days, byDay, byHour, byEvent, events };
+  const names = (byEvent.currencies ?? []).flatMap(({ rows }) => best(rows)).map(({ event }) => event?.name);
+  const seats = await Promise.all(names.map(getSeats));
+  return { days, byDay, byHour, byEvent, seats: new Map(names.map((name, i) => [name, seats[i]])) };
 }
 
 export function LiveSalesPage() {
@@ -59,7 +50,7 @@ export function LiveSalesPage() {
 }
 
 /** @param {Awaited<ReturnType<typeof loadHouse>> & { currency: string }} props */
-function HouseSales({ days, byDay, byHour, byEvent, events, currency }) {
+function HouseSales({ days, byDay, byHour, byEvent, seats, currency }) {
   const [daily, hourly, ofEvents] = [byDay, byHour, byEvent].map((report) => inCurrency(report, currency));
   /** @type {(label: string, totals?: LedgerTotalsJson) => object} */
   const figure = (label, { sales = { currencyCode: currency }, ticketCount = '0' } = {}) => ({
@@ -69,9 +60,10 @@ function HouseSales({ days, byDay, byHour, byEvent, events, currency }) {
   });
   const yesterday = daily.rows?.find(({ period }) => period === periods().yesterday.firstDay);
   /** @param {SalesRowJson} row */
-  const seats = (row) => {
-    const { count, seatCount, text } = taken(events.find(({ name }) => name === row.event?.name));
-    return html`<${Share} value=${count} max=${seatCount} /><span class="share-figure">${text}</span>`;
+  const sold = (row) => {
+    const { soldCount = 0, seatCount = 0, cancelled } = seats.get(row.event?.name) ?? {};
+    if (cancelled) return s.states.cancelled;
+    return html`<${Share} value=${soldCount} max=${seatCount} /><span class="share-figure">${number(soldCount)} / ${number(seatCount)}</span>`;
   };
   return html`
     <${Figures} figures=${[
@@ -89,7 +81,7 @@ function HouseSales({ days, byDay, byHour, byEvent, events, currency }) {
     </div>
     <${Card} title=${t.bestSelling}>
       <${SalesTable} title=${t.groupings.event} report=${ofEvents} rows=${best(ofEvents.rows)}
-        extra=${{ title: t.taken, kind: 'number', isMinor: true, cell: seats }} />
+        extra=${{ title: t.seatsSold, kind: 'number', isMinor: true, cell: sold }} />
     <//>`;
 }
 
@@ -98,19 +90,20 @@ async function loadEvent(event) {
   const byDay = await getSales({ grouping: 'GROUPING_DAY', event });
   /** @type {Parameters<typeof getSales>[0]} */
   const request = { grouping: 'GROUPING_CATEGORY', event, ends: byDay.ends };
-  return { byDay, request, byCategory: await getSales(request), now: await getEvent(event) };
+  return { byDay, request, byCategory: await getSales(request), seats: await getSeats(event) };
 }
 
 /** @param {{ event: EventJson }} props */
 export function EventSales({ event }) {
   const state = useLive(() => loadEvent(event.name), [event.name]);
   /** @param {Awaited<ReturnType<typeof loadEvent>>} sales */
-  const show = ({ byDay, byCategory, request, now }) => {
+  const show = ({ byDay, byCategory, request, seats }) => {
     const [daily] = byDay.currencies ?? [];
     if (!daily?.rows) return html`<${Empty} title=${t.noSales} text=${t.noSalesYet} />`;
     const days = { firstDay: addDays(daily.rows[0].period ?? '', -1) };
     return html`
-      <${Figures} figures=${[...figuresOf(daily.totals ?? {}), { label: t.taken, value: taken(now).text }]} />
+      <${Figures} figures=${figuresOf(daily.totals ?? {})} />
+      ${!seats.cancelled && html`<${SeatFigures} seats=${seats} />`}
       <${Card} title=${t.salesSoFar}>
         <${Chart} isLine label=${t.salesSoFar} currency=${daily.currencyCode}
           points=${pointsOf(daily, { step: 'GROUPING_DAY', days, isSummed: true })} />

@@ -9,11 +9,13 @@ import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.api.report.v1.GetDoorListRequest;
 import dev.usher.api.report.v1.GetOwedReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest;
+import dev.usher.api.report.v1.GetSeatReportRequest;
 import dev.usher.api.report.v1.OwedReport;
 import dev.usher.api.report.v1.ReportServicePowerApi;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.api.report.v1.SeatReport;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.DrainControl;
@@ -67,6 +69,15 @@ public final class ReportGrpcService implements ReportServicePowerApi {
   @Override
   public CompletionStage<SalesReport> getSalesReport(GetSalesReportRequest in, Metadata metadata) {
     return run(in, metadata, scans, call -> new SalesReports(sources).report(in, call));
+  }
+
+  @Override
+  public CompletionStage<SeatReport> getSeatReport(GetSeatReportRequest in, Metadata metadata) {
+    var seats = sources.seats();
+    return authorizer.unary(
+        in,
+        metadata,
+        call -> SeatReports.report(seats, in, LedgerGrpcService.requireLedger(seats, call)));
   }
 
   @Override
