@@ -102,9 +102,9 @@ class Buyers {
 
 // ---- Panels
 
-const STATES = { UP: 'Up', STARTING: 'Starting', FROZEN: 'Frozen', CUT_OFF: 'Cut off', DEAD: 'Dead' };
+const STATES = { UP: 'Up', STARTING: 'Not answering', FROZEN: 'Frozen', CUT_OFF: 'Cut off', DEAD: 'Dead' };
 
-const FACTS = { DEAD: 'no process', CUT_OFF: 'runs, but hears no other node' };
+const FACTS = { DEAD: 'no process', STARTING: 'runs, and is starting or busy', CUT_OFF: 'runs, but hears no other node' };
 
 function Node({ node }) {
   const leads = node.role === 'leader';
@@ -130,7 +130,8 @@ function Node({ node }) {
 }
 
 function Nodes({ nodes }) {
-  const up = nodes.filter((node) => node.state === 'UP').length;
+  // A busy node may miss the demo's question for its status, and sell all the same.
+  const up = nodes.filter((node) => node.state === 'UP' || node.state === 'STARTING').length;
   return html`
     <h2>Three nodes sell it</h2>
     ${nodes.map((node) => html`<${Node} key=${node.name} node=${node} />`)}

@@ -51,7 +51,7 @@ function Chart({ rush: { samples, people }, kills }) {
         ${area('served', ({ served }) => served)}
         ${marks.map((at) => html`<line x1=${at - start} x2=${at - start} y1="0" y2=${people} />`)}
       </svg>
-      <figcaption><span>0 s</span>${marks.length > 0 && html`<span class="kill">a node was killed</span>`}
+      <figcaption><span>0 s</span>${marks.length > 0 && html`<span>dashed line: a node was killed</span>`}
         <span>${Math.round(width / 1000)} s</span></figcaption>
     </figure>`;
 }

@@ -19,7 +19,8 @@ export function Staff({ staff, shopPage }) {
   const link = (path) => html`<a href=${shopPage(path)} target="_blank" rel="noopener noreferrer">/${path}</a> `;
   /** @param {Access} access */
   const logins = ({ logins, password, soldOut, ticketCode }) => html`
-    <p>Every login has the password <code id="password">${password}</code>. Log out to try another role.</p>
+    <p>Every login has the password <code id="password">${password}</code>. All tabs share one login, so log out to try
+      another role.</p>
     <table>
       <thead><tr><th>Role</th><th>Email</th><th>Pages</th></tr></thead>
       <tbody>${logins.map(

@@ -38,7 +38,7 @@ final class DemoNodes {
   enum State {
     /** Runs and answers the other nodes. */
     UP,
-    /** Runs and does not answer them, usually because it is starting. */
+    /** Runs and does not answer them, because it is starting or busy. */
     STARTING,
     /** Suspended with SIGSTOP. */
     FROZEN,
