@@ -74,7 +74,7 @@ function MoneyDialog({ title, text, request, reason, send, onDone, onClose, chil
         <div aria-live="polite">
           ${credit ? html`<${Facts} kind="sums" rows=${rowsOf(credit)} />` : !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
         </div>
-        <${Problem} error=${preview.error} texts=${b.problems} />
+        <${Problem} error=${preview.error} texts=${b.problems} labels=${{ amount: b.amountEach }} />
       <//>
     <//>`;
 }

@@ -143,7 +143,6 @@ export const b = ownWords({
     moved: 'The tickets have their new seats.',
     problems: {
       MAIL_UNAVAILABLE: ['Mail is switched off', 'Download the PDF instead, or ask an operator to set up mail.'],
-      EMAIL_MALFORMED: ['This is not an e-mail address', 'Check it for a missing @ or a space.'],
       SEAT_UNAVAILABLE: ['A seat has just been taken', 'Nothing was changed. Choose another one.'],
       TICKET_ALREADY_REDEEMED: ['A ticket has been let in', 'Nothing was changed. Leave that ticket out.'],
       TICKET_CANCELLED: ['A ticket has been returned meanwhile', 'Nothing was changed. Load the page again.'],
@@ -291,7 +290,6 @@ export const b = ownWords({
     moved: 'Die Karten haben ihre neuen Plätze.',
     problems: {
       MAIL_UNAVAILABLE: ['E-Mail ist ausgeschaltet', 'Laden Sie das PDF herunter, oder lassen Sie E-Mail einrichten.'],
-      EMAIL_MALFORMED: ['Das ist keine E-Mail-Adresse', 'Fehlt das @, oder steht ein Leerzeichen darin?'],
       SEAT_UNAVAILABLE: ['Ein Platz wurde gerade vergeben', 'Nichts wurde geändert. Wählen Sie einen anderen.'],
       TICKET_ALREADY_REDEEMED: [
         'Eine Karte wurde schon eingelassen',

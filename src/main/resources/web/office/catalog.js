@@ -2,7 +2,6 @@
 import { lastPart } from '../shared/ids.js';
 import { serverNow } from '../shared/rpc.js';
 import { api } from '../staff/api.js';
-import { when } from '../staff/words.js';
 
 /** @import { EventJson, ListEventsRequestJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -78,30 +77,6 @@ export async function withFreeId(ids, create) {
       return await create(ids[i] ?? `${ids.at(-1)}-${i - ids.length + 2}`);
     } catch (error) {
       if (/** @type {CallError} */ (error).code !== 'already_exists' || i === MAX_ID_TRIES) throw error;
-    }
-  }
-}
-
-/**
- * Acts on one date after the other, and waits when a limit says so. It stops at the first refusal, and names the date as
- * its `subject`.
- *
- * @param {EventJson[]} events
- * @param {(event: EventJson) => Promise<unknown>} action
- */
-export async function forEachDate(events, action) {
-  for (let i = 0; i < events.length; ) {
-    try {
-      await action(events[i]);
-      i++;
-    } catch (caught) {
-      const error = /** @type {CallError} */ (caught);
-      if (error.reason !== 'RATE_LIMITED') {
-        throw events.length > 1
-          ? Object.assign(error, { subject: when(events[i].startTime, events[i].timeZone) })
-          : error;
-      }
-      await new Promise((resolve) => setTimeout(resolve, error.retryMs || 1_000));
     }
   }
 }

@@ -11,8 +11,10 @@ import { Empty } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
-import { forEachDate, isToCome, listEvents, shopPathOf } from './catalog.js';
+import { isToCome, listEvents, shopPathOf } from './catalog.js';
+import { forEachDate } from './each-date.js';
 import { currencyOf, PERCENT, percentOf } from './event-values.js';
+import { e } from './event-words.js';
 import { AddButton } from './parts.js';
 
 /** @import { PromoCodeJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -195,7 +197,7 @@ function CodeDialog({ event, code, onDone, onClose }) {
       <div class="pairs">
         <${SelectField} label=${t.labels.discount} options=${DISCOUNTS.map((kind, i) => [kind, t.kinds[i]])} ...${field('kind')} />
         <div>
-          ${values.kind === 'percent' && html`<${TextField} label=${t.percent} required inputmode="decimal" pattern=${PERCENT} ...${field('percent')} />`}
+          ${values.kind === 'percent' && html`<${TextField} label=${t.percent} required inputmode="decimal" pattern=${PERCENT} title=${e.percent} ...${field('percent')} />`}
           ${values.kind === 'amount' && html`<${AmountField} label=${t.amount} required currency=${currencyOf(event)} ...${field('amount')} />`}
         </div>
         <${NumberField} ...${labelled('ticketLimit')} min="1" />

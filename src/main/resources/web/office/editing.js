@@ -1,10 +1,11 @@
 /** A form for something that others may change at the same time. */
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useState } from '../shared/preact.js';
 import { money } from '../shared/words.js';
 import { useValues } from '../staff/fields.js';
 import { notify } from '../staff/notice.js';
+import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
 
 const t = ownWords({
@@ -52,12 +53,7 @@ export function useEditing({ resource, valuesOf, labels, load, store, onSaved, s
   const [findings, setFindings] = useState(/** @type {string[]} */ ([]));
   const { values, setValues } = form;
   const mine = differences(values, valuesOf(base));
-  useEffect(() => {
-    if (mine.length === 0) return;
-    const askFirst = (/** @type {Event} */ event) => event.preventDefault();
-    addEventListener('beforeunload', askFirst);
-    return () => removeEventListener('beforeunload', askFirst);
-  }, [mine.length > 0]);
+  useUnsaved(form.isTouched && mine.length > 0);
 
   /** @type {(before: Resource) => Promise<void>} */
   const save = async (before) => {
@@ -84,6 +80,8 @@ export function useEditing({ resource, valuesOf, labels, load, store, onSaved, s
       setFindings(
         news.map((key) => (mine.includes(key) ? t.clash(labels[key], quote(theirs[key])) : t.taken(labels[key]))),
       );
+      // The other dates of a run may be saved already.
+      if (Object(error).dates) throw error;
     }
   };
   const conflict =

@@ -1,11 +1,12 @@
 /** Changes an event, or all dates of a run. */
 import { ownWords } from '../shared/own-words.js';
-import { html } from '../shared/preact.js';
+import { html, useRef } from '../shared/preact.js';
 import { api } from '../staff/api.js';
 import { Form } from '../staff/fields.js';
 import { Empty } from '../staff/layout.js';
 import { houseZone, s } from '../staff/words.js';
-import { CATALOG, forEachDate } from './catalog.js';
+import { CATALOG, isToCome, listEvents } from './catalog.js';
+import { forEachDate } from './each-date.js';
 import { useEditing } from './editing.js';
 import { AboutFields, PriceFields, SaleFields } from './event-fields.js';
 import { categoriesOf, currencyOf, eventOf, maskOf, priceKey, valuesOf } from './event-values.js';
@@ -45,6 +46,7 @@ export function EventEditor({ event, others, onSaved }) {
     ...labels,
     ...Object.fromEntries(categories.map((name) => [priceKey(name), `${labels.prices}, ${name}`])),
   };
+  const lastTry = useRef({ changes: '', done: new Set() });
   const form = useEditing({
     resource: event,
     valuesOf,
@@ -59,14 +61,25 @@ export function EventEditor({ event, others, onSaved }) {
         const next = { ...eventOf({ ...valuesOf(date), ...changes }, place), name: date.name, etag: date.etag };
         return api(CATALOG, 'UpdateEvent', { event: next, updateMask: maskOf(changed), validateOnly });
       };
-      /** @type {(validateOnly: boolean) => Promise<void>} */
-      const updateOthers = (validateOnly) =>
-        forEachDate(others, async ({ name }) => update(await api(CATALOG, 'GetEvent', { name }), validateOnly));
-      // All dates are checked before one changes. The one in the form is last, so that a second try finds it unsaved.
-      if (others.length > 0) await update(before, true);
-      await updateOthers(true);
-      await updateOthers(false);
-      return update(before, false);
+      if (others.length === 0) return update(before, false);
+      if (lastTry.current.changes !== JSON.stringify(changes)) {
+        lastTry.current = { changes: JSON.stringify(changes), done: new Set() };
+      }
+      // Read again, so that a date that was cancelled or deleted meanwhile does not stop each try.
+      const current = (await listEvents({ run: before.run })).filter(
+        (date) => isToCome(date) && others.some(({ name }) => name === date.name),
+      );
+      let saved = before;
+      /** @param {EventJson} date */
+      const change = async (date) => {
+        saved = await update(date, false);
+      };
+      // The date in the form is last, so that the form stays unsaved until all are done.
+      await forEachDate([...current, before], change, {
+        check: (date) => update(date, true),
+        done: lastTry.current.done,
+      });
+      return saved;
     },
   });
   return html`

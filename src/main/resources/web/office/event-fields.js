@@ -5,7 +5,7 @@ import { w } from '../shared/words.js';
 import { AmountField, CheckField, NumberField, SelectField, TextField, TimeField } from '../staff/fields.js';
 import { when } from '../staff/words.js';
 import { PERCENT, priceKey, timeBefore } from './event-values.js';
-import { labels } from './event-words.js';
+import { e, labels } from './event-words.js';
 import { AddButton, editRows, FormSection, RemoveButton } from './parts.js';
 
 /** @import { useValues } from '../staff/fields.js' */
@@ -28,7 +28,6 @@ const t = ownWords({
     needsProof: 'Needs a proof at the door',
     staffOnly: 'Only at the box office',
     likeVat: 'As the VAT',
-    percent: 'A percentage such as 7 or 8.1',
     sale: 'Sale and doors',
     saleText: (zone = '') => `Times are those of ${zone}.`,
     atPublication: 'Empty: when it is published.',
@@ -51,7 +50,6 @@ const t = ownWords({
     needsProof: 'Nachweis am Einlass nötig',
     staffOnly: 'Nur an der Kasse',
     likeVat: 'Wie die MwSt.',
-    percent: 'Ein Prozentsatz wie 7 oder 8,1',
     sale: 'Verkauf und Einlass',
     saleText: (zone = '') => `Zeiten gelten in ${zone}.`,
     atPublication: 'Leer: mit der Veröffentlichung.',
@@ -89,19 +87,20 @@ export function PriceFields({ form, categories, currency, children }) {
   const amounts = (field, required) => html`
     <div class="amounts">
       ${categories.map(
-        (category) =>
-          html`<${AmountField} key=${category} label=${category} currency=${currency} required=${required} ...${field(priceKey(category))} />`,
+        (category, i) =>
+          html`<${AmountField} key=${category} label=${category} currency=${currency} required=${required} ...${field(priceKey(category))}
+            name=${required ? `prices[${i}]` : undefined} />`,
       )}
     </div>`;
-  const percent = { inputmode: 'decimal', pattern: PERCENT, title: t.percent };
+  const percent = { inputmode: 'decimal', pattern: PERCENT, title: e.percent };
   return html`
     <${FormSection} title=${labels.prices} text=${t.pricesText}>
       ${children}
       <fieldset class="part"><legend>${w.fullPrice}</legend>${amounts(form.field, true)}</fieldset>
       ${editRows(ticketKinds, (kinds) => form.change({ ticketKinds: kinds })).map(
-        ({ row, field, remove }) => html`
+        ({ row, field, remove }, i) => html`
         <fieldset class="part" aria-label=${row.displayName || t.kindName}>
-          <${TextField} label=${t.kindName} placeholder=${t.kindExample} required maxlength="60" hint=${t.kindHint} ...${field('displayName')} />
+          <${TextField} label=${t.kindName} placeholder=${t.kindExample} required maxlength="60" hint=${t.kindHint} ...${field('displayName')} name="ticketKinds[${i}]" />
           ${amounts(field, false)}
           <div class="checks">
             <${CheckField} label=${t.needsProof} ...${field('needsProof')} />
@@ -137,9 +136,9 @@ export const SaleFields = ({ form, zone, start }) => html`
   <//>`;
 
 /**
- * @param {{ label: string, hint: string, value?: number, onChange: (minutes?: number) => void, zone: string, start?: string }} props
+ * @param {{ label: string, hint: string, name: string, value?: number, onChange: (minutes?: number) => void, zone: string, start?: string }} props
  */
-function BeforeStartField({ label, hint, value, onChange, zone, start }) {
+function BeforeStartField({ label, hint, name, value, onChange, zone, start }) {
   const fits = (/** @type {number} */ size) => !value || (value % size === 0 && value / size > 0);
   const [chosen, choose] = useState(value ? UNITS.findLast(fits) : 1);
   const unit = (chosen && fits(chosen) ? chosen : UNITS.findLast(fits)) ?? 1;
@@ -150,7 +149,7 @@ function BeforeStartField({ label, hint, value, onChange, zone, start }) {
   };
   return html`
     <div class="before-start">
-      <${NumberField} label=${label} value=${value && value / unit}
+      <${NumberField} label=${label} name=${name} value=${value && value / unit}
         onChange=${(/** @type {number=} */ count) => onChange(Math.abs(Math.trunc(count ?? 0)) * unit || undefined)} />
       <${SelectField} label=${t.unit(label)} isLabelHidden value=${String(unit)} onChange=${changeUnit}
         options=${UNITS.map((size, i) => [String(size), t.units[i]])} />

@@ -8,7 +8,9 @@ import { api } from '../staff/api.js';
 import { Form, SelectField, useValues } from '../staff/fields.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
+import { translate } from '../staff/server-faults.js';
 import { instantsOf } from '../staff/typed.js';
+import { useUnsaved } from '../staff/unsaved.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { CATALOG, idOf, listVenues, pathOf, withFreeId } from './catalog.js';
 import { AboutFields, PriceFields, SaleFields } from './event-fields.js';
@@ -40,6 +42,8 @@ const t = ownWords({
   },
 });
 
+/** @type {Schedule} */
+const NO_DATES = { series: [{}], skipped: [] };
 const RUN_LIMITS = { attemptMs: 120_000, timeoutMs: 300_000 };
 
 export function NewEventPage() {
@@ -66,7 +70,8 @@ export function NewEventPage() {
 function NewEventForm({ venues, like, ...first }) {
   const form = useValues(() => valuesOf({ ...like, saleStartTime: undefined }));
   const fixed = useValues({ venue: first.venue, currency: first.currency });
-  const [schedule, setSchedule] = useState(/** @type {Schedule} */ ({ series: [{}], skipped: [] }));
+  const [schedule, setSchedule] = useState(NO_DATES);
+  useUnsaved(form.isTouched || fixed.isTouched || schedule !== NO_DATES);
   const venue = venues.find(({ name }) => name === fixed.values.venue) ?? venues[0];
   const { categories = [], timeZone: zone = houseZone() } = venue;
   const { currency } = fixed.values;
@@ -123,7 +128,9 @@ async function createRun(event, localStartTimes, zone, run) {
   const { results = [] } = await api(CATALOG, 'CreateRun', { runId, event, localStartTimes }, RUN_LIMITS);
   const failed = results.filter(({ errorReason }) => errorReason);
   if (failed.length > 0) {
-    const list = failed.map(({ startTime, errorMessage }) => `${when(startTime, zone)} (${errorMessage})`);
+    const list = failed.map(
+      ({ startTime, errorMessage = '' }) => `${when(startTime, zone)} (${translate(errorMessage).text})`,
+    );
     throw new Error(t.partly(results.length - failed.length, list.join('; ')));
   }
   return `/office/runs/${runId}`;

@@ -8,6 +8,7 @@ import { api } from '../staff/api.js';
 import { Form, Switch, TextField, useValues } from '../staff/fields.js';
 import { Card, Empty, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
+import { useUnsaved } from '../staff/unsaved.js';
 import { houseZone } from '../staff/words.js';
 import { CATALOG, idOf, pathOf, withFreeId } from './catalog.js';
 import { MAX_SEATS, seatCount, seatList } from './drawn-hall.js';
@@ -98,6 +99,7 @@ const withoutFlags = (finding) => finding.replace(/(?<=\.) [^.]* --[a-z][^.]*\.$
 export function NewVenuePage() {
   const details = useValues({ displayName: '', city: '', timeZone: houseZone() });
   const form = useValues(firstPlan);
+  useUnsaved(details.isTouched || form.isTouched);
   const { source, file } = form.values;
   const preview = usePreview(form.values);
   const choose = useAction(async (/** @type {File} */ chosen) => {

@@ -5,7 +5,8 @@ import { api } from '../staff/api.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { s } from '../staff/words.js';
-import { CATALOG, forEachDate } from './catalog.js';
+import { CATALOG } from './catalog.js';
+import { forEachDate } from './each-date.js';
 import { FileButton, readPicture } from './files.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */

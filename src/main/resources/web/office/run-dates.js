@@ -90,7 +90,7 @@ export function DateFields({ schedule, onChange, zone }) {
         return html`
           <div class="part">
             <div class="series">
-              <${TimeField} label=${labels.startTime} zone=${zone} required ...${field('start')} />
+              <${TimeField} label=${labels.startTime} zone=${zone} required ...${field('start')} name=${series.length === 1 ? 'startTime' : undefined} />
               <${CheckField} label=${t.repeats} ...${field('repeats')} />
             </div>
             ${

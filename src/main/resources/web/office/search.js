@@ -6,6 +6,7 @@ import { api, staff } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
+import { mayLeave } from '../staff/unsaved.js';
 import { bookingColumns, bookingPath, EventName, nameOf, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { REPORTS, SCAN } from './report-parts.js';
@@ -42,7 +43,7 @@ export function SearchField() {
   /** @param {Event} event */
   const submit = (event) => {
     event.preventDefault();
-    search(input.current?.value ?? '');
+    if (mayLeave()) search(input.current?.value ?? '');
   };
   return html`
     <form class="search" role="search" onSubmit=${submit}>

@@ -25,6 +25,9 @@ export const hasRole = (...roles) =>
 /** @param {PageRow} row */
 export const maySee = ({ roles }) => !roles || hasRole(...roles);
 
+/** @param {unknown} error of a call that may have been carried out all the same */
+export const isUndecided = (error) => ['unavailable', 'deadline_exceeded', 'unknown'].includes(Object(error).code);
+
 /**
  * Adds a request ID that stays the same while the request does, so that a second try after a lost answer changes
  * nothing twice. After an answer, the next request gets a new one.
@@ -48,8 +51,7 @@ export function useRequestId() {
       last.current.content = '';
       return result;
     } catch (error) {
-      const isOpen = ['unavailable', 'deadline_exceeded', 'unknown'].includes(Object(error).code);
-      if (!isOpen) last.current.content = '';
+      if (!isUndecided(error)) last.current.content = '';
       throw error;
     }
   };

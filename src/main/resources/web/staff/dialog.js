@@ -1,12 +1,13 @@
 /** A dialog is open while it is rendered: `${isOpen && html`<${Dialog} onClose=${() => setOpen(false)}>…`}`. */
 import { Waiting } from '../shared/parts.js';
-import { html, useId, useLayoutEffect, useRef } from '../shared/preact.js';
+import { html, useId, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { Form } from './fields.js';
 import { Icon } from './icons.js';
 import { Facts } from './layout.js';
 import { Problem } from './notice.js';
+import { useUnsaved } from './unsaved.js';
 
 /** @import { Content, FactRows } from './layout.js' */
 
@@ -14,13 +15,16 @@ import { Problem } from './notice.js';
 export function Dialog({ title, onClose, isWide, children }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
   const id = useId();
+  const [isTouched, setTouched] = useState(false);
+  // The counter keeps a sale across a reload.
+  useUnsaved(isTouched && location.pathname.startsWith('/office'));
   useLayoutEffect(() => {
     const opener = /** @type {HTMLElement | null} */ (document.activeElement);
     dialog.current?.showModal();
     return () => queueMicrotask(() => opener?.focus());
   }, []);
   return html`
-    <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClose}>
+    <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClose} onInput=${() => setTouched(true)}>
       <div class="stack"><h2 id=${id}>${title}</h2>${children}</div>
       <button type="button" class="icon-button close" aria-label=${w.close} onClick=${onClose}><${Icon} name="close" /></button>
     </dialog>`;

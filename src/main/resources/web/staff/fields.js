@@ -9,7 +9,8 @@
  */
 import { useAction } from '../shared/action.js';
 import { html, useId, useLayoutEffect, useRef, useState } from '../shared/preact.js';
-import { language } from '../shared/words.js';
+import { language, number } from '../shared/words.js';
+import { checkFields, showRefusal, useFieldFault } from './field-faults.js';
 import { Problem } from './notice.js';
 import { formatAmount, instantsOf, parseAmount, parseClock, toLocal } from './typed.js';
 import { s } from './words.js';
@@ -30,6 +31,7 @@ import { s } from './words.js';
  */
 export function useValues(initial) {
   const [values, setValues] = useState(initial);
+  const [first] = useState(values);
   /** @param {Partial<Values>} changes */
   const change = (changes) => setValues((all) => ({ ...all, ...changes }));
   /** @param {keyof Values & string} name */
@@ -38,25 +40,31 @@ export function useValues(initial) {
     value: values[name],
     onChange: (/** @type {unknown} */ value) => setValues((all) => ({ ...all, [name]: value })),
   });
-  return { values, change, field, setValues };
+  return { values, change, field, setValues, isTouched: values !== first };
 }
 
 /**
- * Runs `action` once at a time, and shows its error above the buttons. What was typed stays.
+ * Runs `action` once at a time, and shows its error at the fields that it is about, or else above the buttons. What was typed stays.
  *
  * @param {{ action: () => Promise<unknown>, label: string, isDanger?: boolean, disabled?: boolean, onCancel?: () => void,
  *   buttons?: Content, cancelLabel?: string, texts?: Record<string, string[]>, labels?: Record<string, string>,
  *   children?: Content }} props `texts` and `labels` as in `Problem`
  */
 export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel, buttons, texts, labels, children }) {
-  const { run, isBusy, error } = useAction(action);
-  /** @param {Event} event */
+  const { run, isBusy, error } = useAction(async (/** @type {HTMLFormElement} */ form) => {
+    try {
+      await action();
+    } catch (refusal) {
+      if (!showRefusal(form, Object(refusal), texts) || Object(refusal).dates) throw refusal;
+    }
+  });
+  /** @param {Event & { currentTarget: HTMLFormElement }} event */
   const submit = (event) => {
     event.preventDefault();
-    run();
+    if (checkFields(event.currentTarget)) run(event.currentTarget);
   };
   return html`
-    <form class="stack" onSubmit=${submit}>
+    <form class="stack" novalidate onSubmit=${submit}>
       ${children}
       <${Problem} error=${error} texts=${texts} labels=${labels} />
       <div class="cluster form-buttons">
@@ -71,23 +79,33 @@ export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel,
  * @param {{ label: string, hint?: Content, fault?: string, isLabelHidden?: boolean,
  *   children: (input: object) => Content }} props
  */
-function Labelled({ label, hint, fault, isLabelHidden, children }) {
+function Labelled({ label, hint, fault: typed, isLabelHidden, children }) {
   const id = useId();
+  const { fault: refused, box } = useFieldFault();
+  const fault = typed || refused?.text;
   const note = fault || hint;
   return html`
-    <div class="field">
+    <div class="field" ...${box}>
       <label for=${id} class=${isLabelHidden && 'unseen'}>${label}</label>
       ${children({ id, 'aria-describedby': note ? `${id}-note` : undefined, 'aria-invalid': fault ? true : undefined })}
-      ${note && html`<small id="${id}-note" class=${fault && 'fault'}>${note}</small>`}
+      ${note && html`<small id="${id}-note" class=${fault && 'fault'} lang=${refused?.lang}>${note}</small>`}
     </div>`;
 }
 
-/** @param {FieldProps<string> & { rows?: number }} props with `rows`, it has several lines */
-export const TextField = ({ label, hint, isLabelHidden, value, onChange, ...input }) => html`
-  <${Labelled} ...${{ label, hint, isLabelHidden }}>${(/** @type {object} */ own) => html`
-    <${input.rows ? 'textarea' : 'input'} autocomplete="off" ...${own} ...${input} value=${value ?? ''}
-      onInput=${(/** @type {Typing} */ event) => onChange(event.currentTarget.value)} />`}
-  <//>`;
+/**
+ * The browser would cut off what is pasted beyond `maxlength` without a word, so this field says that it is too long.
+ *
+ * @param {FieldProps<string> & { rows?: number, maxlength?: string | number }} props with `rows`, it has several lines
+ */
+export function TextField({ label, hint, isLabelHidden, value, onChange, maxlength = Infinity, ...input }) {
+  const fault = value?.length > Number(maxlength) ? s.faults.tooLong(number(value.length), number(maxlength)) : '';
+  const ref = useFault(fault);
+  return html`
+    <${Labelled} ...${{ label, hint, fault, isLabelHidden }}>${(/** @type {object} */ own) => html`
+      <${input.rows ? 'textarea' : 'input'} autocomplete="off" ...${own} ...${input} ref=${ref} value=${value ?? ''}
+        onInput=${(/** @type {Typing} */ event) => onChange(event.currentTarget.value)} />`}
+    <//>`;
+}
 
 /** @param {FieldProps<number | undefined>} props a whole number; undefined while it is empty */
 export const NumberField = ({ value, onChange, ...rest }) => html`
@@ -193,16 +211,19 @@ export function TimeField({ label, hint, value, onChange, zone, name, required }
     onChange(time);
   };
   const leave = () => (value ? setText(format(value), format(value)) : setLeft(true));
-  const note = (isLeft && fault) || (instants?.length === 2 && instants[0] === value && s.repeatedTime) || hint;
+  const { fault: refused, box } = useFieldFault();
+  const shownFault = (isLeft && fault) || refused?.text;
+  const own = shownFault ? { 'aria-invalid': true, 'aria-describedby': `${box.id}-note` } : {};
+  const note = shownFault || (instants?.length === 2 && instants[0] === value && s.repeatedTime) || hint;
   return html`
-    <fieldset class="field" name=${name}>
+    <fieldset class="field" ...${box}>
       <legend>${label}</legend>
       <span class="day-and-clock">
-        <input type="date" aria-label="${label}: ${s.date}" max="2999-12-31" required=${required} value=${day}
+        <input type="date" name=${name} ...${own} aria-label="${label}: ${s.date}" max="2999-12-31" required=${required} value=${day}
           onInput=${(/** @type {Typing} */ event) => type(event.currentTarget.value, clock)} />
-        <input aria-label="${label}: ${s.time}" placeholder="hh:mm" autocomplete="off" required=${required} ref=${ref} value=${clock}
+        <input ...${own} aria-label="${label}: ${s.time}" placeholder="hh:mm" autocomplete="off" required=${required} ref=${ref} value=${clock}
           onInput=${(/** @type {Typing} */ event) => type(day, event.currentTarget.value)} onBlur=${leave} />
       </span>
-      ${note && html`<small class=${isLeft && fault && 'fault'}>${note}</small>`}
+      ${note && html`<small id="${box.id}-note" class=${shownFault && 'fault'} lang=${refused?.lang}>${note}</small>`}
     </fieldset>`;
 }

@@ -6,6 +6,7 @@ import { site, siteName } from '../shared/site.js';
 import { LANGUAGES, language, setLanguage, w } from '../shared/words.js';
 import { hasRole, maySee, staff } from './api.js';
 import { Icon } from './icons.js';
+import { mayLeave } from './unsaved.js';
 import { s, titleOf } from './words.js';
 
 /** Beside the page; on a phone, behind a button above it. */
@@ -55,7 +56,7 @@ export function Navigation() {
       </nav>
       <div class="me">
         <a href="/office/profile"><bdi>${staff.value?.displayName || staff.value?.email}</bdi></a>
-        <button class="link" onClick=${logOut}>${w.logOut}</button>
+        <button class="link" onClick=${() => mayLeave() && logOut()}>${w.logOut}</button>
         <${LanguageSwitch} />
       </div>
     </header>`;

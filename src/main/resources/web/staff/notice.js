@@ -5,6 +5,7 @@ import { SessionDeclined } from '../shared/session.js';
 import { Store, useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { Icon } from './icons.js';
+import { faultsOf } from './server-faults.js';
 import { s } from './words.js';
 
 /** @import { CallError } from '../shared/rpc.js' */
@@ -32,9 +33,9 @@ export function Notices() {
 /**
  * Why a call failed; nothing without an error. A reason without a text here gets the server's message, which is English.
  *
- * @param {{ error?: Error & Partial<CallError> & { subject?: string }, retry?: () => void, texts?: Record<string, string[]>,
+ * @param {{ error?: Error & Partial<CallError> & { subject?: string, dates?: string[] }, retry?: () => void, texts?: Record<string, string[]>,
  *   labels?: Record<string, string> }} props `texts` has a title and a text for the reasons that the page expects, and `labels` what
- *   the page calls the API's fields, by their names in JSON
+ *   the page calls the API's fields, by their names in JSON. An error's `dates` say how far an action on several dates has come.
  */
 export function Problem({ error, retry, texts, labels = {} }) {
   if (!error) return null;
@@ -42,20 +43,17 @@ export function Problem({ error, retry, texts, labels = {} }) {
   const all = { ...s.problems, ...texts };
   const [title, text] =
     error instanceof SessionDeclined ? [w.logIn] : (all[error.reason ?? ''] ?? all[error.code ?? ''] ?? [s.failed]);
-  /** @param {string} path such as `event.ticket_kinds[0].prices` */
-  const labelOf = (path) =>
-    path
-      .replace(/_(\w)/g, (_, letter) => letter.toUpperCase())
-      .split(/\W+/)
-      .map((name) => labels[name])
-      .find(Boolean) ?? path;
-  const faults = (error.fields ?? []).map(
-    ({ field = '', description }) => html`<li>${labelOf(field)}: <span lang="en">${description}</span></li>`,
+  /** @param {string[]} names */
+  const labelOf = (names) => names.map((name) => labels[name.replace(/\[.*/, '')]).find(Boolean) ?? names.join('.');
+  const faults = faultsOf(error).map(
+    ({ names, text, lang }) =>
+      html`<li>${labelOf(names) && `${labelOf(names)}: `}<span lang=${lang}>${text}</span></li>`,
   );
   const said = faults.length > 0 ? html`<ul>${faults}</ul>` : html`<p lang=${error.code && 'en'}>${error.message}</p>`;
   return html`
     <${Note} title=${error.subject ? `${error.subject}: ${title}` : title}>
       ${text ? html`<p>${text}</p>` : said}
+      ${error.dates?.map((line) => html`<p>${line}</p>`)}
       ${retry && html`<button type="button" class="quiet" onClick=${retry}>${w.tryAgain}</button>`}
     <//>`;
 }

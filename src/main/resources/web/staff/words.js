@@ -35,6 +35,7 @@ export const s = ownWords({
       ended: 'Sale ended',
       cancelled: 'Cancelled',
     },
+    exchanged: 'Exchanged',
     save: 'Save',
     saved: 'Saved.',
     cancel: 'Cancel',
@@ -52,6 +53,20 @@ export const s = ownWords({
     badTime: 'Please type a date, and a time such as 19:30.',
     skippedTime: 'This time does not exist on that day, because the clocks go forward.',
     repeatedTime: 'The clocks go back that night. This is the first of the two times.',
+    faults: {
+      empty: 'Please fill this in.',
+      tooLong: (/** @type {string} */ length, /** @type {string} */ limit) =>
+        `This has ${length} characters; at most ${limit} are allowed.`,
+      tooShort: (/** @type {number} */ limit) => `Please type at least ${limit} characters.`,
+      noNumber: 'Please type a whole number.',
+      atLeast: (/** @type {string} */ limit) => `Please type ${limit} or more.`,
+      atMost: (/** @type {string} */ limit) => `Please type ${limit} or less.`,
+      noDate: 'Please type a date that exists, with day, month and year.',
+      tooEarly: 'Please choose a later date.',
+      noEmail: 'Please type an email address such as name@example.org.',
+      noWebAddress: 'Please type a web address such as https://example.org.',
+    },
+    leave: 'Your changes are not saved. Leave this page and lose them?',
     failed: 'That did not work',
     problems: {
       unavailable: [
@@ -64,6 +79,8 @@ export const s = ownWords({
       ],
       ROLE_REQUIRED: ['Your role may not do this', 'An operator can give you the role that it needs.'],
       ETAG_MISMATCH: ['Somebody else has changed this meanwhile', 'Nothing was changed. Check it, and try again.'],
+      EMAIL_MALFORMED: ['This is not an email address', 'Check it for a missing @ or a space.'],
+      CREDIT_EXCEEDS_PRICE: ['This is more than is left of a ticket’s price', 'Type a lower amount, or none.'],
       RESOURCE_NOT_FOUND: ['This is not here', 'It may have been deleted, or the address is mistyped.'],
     },
   },
@@ -95,6 +112,7 @@ export const s = ownWords({
       ended: 'Verkauf beendet',
       cancelled: 'Abgesagt',
     },
+    exchanged: 'Umgetauscht',
     save: 'Speichern',
     saved: 'Gespeichert.',
     cancel: 'Abbrechen',
@@ -112,6 +130,19 @@ export const s = ownWords({
     badTime: 'Bitte geben Sie ein Datum und eine Uhrzeit wie 19:30 ein.',
     skippedTime: 'Diese Uhrzeit gibt es an dem Tag nicht, weil die Uhren vorgestellt werden.',
     repeatedTime: 'In dieser Nacht werden die Uhren zurückgestellt. Gemeint ist die erste der beiden Zeiten.',
+    faults: {
+      empty: 'Bitte füllen Sie dieses Feld aus.',
+      tooLong: (length, limit) => `Das sind ${length} Zeichen; höchstens ${limit} sind erlaubt.`,
+      tooShort: (limit) => `Bitte geben Sie mindestens ${limit} Zeichen ein.`,
+      noNumber: 'Bitte geben Sie eine ganze Zahl ein.',
+      atLeast: (limit) => `Bitte geben Sie mindestens ${limit} ein.`,
+      atMost: (limit) => `Bitte geben Sie höchstens ${limit} ein.`,
+      noDate: 'Bitte geben Sie ein gültiges Datum mit Tag, Monat und Jahr ein.',
+      tooEarly: 'Bitte wählen Sie ein späteres Datum.',
+      noEmail: 'Bitte geben Sie eine E-Mail-Adresse wie name@example.org ein.',
+      noWebAddress: 'Bitte geben Sie eine Webadresse wie https://example.org ein.',
+    },
+    leave: 'Ihre Änderungen sind nicht gespeichert. Seite verlassen und Änderungen verwerfen?',
     failed: 'Das hat nicht geklappt',
     problems: {
       unavailable: [
@@ -126,6 +157,11 @@ export const s = ownWords({
       ETAG_MISMATCH: [
         'Jemand anderes hat das inzwischen geändert',
         'Nichts wurde geändert. Bitte prüfen Sie es und versuchen Sie es noch einmal.',
+      ],
+      EMAIL_MALFORMED: ['Das ist keine E-Mail-Adresse', 'Fehlt das @, oder steht ein Leerzeichen darin?'],
+      CREDIT_EXCEEDS_PRICE: [
+        'Das ist mehr, als vom Preis einer Karte übrig ist',
+        'Geben Sie weniger ein, oder nichts.',
       ],
       RESOURCE_NOT_FOUND: ['Das gibt es hier nicht', 'Vielleicht wurde es gelöscht, oder die Adresse ist vertippt.'],
     },

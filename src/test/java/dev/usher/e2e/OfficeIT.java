@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.util.Timestamps;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.Event;
@@ -16,6 +18,7 @@ import dev.usher.e2e.BrowserOffice.RowsOfHall;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -58,10 +61,12 @@ class OfficeIT {
           .containsExactlyInAnyOrder(Amounts.parse("12.50", "EUR"), Amounts.parse("9.50", "EUR"));
 
       editWhileSomebodyElseDoes(office, fixture, name);
+      typeBadValuesInGermanAndLeave(office);
       blockARow(office);
       assertThat(onlyEvent(fixture).getFreeSeatCount()).isEqualTo(36);
       cancel(office);
       assertThat(onlyEvent(fixture).getCancellation().getReason()).isEqualTo("Storm");
+      editARunThatFailsHalfway(office);
       aNewColleagueSeesOnlyTheirRole(office, browser.open(address + "/staff"));
     }
   }
@@ -97,6 +102,86 @@ class OfficeIT {
         .containsExactly("Mine", 12);
   }
 
+  private static void typeBadValuesInGermanAndLeave(BrowserOffice office) {
+    var page = office.page();
+    office.button("Deutsch").click();
+    office.field("Name").fill("");
+    office.field("Beschreibung").fill("x".repeat(4001));
+    office.field("Ab Alter").fill("1.5");
+    office.button("Speichern").click();
+    assertThat(page.locator(".field .fault"))
+        .containsText(new String[] {"Bitte füllen Sie", "höchstens 4.000", "ganze Zahl"});
+    assertThat(office.field("Name")).isFocused();
+    office.assertAccessible();
+
+    office.field("Name").fill(NAME);
+    office.field("Beschreibung").fill("Meins");
+    office.field("Ab Alter").fill("");
+    office.field("Verkaufsbeginn: Datum").fill("2043-01-01");
+    office.field("Verkaufsbeginn: Uhrzeit").fill("10");
+    office.button("Speichern").click();
+    page.locator(".field .fault").waitFor();
+    assertThat(office.field("Verkaufsbeginn: Datum"))
+        .hasAccessibleDescription("Der Verkauf muss vor seinem Ende beginnen.");
+    office.assertAccessible();
+    office.button("English").click();
+
+    // Playwright answers "Cancel" unless a listener does otherwise.
+    var address = page.url();
+    office.link("Venues").click();
+    page.evaluate(
+        "new Promise((done) => { navigation.onnavigatesuccess = done; history.back(); })");
+    page.waitForURL(address);
+    assertThat(office.field("Description")).hasValue("Meins");
+    page.onceDialog(Dialog::accept);
+    office.link("Overview").click();
+  }
+
+  private static void editARunThatFailsHalfway(BrowserOffice office) {
+    var page = office.page();
+    office.link("Venues").click();
+    office.link("Drawn studio").click();
+    office.link("New event").click();
+    office.field("Name").fill("Lenz");
+    office.field("Front").fill("10");
+    office.field("Back").fill("10");
+    for (int i = 0; i < 3; i++) {
+      if (i > 0) {
+        office.button("Add another date").click();
+      }
+      office.field("Start: Date").nth(i).fill("2042-04-0" + (i + 1));
+      office.field("Start: Time").nth(i).fill("20");
+    }
+    office.button("Create 3 drafts").click();
+    office.link("Edit").click();
+    office.field("Name").fill("Leonce");
+    var changes = new AtomicInteger();
+    page.route(
+        "**/UpdateEvent",
+        route -> {
+          boolean isChange = String.valueOf(route.request().postData()).contains("Only\":false");
+          if (isChange && changes.incrementAndGet() == 2) {
+            route.fulfill(
+                new Route.FulfillOptions()
+                    .setStatus(429)
+                    .setContentType("application/json")
+                    .setBody("{\"code\": \"resource_exhausted\", \"message\": \"Full.\"}"));
+          } else {
+            route.resume();
+          }
+        });
+
+    office.button("Save for 3 dates").click();
+    assertThat(page.getByRole(AriaRole.ALERT).textContent())
+        .containsPattern(
+            "Changed \\(1\\): Wed,? 2 Apr.*Not changed \\(2\\): Tue,? 1 Apr.*Thu,? 3 Apr");
+    office.assertAccessible();
+    office.button("Save for 3 dates").click();
+    office.link("Add dates").waitFor();
+    assertThat(page.locator("h1")).hasText("Leonce");
+    assertThat(changes).as("one change for each date, and the one that failed").hasValue(4);
+  }
+
   private static void blockARow(BrowserOffice office) {
     office.link("Seats").click();
     office.page().reload();
@@ -108,6 +193,10 @@ class OfficeIT {
 
   private static void cancel(BrowserOffice office) {
     office.link("Overview").click();
+    office.page().getByText("of 46 seats").waitFor();
+    assertThat(office.page().locator(".figures b"))
+        .hasText(new String[] {"0", "0", "0", "10", "36"});
+    office.assertAccessible();
     office.button("Cancel…").click();
     office.field("Reason").fill("Storm");
     office.confirm("Cancel the event and refund");
