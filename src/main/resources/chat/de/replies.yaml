@@ -179,6 +179,7 @@ replies:
   state_committed: "Zahlung läuft"
   state_confirmed: "bestätigt"
   state_cancelled: "storniert"
+  state_exchanged: "an der Kasse umgetauscht in Buchung {numbers}"
   state_payment_failed: "die Zahlung ist fehlgeschlagen, nichts ist gebucht"
   state_refund_pending: "storniert, das Geld ist auf dem Weg zu Ihnen"
   state_refunded: "storniert, das Geld wurde zurückgegeben"

@@ -179,6 +179,7 @@ replies:
   state_committed: "payment being taken"
   state_confirmed: "confirmed"
   state_cancelled: "cancelled"
+  state_exchanged: "exchanged at the box office for booking {numbers}"
   state_payment_failed: "the payment failed, nothing is booked"
   state_refund_pending: "cancelled, the money is on its way back"
   state_refunded: "cancelled, the money was given back"

@@ -10,7 +10,7 @@ import { Confirm } from '../staff/dialog.js';
 import { CheckField, Switch, useValues } from '../staff/fields.js';
 import { Badge, Card, Facts, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
-import { when } from '../staff/words.js';
+import { s, when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
 import {
   CashGiven,
@@ -88,7 +88,9 @@ function Details({ names, ...given }) {
     counter.payoutDue && [t.payouts, money(counter.payoutDue)],
     [t.receipts, booking.receipts?.map(({ number }) => number).join(', ')],
   ];
-  const badge = html`
+  const badge = booking.exchanged
+    ? html`<${Badge}>${s.exchanged}<//>`
+    : html`
     <${Badge} tone=${state === 'STATE_CONFIRMED' ? 'good' : state === 'STATE_CANCELLED' ? 'bad' : 'warn'}>${counter.lapsed ? t.lapsed : Reflect.get(t.states, state ?? '')}<//>`;
   return html`
     <div class="counter-booking">

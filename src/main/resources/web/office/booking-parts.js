@@ -3,7 +3,7 @@ import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, isFree } from '../shared/words.js';
 import { Badge } from '../staff/layout.js';
-import { when } from '../staff/words.js';
+import { s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
 
@@ -44,9 +44,10 @@ export function seatText(booking, seat = '') {
 export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name }) => lastPart(name) === lastPart(seat));
 
 /** @param {{ booking: BookingJson }} props */
-export function BookingBadge({ booking: { state = 'STATE_UNSPECIFIED', lines = [], total, ticketBlock } }) {
+export function BookingBadge({ booking: { state = 'STATE_UNSPECIFIED', lines = [], total, ticketBlock, exchanged } }) {
   if (ticketBlock)
     return html`<${Badge} tone="bad">${ticketBlock === 'TICKET_BLOCK_DISPUTED' ? b.disputed : b.paidBack}<//>`;
+  if (exchanged) return html`<${Badge}>${s.exchanged}<//>`;
   if (state !== 'STATE_CONFIRMED') {
     const isOver = state === 'STATE_CANCELLED' || state === 'STATE_PAYMENT_FAILED';
     return html`<${Badge} tone=${isOver ? undefined : 'warn'}>${Reflect.get(b.states, state) ?? b.states.STATE_COMMITTED}<//>`;

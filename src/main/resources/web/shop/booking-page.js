@@ -1,6 +1,6 @@
 /** A booking with its tickets: for its buyer, for whoever has its link, and for a friend who was sent some. */
 import { html, useEffect, useRef } from '../shared/preact.js';
-import { Downloads, FindTickets, KeptCopy, MailFacts, MoneyFacts, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
+import { Downloads, FindTickets, KeptCopy, MailFacts, MoneyFacts, NewBookings, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
 import { useBooking } from './booking-source.js';
 import { EventFacts } from './event-facts.js';
 import { CancelledNote, MovedNote, isCancelled } from './event-status.js';
@@ -11,6 +11,7 @@ import { UnfinishedPayment } from './payment-status.js';
 import { CancelBooking, ReturnTicket } from './returns.js';
 import { navigate } from '../shared/router.js';
 import { Ticket, isPast, seatOf } from './ticket.js';
+import { t } from './ticket-words.js';
 import { SendTicket } from './transfer.js';
 import { price, w } from '../shared/words.js';
 
@@ -66,6 +67,7 @@ function Booking(props) {
       <${UnfinishedPayment} payment=${booking} cancelLabel=${w.cancelPayment}
         onCancel=${() => cancelPayment(booking).finally(source.refresh)} />`;
   }
+  if (booking.exchanged) return html`<${Over} ...${copy} title=${t.exchanged} />`;
   if (isCancelled(event)) return html`<${CalledOff} ...${copy} />`;
   if (state === 'STATE_CANCELLED') return html`<${Over} ...${copy} title=${w.cancelled} />`;
   if (state === 'STATE_PAYMENT_FAILED') return html`<${Over} ...${copy} title=${w.paymentFailed} />`;
@@ -77,6 +79,7 @@ function Booking(props) {
       <${Title}>${isConfirmed && !isPast(event) ? w.enjoy(event.displayName) : event.displayName}<//>
       ${!isConfirmed && html`<${EventFacts} event=${event} />`}
       <${MoneyFacts} booking=${booking} />
+      <${NewBookings} booking=${booking} />
       <${MailFacts} booking=${booking} />
     </header>
     <${MovedNote} event=${event} />
@@ -123,13 +126,15 @@ const Over = ({ event, booking, title }) => html`
     <h2><bdi>${event.displayName}</bdi></h2>
     <${EventFacts} event=${event} />
     ${booking.cancelReason && html`<p>${w.cancelReason(booking.cancelReason)}</p>`}
+    <${NewBookings} booking=${booking} />
     <${MoneyFacts} booking=${booking} />
   </div>
-  <p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`;
+  ${!booking.exchanged && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
 
 const CalledOff = ({ event, booking }) => html`
   <${Title}>${event.displayName}<//>
   <${EventFacts} event=${event} />
   <${CancelledNote} event=${event} />
+  <${NewBookings} booking=${booking} />
   ${!booking.received && html`<${MoneyFacts} booking=${booking} />`}
   <p class="actions"><a class="button quiet" href="/">${w.seeWhatIsOn}</a></p>`;

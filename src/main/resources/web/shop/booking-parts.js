@@ -45,6 +45,13 @@ export function MoneyFacts({ booking }) {
 }
 
 /** @param {{ booking: BookingJson }} props */
+export const NewBookings = ({ booking: { exchanges = [] } }) =>
+  exchanges.map(
+    ({ locked, seats = [], newBooking }) =>
+      !locked && html`<p>${t.exchangedText(seats.length)} <a href="/${newBooking}">${t.openNew}</a></p>`,
+  );
+
+/** @param {{ booking: BookingJson }} props */
 export function MailFacts({ booking: { mailProblem, createTime = '', user: buyer, state } }) {
   const reader = /** @type {UserJson | null} */ (useStore(user));
   const hasMail = useHasMail();

@@ -91,6 +91,7 @@ const Rows = ({ title, rows }) =>
   </section>`;
 
 function statusOf(booking, event) {
+  if (booking.exchanged) return t.exchanged;
   if (isCancelled(event)) return w.eventCancelledShort;
   if (isUnfinished(booking)) return w.paymentUnfinished;
   if (booking.ticketBlock) return w.notValid;

@@ -9,6 +9,10 @@ export const t = ownWords({
     free: 'These tickets are free.',
     receivedText: 'The codes here are new, and only you have them.',
     takenBack: 'The box office has taken these tickets back. Please ask the person who sent them.',
+    exchanged: 'Exchanged',
+    exchangedText: (/** @type {number} */ count) =>
+      `The box office has exchanged ${count === 1 ? 'a ticket' : `${count} tickets`} of this booking.`,
+    openNew: 'Open the new booking',
     number: 'Booking number',
     mailedTo: (/** @type {string} */ email) => `We also send the tickets to ${email}.`,
     mailFailed: 'Our email could not be delivered',
@@ -76,6 +80,10 @@ export const t = ownWords({
     free: 'Diese Karten sind kostenlos.',
     receivedText: 'Die Codes hier sind neu, und nur Sie haben sie.',
     takenBack: 'Die Kasse hat diese Karten zurückgenommen. Bitte fragen Sie die Person, die sie gesendet hat.',
+    exchanged: 'Umgetauscht',
+    exchangedText: (count) =>
+      `Die Kasse hat ${count === 1 ? 'eine Karte' : `${count} Karten`} dieser Buchung umgetauscht.`,
+    openNew: 'Neue Buchung öffnen',
     number: 'Buchungsnummer',
     mailedTo: (email) => `Wir senden die Karten auch an ${email}.`,
     mailFailed: 'Unsere E-Mail konnte nicht zugestellt werden',

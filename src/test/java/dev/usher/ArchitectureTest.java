@@ -88,7 +88,7 @@ class ArchitectureTest {
         "seats.storage");
     allow("seats.counter", "seats.proto", "seats.table");
     allow("seats.event", "seats.proto");
-    allow("seats.exchange", "seats.proto", "seats.holder", "seats.ledger", "seats.table");
+    allow("seats.exchange", "ticket", "seats.proto", "seats.holder", "seats.ledger", "seats.table");
     allow("seats.holder", "seats.proto");
     allow("seats.gate", "seats.proto", "seats.table");
     allow("seats.price", "seats.proto");
@@ -164,6 +164,7 @@ class ArchitectureTest {
     allow("document.pdf", "directory.proto", "document", "receipt", "seats.proto", "ticket");
     allow(
         "mail.outbox",
+        "seats.exchange",
         "seats.plan",
         "seats.holder",
         "auth.link",
@@ -245,6 +246,7 @@ class ArchitectureTest {
     allow("chat.aftersale", "chat.language", "chat.understanding", "seats");
     allow(
         "chat.dialogue",
+        "seats.exchange",
         "seats.counter",
         "chat.aftersale",
         "chat.facts",

@@ -10,6 +10,11 @@ after a return, only the tickets that are left count:
   - { returns: A-3, say: "my bookings", hear: ["19:30: Stalls, row A, seat 4, £45.00, confirmed"], never: ["Stalls, row A, seat 3", "£90.00"] }
   - { say: "cancel my booking", hear: ["Stalls, row A, seat 4", "£45.00 goes back"], never: ["Stalls, row A, seat 3"] }
 
+a booking that was exchanged is not called cancelled:
+  - { say: "one ticket for the Tempest" }
+  - { say: "yes", bookings: ["tempest:A-3"] }
+  - { exchanges: A-3, say: "my bookings", hear: ["exchanged at the box office for booking", "row B, seat 1"], never: ["cancelled"] }
+
 a return between the question and the yes:
   - { say: "two tickets for the Tempest" }
   - { say: "yes" }

@@ -504,7 +504,7 @@ final class BookingCommands {
     }
 
     private static String text(Booking booking) {
-      var line = ShortNames.label(booking.getState()) + ": " + booking.getName();
+      var line = ShortNames.state(booking) + ": " + booking.getName();
       return isFree(booking.getTotal())
           ? line + ", free"
           : "%s, captured %s, refunded %s%s"

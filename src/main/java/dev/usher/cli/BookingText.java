@@ -22,7 +22,7 @@ final class BookingText {
   /** The state, and whatever else decides about its tickets and its money. */
   static String state(Booking booking) {
     var parts = new ArrayList<String>();
-    parts.add(ShortNames.label(booking.getState()));
+    parts.add(ShortNames.state(booking));
     long redeemed = booking.getTicketsList().stream().filter(Ticket::hasRedeemTime).count();
     if (redeemed > 0) {
       parts.add(redeemed + " redeemed");
@@ -52,9 +52,11 @@ final class BookingText {
     if (booking.getCounter().hasPayoutDue()) {
       parts.add(Amounts.text(booking.getCounter().getPayoutDue()) + " owed at the counter");
     }
+    var done = booking.getExchanged() ? " now in " : " exchanged for ";
     for (var exchange : booking.getExchangesList()) {
       parts.add(
-          exchange.getSeatsCount() + (exchange.getLocked() ? " being exchanged" : " exchanged"));
+          exchange.getSeatsCount()
+              + (exchange.getLocked() ? " being exchanged" : done + exchange.getNewBooking()));
     }
     if (booking.getCounter().getLapsed()) {
       parts.add("reservation lapsed");

@@ -2,12 +2,15 @@ package dev.usher.chat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.exchange.ExchangeSaga;
+import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.KindRecord;
@@ -172,6 +175,17 @@ final class ChatFixture {
         .setUserId("anna")
         .addSeatIds(seatId);
     propose(command.build());
+  }
+
+  /** The box office exchanges one of Anna's tickets for The Tempest for seat B-1. */
+  void exchangeTicket(String seatId) {
+    var order =
+        TestExchanges.order(
+            Exchanges.ref("tempest", bookingWith("tempest", seatId)),
+            List.of(seatId),
+            Exchanges.ref("tempest", "b" + "1".repeat(32)),
+            List.of("B-1"));
+    new ExchangeSaga(seats, TIMEOUT).run(TestExchanges.waiving(order)).toCompletableFuture().join();
   }
 
   /** At the checkout, Anna chooses a kind for the first of her two held seats. */

@@ -57,6 +57,7 @@ class ChatStoriesTest {
           "events_abroad",
           "organizer",
           "returns",
+          "exchanges",
           "comes_in",
           "event",
           "told_instead",
@@ -186,6 +187,9 @@ class ChatStoriesTest {
       }
       if (parts.containsKey("returns")) {
         fixture.returnTicket(text(parts, "returns", ""));
+      }
+      if (parts.containsKey("exchanges")) {
+        fixture.exchangeTicket(text(parts, "exchanges", ""));
       }
       if (parts.containsKey("reset")) {
         reset(text(parts, "reset", ""));

@@ -78,6 +78,7 @@ class CounterIT {
       counter.begin("Enter", "");
       counter.confirm();
       counter.page.getByText("Show booking").click();
+      var firstBooking = counter.page.url().replace("/counter/", "/");
 
       counter.beginExchange("events/exchange", 3);
       findBarriers(counter.page);
@@ -96,6 +97,12 @@ class CounterIT {
       counter.settle();
 
       assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
+
+      counter.page.navigate(firstBooking);
+      counter.page.locator("h1").getByText("Exchanged").waitFor();
+      findBarriers(counter.page);
+      counter.page.getByText("Open the new booking").click();
+      counter.page.getByText("has exchanged 3 tickets").waitFor();
       assertThat(counter.scriptErrors).isEmpty();
       assertThat(barriers).isEmpty();
     }

@@ -11,6 +11,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.counter.CounterMoney;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
@@ -443,6 +444,10 @@ final class MyBookingsHandler {
   }
 
   private String state(BookingRecord booking) {
+    if (Exchanges.isExchanged(booking)) {
+      var numbers = Exchanges.newNumbers(booking.getExchangesList());
+      return withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, "numbers", numbers), booking);
+    }
     return switch (booking.getState()) {
       case STATE_COMMITTED -> formatter.text(ReplyId.STATE_COMMITTED);
       case STATE_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
@@ -461,7 +466,12 @@ final class MyBookingsHandler {
     if (block.equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
       return formatter.text(ReplyId.STATE_DISPUTED);
     }
-    String state = formatter.text(block.isPresent() ? ReplyId.STATE_VOID : ReplyId.STATE_CONFIRMED);
+    return withRefunds(
+        formatter.text(block.isPresent() ? ReplyId.STATE_VOID : ReplyId.STATE_CONFIRMED), booking);
+  }
+
+  private String withRefunds(String plainState, BookingRecord booking) {
+    String state = plainState;
     if (booking.getRefundedMinor() > 0) {
       String refunded = formatter.money(booking.getRefundedMinor(), booking.getCurrency());
       state = formatter.text(ReplyId.STATE_PARTLY_REFUNDED, "state", state, "amount", refunded);

@@ -124,7 +124,7 @@ final class ReportText {
             "%s, %s: %s, %s. Buyer: %s."
                 .formatted(
                     booking.getNumber(),
-                    ShortNames.label(booking.getState()),
+                    ShortNames.state(booking),
                     event.getDisplayName(),
                     start(event),
                     person(history.getBuyer())))

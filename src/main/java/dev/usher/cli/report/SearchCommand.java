@@ -69,7 +69,7 @@ public final class SearchCommand extends ApiCommand {
           ReportText.start(found.getEvent()),
           BookingRows.ticketCount(booking),
           Amounts.text(booking.getTotal()),
-          ShortNames.label(booking.getState()),
+          ShortNames.state(booking),
           booking.getName());
     }
     return table.render() + more;

@@ -1,6 +1,7 @@
 package dev.usher.cli.term;
 
 import com.google.protobuf.ProtocolMessageEnum;
+import dev.usher.api.booking.v1.Booking;
 import java.util.Comparator;
 import java.util.Locale;
 
@@ -21,6 +22,10 @@ public final class ShortNames {
   /** The last segment of a name. */
   public static String id(String name) {
     return name.substring(name.lastIndexOf('/') + 1);
+  }
+
+  public static String state(Booking booking) {
+    return booking.getExchanged() ? "exchanged" : label(booking.getState());
   }
 
   /** Returns "payment unknown" for {@code STATE_PAYMENT_UNKNOWN}. */

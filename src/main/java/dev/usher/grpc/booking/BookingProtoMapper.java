@@ -287,6 +287,7 @@ public final class BookingProtoMapper {
       message.setExchangedFrom(Exchanges.name(record.getCounter().getOrigin().getOldBooking()));
     }
     record.getExchangesList().forEach(exchange -> message.addExchanges(exchange(record, exchange)));
+    message.setExchanged(Exchanges.isExchanged(record));
     if (record.getCounter().getNoCustomer()) {
       message.clearUser();
     }

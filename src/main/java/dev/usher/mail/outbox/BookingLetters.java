@@ -10,8 +10,10 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.receipt.ReceiptDocument;
+import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
@@ -147,7 +149,10 @@ final class BookingLetters {
     var letter =
         letter("tickets.gone.subject")
             .heading(eventName())
-            .paragraph(words.say(areSent ? "tickets.sent" : "tickets.gone"))
+            .paragraph(
+                Exchanges.isExchanged(booking)
+                    ? exchanged(booking.getExchangesList())
+                    : words.say(areSent ? "tickets.sent" : "tickets.gone"))
             .facts(List.of(when(), number()))
             .button(words.say("booking.button"), link);
     return papers.receipts().isEmpty()
@@ -156,6 +161,10 @@ final class BookingLetters {
             PdfPrinter.fileName(papers, false),
             PDF,
             printer.print(papers, List.of(), papers.receipts()));
+  }
+
+  private String exchanged(List<ExchangeRecord> exchanges) {
+    return words.say("tickets.exchanged", Exchanges.newNumbers(exchanges));
   }
 
   private Letter refund(LedgerRecord credit) {
@@ -167,6 +176,11 @@ final class BookingLetters {
             .map(papers::seatName)
             .collect(Collectors.joining("\n"));
     var letter = begin(refund == 0 && !returned.isEmpty() ? "returned" : "refund");
+    if (!returned.isEmpty()) {
+      papers.booking().getExchangesList().stream()
+          .filter(each -> Exchanges.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
+          .forEach(each -> letter.paragraph(exchanged(List.of(each))));
+    }
     return withCredit(letter.quote(credit.getReason()), credit)
         .facts(
             List.of(

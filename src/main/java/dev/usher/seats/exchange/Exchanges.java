@@ -6,8 +6,10 @@ import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reads a booking's part in exchanges. An <em>old</em> booking gives tickets and their value to a
@@ -28,6 +30,14 @@ public final class Exchanges {
     return "events/" + booking.getEventId() + "/bookings/" + booking.getBookingId();
   }
 
+  /** The numbers of the bookings that these exchanges have made, for a sentence. */
+  public static String newNumbers(List<ExchangeRecord> exchanges) {
+    return exchanges.stream()
+        .map(ExchangeRecord::getNewBooking)
+        .map(booking -> BookingNumber.of(booking.getEventId(), booking.getBookingId()))
+        .collect(Collectors.joining(", "));
+  }
+
   public static Optional<ExchangeRecord> find(BookingRecordOrBuilder old, BookingRef newBooking) {
     return old.getExchangesList().stream()
         .filter(exchange -> exchange.getNewBooking().equals(newBooking))
@@ -39,6 +49,12 @@ public final class Exchanges {
     return old.getLinesList().stream()
         .filter(line -> exchange.getSeatIdsList().contains(line.getSeatId()))
         .toList();
+  }
+
+  /** Whether the booking has ended because all its tickets were exchanged. */
+  public static boolean isExchanged(BookingRecordOrBuilder booking) {
+    int count = booking.getExchangesList().stream().mapToInt(ExchangeRecord::getSeatIdsCount).sum();
+    return count > 0 && count == booking.getLinesCount() && !hasLock(booking);
   }
 
   public static boolean hasLock(BookingRecordOrBuilder booking) {

@@ -53,6 +53,7 @@ class ExchangeCommandsTest {
     assertThat(run(exchange + " --cash"))
         .contains("Paid: 11.00 EUR", "usher tickets events/hamlet-3/");
     assertThat(run("tickets BOOKING --prices")).contains("Exchanged for events/hamlet-3/");
+    assertThat(run("tickets BOOKING")).contains(": exchanged, 2 now in events/hamlet-3/bookings/");
   }
 
   @Test
@@ -60,6 +61,8 @@ class ExchangeCommandsTest {
     assertThat(run("exchange BOOKING A-2 --for hamlet-3 --best 1"))
         .contains("Exchanged for", "New tickets: 12.50 EUR")
         .doesNotContain("Paid", "Refund");
+    run("return BOOKING A-1 --reason ill");
+    assertThat(run("tickets BOOKING")).contains(": cancelled", "1 exchanged for events/hamlet-3/");
   }
 
   @Test

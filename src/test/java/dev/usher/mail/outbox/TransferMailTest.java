@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
+import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
@@ -139,6 +141,26 @@ class TransferMailTest {
     assertThat(mail.text()).contains("another seat", "Seat 3");
     assertThat(codes(mail)).containsExactly(code(1));
     assertThat(all(BUYER, "seat_move")).isEmpty();
+  }
+
+  @Test
+  void theRefundOfAnExchangeNamesTheNewBooking() {
+    var exchange =
+        ExchangeTicketsRequest.newBuilder()
+            .setName(OutboxFixture.name(1))
+            .setNewEvent("events/hamlet")
+            .setRequestId("exchange");
+    exchange.getChoiceBuilder().addSeats("events/hamlet/seats/F-3");
+    var exchanged =
+        box.call(
+            "exchange.v1.ExchangeService/ExchangeTickets",
+            exchange,
+            ExchangeTicketsResponse.getDefaultInstance(),
+            BOX_OFFICE);
+
+    assertThat(only(BUYER, "refund").text())
+        .containsIgnoringWhitespaces("has exchanged these tickets")
+        .contains(exchanged.getNewBooking().getNumber());
   }
 
   @Test
