@@ -97,6 +97,8 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
       case AuthActorMessages.CreateUser r -> reply(r.replyTo(), accounts.create(r));
       case AuthActorMessages.Login r -> reply(r.replyTo(), sessions.login(r));
       case AuthActorMessages.Authenticate r -> reply(r.replyTo(), sessions.authenticate(r));
+      case AuthActorMessages.Reauthenticate r ->
+          reply(r.replyTo(), sessions.reauthenticate(r.token()));
       case AuthActorMessages.Logout r -> reply(r.replyTo(), sessions.logout(r));
       case AuthActorMessages.GetUser r -> reply(r.replyTo(), accounts.get(r));
       case AuthActorMessages.AccountRequest r -> reply(r.replyTo(), accounts.handle(r));
@@ -110,6 +112,7 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
       case AuthActorMessages.CreateUser r -> r.replyTo().tell(refused);
       case AuthActorMessages.Login r -> r.replyTo().tell(refused);
       case AuthActorMessages.Authenticate r -> r.replyTo().tell(refused);
+      case AuthActorMessages.Reauthenticate r -> r.replyTo().tell(refused);
       case AuthActorMessages.Logout r -> r.replyTo().tell(refused);
       case AuthActorMessages.GetUser r -> r.replyTo().tell(refused);
       case AuthActorMessages.AccountRequest r -> r.replyTo().tell(refused);

@@ -49,7 +49,7 @@ public final class AuthActorMessages {
   public record Credentials(String email, Secret password, Secret totpCode, String clientAddress) {}
 
   public sealed interface Request
-      permits CreateUser, Login, Authenticate, Logout, GetUser, AccountRequest {}
+      permits CreateUser, Login, Authenticate, Reauthenticate, Logout, GetUser, AccountRequest {}
 
   /**
    * @param requestKey see {@link dev.usher.replica.Proposal}; empty for none
@@ -88,6 +88,13 @@ public final class AuthActorMessages {
    */
   public record Authenticate(
       Secret token, boolean linearizable, Duration timeout, ActorRef<AuthenticateReply> replyTo)
+      implements Request {}
+
+  /**
+   * Finds the principal of a token that this node has accepted before. It reads only this node's
+   * replica, and does not count as a use of the session.
+   */
+  public record Reauthenticate(Secret token, ActorRef<AuthenticateReply> replyTo)
       implements Request {}
 
   public sealed interface AuthenticateReply {}

@@ -168,15 +168,28 @@ final class SessionService {
         .thenApply(
             caller -> {
               caller.flatMap(Caller::session).ifPresent(renewal::used);
-              return caller
-                  .<AuthenticateReply>map(Caller::authenticated)
-                  .orElseGet(
-                      () ->
-                          token.value().startsWith(CredentialFormat.API_KEY_PREFIX)
-                              ? AuthErrors.apiKeyInvalid()
-                              : AuthErrors.sessionExpired());
+              return reply(token, caller);
             })
         .exceptionally(AuthErrors::of);
+  }
+
+  CompletionStage<AuthenticateReply> reauthenticate(Secret token) {
+    var digest = CredentialFormat.digest(token);
+    return directory
+        .replica()
+        .readStale(view -> findCaller(view, digest))
+        .thenApply(caller -> reply(token, caller))
+        .exceptionally(AuthErrors::of);
+  }
+
+  private static AuthenticateReply reply(Secret token, Optional<Caller> caller) {
+    return caller
+        .<AuthenticateReply>map(Caller::authenticated)
+        .orElseGet(
+            () ->
+                token.value().startsWith(CredentialFormat.API_KEY_PREFIX)
+                    ? AuthErrors.apiKeyInvalid()
+                    : AuthErrors.sessionExpired());
   }
 
   /** Has either a session or a key. */

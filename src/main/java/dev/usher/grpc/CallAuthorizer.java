@@ -49,6 +49,7 @@ public final class CallAuthorizer {
   private final LongSupplier nanoTime;
   private final CallAudit audit;
   private final CallTracer tracer;
+  private final StreamGuard streams;
 
   public CallAuthorizer(
       ActorSystem<?> system,
@@ -63,6 +64,7 @@ public final class CallAuthorizer {
     this.nanoTime = nanoTime;
     this.audit = audit;
     this.tracer = tracer;
+    this.streams = new StreamGuard(system, auth);
   }
 
   /**
@@ -108,8 +110,8 @@ public final class CallAuthorizer {
   }
 
   /**
-   * Runs the streaming method that takes this request. It ends at the client's deadline; without
-   * one it has no limit. The audit log records its start.
+   * Runs the streaming method that takes this request. It ends at the client's deadline, if there
+   * is one, and {@linkplain StreamGuard with the caller's rights}. The audit log records its start.
    */
   public <T> Source<T, NotUsed> stream(
       Message request, Metadata metadata, Function<CallContext, Source<T, NotUsed>> body) {
@@ -118,7 +120,11 @@ public final class CallAuthorizer {
       var deadline = deadlineOf(policy, metadata);
       var opened =
           Source.completionStage(authorize(policy, request, metadata, deadline))
-              .flatMapConcat(call -> counted(call, audited(policy, request, call, body)));
+              .flatMapConcat(
+                  call ->
+                      counted(
+                          call,
+                          guarded(policy, metadata, call, audited(policy, request, call, body))));
       return metadata.getText(CallContext.CallDeadline.HEADER).isEmpty()
           ? opened
           : opened
@@ -127,6 +133,14 @@ public final class CallAuthorizer {
     } catch (ApiErrors.CallException e) {
       return Source.failed(e);
     }
+  }
+
+  private <T> Source<T, NotUsed> guarded(
+      MethodPolicy policy, Metadata metadata, CallContext call, Source<T, NotUsed> stream) {
+    return call.caller()
+        .filter(caller -> StreamGuard.isNeeded(policy, caller))
+        .map(caller -> streams.guard(stream, token(metadata).orElseThrow(), caller))
+        .orElse(stream);
   }
 
   private <T> Source<T, NotUsed> audited(

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
@@ -64,6 +65,16 @@ public record CallContext(
         .flatMap(AuthActorMessages.Principal::apiKey)
         .filter(key -> key.getEventIdsCount() > 0)
         .map(key -> new EventScope(Set.copyOf(key.getEventIdsList())));
+  }
+
+  /**
+   * The ids of the events that the caller is not kept from. A list across events applies it before
+   * it cuts a page, because a page token names the last item.
+   */
+  public Predicate<String> eventsInScope() {
+    return eventScope()
+        .<Predicate<String>>map(scope -> scope.eventIds()::contains)
+        .orElse(id -> true);
   }
 
   /** Whether the caller can see unpublished events; for other callers they are NOT_FOUND. */

@@ -149,4 +149,8 @@ final class AuthFixture {
   static String reason(Object reply) {
     return reply instanceof Refused refused ? refused.reason() : "";
   }
+
+  AuthenticateReply reauthenticate(Secret token) {
+    return ask(AuthenticateReply.class, to -> new AuthActorMessages.Reauthenticate(token, to));
+  }
 }

@@ -106,6 +106,18 @@ class SessionTest {
   }
 
   @Test
+  void theCheckOfAnOpenStreamIsNoUseOfItsSession() {
+    var session = session();
+    var half = AuthActor.AuthSettings.DEFAULT.sessionIdleLifetime().dividedBy(2);
+
+    fixture.replica.advanceTime(half);
+    assertThat(fixture.reauthenticate(session.token())).isInstanceOf(Authenticated.class);
+    fixture.replica.advanceTime(half);
+
+    assertThat(reason(fixture.reauthenticate(session.token()))).isEqualTo("SESSION_EXPIRED");
+  }
+
+  @Test
   void theUseOfASessionIsRecordedNowAndThenOnly() {
     var session = session();
     int before = fixture.replica.applied().size();

@@ -1,7 +1,6 @@
 package dev.usher.grpc.policy;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
 import dev.usher.api.policy.v1.Policy;
 import java.util.List;
@@ -22,6 +21,9 @@ public record EventScope(Set<String> eventIds) {
   private static final List<String> SUBJECT_FIELDS =
       List.of("name", "parent", "event", "filter.event");
 
+  /** The fields that say to which event a part of a response belongs. */
+  private static final List<String> OWNER_FIELDS = List.of("name", "parent", "event", "event.name");
+
   /** Whether the request names one of the events, if it has to, and no other anywhere. */
   public boolean allows(MethodPolicy policy, Message request) {
     var declared = policy.declared();
@@ -35,25 +37,33 @@ public record EventScope(Set<String> eventIds) {
         && mentionedEvents(request).allMatch(eventIds::contains);
   }
 
-  /** The response without those items of its lists that belong to other events. */
+  /** The response without the parts that belong to other events, and the fields that name one. */
   public Message filter(Message response) {
+    if (mentionedEvents(response).allMatch(eventIds::contains)) {
+      return response;
+    }
     var filtered = response.toBuilder();
     response
         .getAllFields()
         .forEach(
             (field, value) -> {
-              if (field.isRepeated() && field.getJavaType() == JavaType.MESSAGE) {
-                filtered.setField(
-                    field, items(field, value).filter(item -> isOwn((Message) item)).toList());
-              }
+              filtered.clearField(field);
+              items(field, value)
+                  .filter(item -> subjects(field, item).allMatch(eventIds::contains))
+                  .map(item -> item instanceof Message nested ? filter(nested) : item)
+                  .forEach(
+                      field.isRepeated()
+                          ? item -> filtered.addRepeatedField(field, item)
+                          : item -> filtered.setField(field, item));
             });
     return filtered.build();
   }
 
-  private boolean isOwn(Message item) {
-    return SUBJECT_FIELDS.stream()
-        .flatMap(path -> eventOf(textAt(item, path)).stream())
-        .allMatch(eventIds::contains);
+  /** The events that a message is about, or that a single value names. */
+  private static Stream<String> subjects(FieldDescriptor field, Object value) {
+    return value instanceof Message message
+        ? OWNER_FIELDS.stream().flatMap(path -> eventOf(textAt(message, path)).stream())
+        : mentionedEvents(field, value);
   }
 
   private static Stream<String> mentionedEvents(Message message) {

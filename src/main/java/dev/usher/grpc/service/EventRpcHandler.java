@@ -291,6 +291,7 @@ final class EventRpcHandler {
   CompletionStage<ListEventsResponse> list(ListEventsRequest in, CallContext call) {
     boolean withDrafts = call.canSeeDrafts();
     var violations = new Violations();
+    var isInScope = call.eventsInScope();
     var query = EventQuery.parse(in, violations);
     var pages =
         new Paginator("ListEvents " + withDrafts + query.scope(), DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
@@ -303,6 +304,7 @@ final class EventRpcHandler {
             all ->
                 all.stream()
                     .filter(e -> e.published() || withDrafts)
+                    .filter(e -> isInScope.test(e.eventId()))
                     .filter(query::matches)
                     .toList())
         .thenApply(

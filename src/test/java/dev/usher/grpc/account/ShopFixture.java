@@ -10,6 +10,7 @@ import dev.usher.directory.proto.RoleSet;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.mail.TestInbox;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.proto.CreateEvent;
@@ -70,6 +71,10 @@ final class ShopFixture implements AutoCloseable {
 
   String address() {
     return "127.0.0.1:" + server.address().getPort();
+  }
+
+  GrpcTestClient grpcClient() {
+    return new GrpcTestClient(server.address());
   }
 
   String newEmail() {

@@ -26,6 +26,7 @@ import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListBlocksRequest;
 import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
+import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
@@ -39,11 +40,13 @@ import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.replica.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -160,6 +163,26 @@ class ApiKeyServiceTest {
   }
 
   @Test
+  void openStreamsEndWhenTheirKeyIsRevokedRotatedOrExpired() {
+    var expiring = newKey(ROLE_GATE);
+    expiring.getApiKeyBuilder().setExpireTime(Timestamps.fromMillis(api.edge.system.time() + 1000));
+    var keys =
+        Stream.of(newKey(ROLE_CUSTOMER), newKey(ROLE_GATE, HAMLET), expiring)
+            .map(api::create)
+            .toList();
+    var watch = WatchSeatsRequest.newBuilder().setParent(HAMLET);
+    var streams = keys.stream().map(key -> api.open(key.getSecret(), watch)).toList();
+
+    api.call(OPERATOR, revocation(keys.get(0)), Empty.getDefaultInstance());
+    rotate(rotation(keys.get(1)));
+    api.edge.system.advanceTime(Duration.ofSeconds(1));
+
+    assertThat(streams)
+        .extracting(stream -> GrpcTestClient.errorAtEnd(stream).reason())
+        .containsOnly("API_KEY_INVALID");
+  }
+
+  @Test
   void theBoxOfficeManagesOnlyGateKeysAndKeysManageNone() {
     var other = api.create(newKey(ROLE_BOX_OFFICE));
     var gate = api.call(BOX_OFFICE, newKey(ROLE_GATE, HAMLET), ApiKey.getDefaultInstance());
@@ -210,6 +233,23 @@ class ApiKeyServiceTest {
         secret,
         ledger.setFilter(LedgerFilter.newBuilder().setEvent(HAMLET)),
         ListLedgerRecordsResponse.getDefaultInstance());
+  }
+
+  @Test
+  void thePagesOfALimitedKeyAreFullAndTheirTokensNameOnlyItsEvents() {
+    Stream.of("cymbeline", "lear", "othello", "tempest").forEach(api.edge::draft);
+    var secret = api.create(newKey(ROLE_ORGANIZER, HAMLET, "events/othello")).getSecret();
+    var request = ListEventsRequest.newBuilder().setPageSize(1);
+
+    var first = api.call(secret, request, ListEventsResponse.getDefaultInstance());
+    request.setPageToken(first.getNextPageToken());
+    var last = api.call(secret, request, ListEventsResponse.getDefaultInstance());
+
+    assertThat(first.getEventsList()).extracting(Event::getName).containsExactly(HAMLET);
+    assertThat(new String(Base64.getUrlDecoder().decode(first.getNextPageToken()), ISO_8859_1))
+        .endsWith("hamlet");
+    assertThat(last.getEventsList()).extracting(Event::getName).containsExactly("events/othello");
+    assertThat(last.getNextPageToken()).isEmpty();
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.usher.grpc.integration;
 
 import static dev.usher.grpc.testing.TestAuthActor.OPERATOR;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.api.apikey.v1.ApiKey;
 import dev.usher.api.apikey.v1.CreateApiKeyRequest;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -43,6 +45,14 @@ final class IntegrationFixture implements AutoCloseable {
 
   <A extends Message> A call(String token, Message.Builder request, A response) {
     return client(token).call(method(request), request.build(), response, token);
+  }
+
+  /** Returns the stream after its first message. */
+  Iterator<Empty> open(String token, Message.Builder request) {
+    var method = MethodPolicy.ofRequest(request.build(), true).name();
+    var stream = client(token).stream(method, request.build(), Empty.getDefaultInstance(), token);
+    stream.next();
+    return stream;
   }
 
   /** The reason of the call's error. */

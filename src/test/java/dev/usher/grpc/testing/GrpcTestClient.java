@@ -56,6 +56,16 @@ public final class GrpcTestClient implements AutoCloseable {
         request);
   }
 
+  /** Reads the rest of a stream that must fail. */
+  public static ApiError errorAtEnd(Iterator<?> stream) {
+    try {
+      stream.forEachRemaining(response -> {});
+      throw new AssertionError("the stream should have failed");
+    } catch (StatusRuntimeException e) {
+      return ApiError.of(e);
+    }
+  }
+
   /** Calls a method that must fail. */
   public ApiError callExpectingError(String method, Message request, String token) {
     return callExpectingError(method, request, bearer(token));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -60,7 +61,8 @@ public final class TestAuthActor {
 
   private void handle(AuthActorMessages.Request request) {
     switch (request) {
-      case AuthActorMessages.Authenticate authenticate -> authenticate(authenticate);
+      case AuthActorMessages.Authenticate first -> authenticate(first.token(), first.replyTo());
+      case AuthActorMessages.Reauthenticate again -> authenticate(again.token(), again.replyTo());
       case AuthActorMessages.CreateUser create -> create(create);
       case AuthActorMessages.Login login -> login(login);
       case AuthActorMessages.Logout logout -> {
@@ -80,19 +82,18 @@ public final class TestAuthActor {
     }
   }
 
-  private void authenticate(AuthActorMessages.Authenticate request) {
-    var token = request.token().value();
+  private void authenticate(
+      AuthActorMessages.Secret secret, ActorRef<AuthActorMessages.AuthenticateReply> replyTo) {
+    var token = secret.value();
     if (token.equals(UNANSWERED_TOKEN)) {
       return;
     }
     var roles = token.startsWith(GUEST_PREFIX) ? Set.of(Role.CUSTOMER) : sessions.get(token);
-    request
-        .replyTo()
-        .tell(
-            roles == null
-                ? refused("SESSION_EXPIRED", "The session has ended; log in again.")
-                : new AuthActorMessages.Authenticated(
-                    new AuthActorMessages.Principal(token, token, roles), Optional.empty()));
+    replyTo.tell(
+        roles == null
+            ? refused("SESSION_EXPIRED", "The session has ended; log in again.")
+            : new AuthActorMessages.Authenticated(
+                new AuthActorMessages.Principal(token, token, roles), Optional.empty()));
   }
 
   private void create(AuthActorMessages.CreateUser create) {
