@@ -1,5 +1,6 @@
 /** What the gate and the office both show: the conflicts, and the question before a scan is undone. */
 import { html, useState } from '../shared/preact.js';
+import { number } from '../shared/words.js';
 import { Confirm } from '../staff/dialog.js';
 import { notify } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
@@ -11,11 +12,12 @@ import { explain, placeOf, t, whenAndWhere } from './words.js';
 
 /** @param {{ event: EventJson, send: typeof call, count?: number }} props it loads again when `count` changes */
 export function Conflicts({ event: { name: parent, timeZone }, send, count }) {
-  const [isFull, setFull] = useState(false);
+  const [warning, setWarning] = useState('');
   const conflicts = usePaged(
     async (pageToken) => {
       const page = await send('gate.GateService', 'ListScanConflicts', { parent, pageToken });
-      setFull(Boolean(page.full));
+      const unlisted = page.unlistedCount && t.unlisted(number(page.unlistedCount));
+      setWarning([page.full && t.listFull, unlisted].filter(Boolean).join(' '));
       return { rows: page.conflicts, nextPageToken: page.nextPageToken };
     },
     [parent, count],
@@ -36,7 +38,7 @@ export function Conflicts({ event: { name: parent, timeZone }, send, count }) {
     },
   ];
   return html`
-    ${isFull && html`<p class="gate-warning">${t.listFull}</p>`}
+    ${warning && html`<p class="gate-warning">${warning}</p>`}
     <div class="gate-table"><${Table} label=${t.conflicts} ...${conflicts} columns=${columns} empty=${t.noConflicts} /></div>`;
 }
 

@@ -14,6 +14,7 @@ import dev.usher.api.gate.v1.UndoScanRequest;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
@@ -183,8 +184,7 @@ public final class GateCommands {
       description = {"", "Requires the role gate or box-office."},
       footer = {"", "Example:", "  usher gate undo events/hamlet/bookings/b52… stalls-a-1"})
   static final class UndoAdmission extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "BOOKING", description = "The booking's name.")
-    String booking = "";
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
     @Parameters(index = "1", paramLabel = "SEAT", description = "The ticket's seat.")
     String seat = "";
@@ -197,17 +197,15 @@ public final class GateCommands {
 
     @Override
     protected int run(UsherClient client) {
-      if (!booking.matches("events/[^/]+/bookings/[^/]+")) {
-        throw CliException.usage("BOOKING must be a name such as events/hamlet/bookings/b52…");
-      }
-      var seats = new SeatLookup(client, booking).seats(List.of(seat));
+      var name = booking.validated();
+      var seats = new SeatLookup(client, name).seats(List.of(seat));
       if (seats.size() != 1) {
         throw CliException.usage("SEAT must be one seat");
       }
       var seatId = ShortNames.id(seats.getFirst());
       var request =
           UndoScanRequest.newBuilder()
-              .setName(booking + "/tickets/" + seatId)
+              .setName(name + "/tickets/" + seatId)
               .setRequestId(requestId.id());
       return print(
           requestId.call(cli, client, GateServiceGrpc.getUndoScanMethod(), request.build()),
@@ -229,12 +227,16 @@ public final class GateCommands {
     int run(UsherClient client, String eventName) {
       var request = GetAttendanceRequest.newBuilder().setParent(eventName).build();
       var counts = client.call(GateServiceGrpc.getGetAttendanceMethod(), request);
+      int unlisted = counts.getUnlistedConflictCount();
       return print(
           counts,
           () ->
-              "Inside: %s of %s. Conflicts: %s."
+              "Inside: %s of %s. Conflicts: %s%s."
                   .formatted(
-                      counts.getInsideCount(), counts.getTicketCount(), counts.getConflictCount()));
+                      counts.getInsideCount(),
+                      counts.getTicketCount(),
+                      counts.getConflictCount(),
+                      unlisted == 0 ? "" : ", " + unlisted + " of them not listed"));
     }
   }
 
@@ -259,14 +261,21 @@ public final class GateCommands {
                       request.setPageToken(token).build()),
               ListScanConflictsResponse::getConflictsList,
               this::nextToken);
-      return print(conflicts, () -> conflicts.isEmpty() ? "No conflicts." : table(conflicts));
+      return print(
+          conflicts, () -> conflicts.isEmpty() ? "No conflicts are listed." : table(conflicts));
     }
 
     private String nextToken(ListScanConflictsResponse page) {
-      if (page.getFull() && page.getNextPageToken().isEmpty()) {
-        cli.terminal().err().println("The list is full: further conflicts are not stored.");
+      if (!page.getNextPageToken().isEmpty()) {
+        return page.getNextPageToken();
       }
-      return page.getNextPageToken();
+      if (page.getFull()) {
+        cli.terminal().err().println("The list is full: further conflicts are only counted.");
+      }
+      if (page.getUnlistedCount() > 0) {
+        cli.terminal().err().println("Conflicts that are not listed: " + page.getUnlistedCount());
+      }
+      return "";
     }
 
     private static String table(List<ScanConflict> conflicts) {

@@ -43,7 +43,8 @@ public final class GateGrpcService implements GateServicePowerApi {
 
   private static final int MAX_LINK_LENGTH = 700;
 
-  private record Conflicts(GateMapper mapper, List<KeptScan> all, boolean isFull) {}
+  private record Conflicts(
+      GateMapper mapper, List<KeptScan> all, boolean isFull, int unlistedCount) {}
 
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
@@ -136,7 +137,8 @@ public final class GateGrpcService implements GateServicePowerApi {
                             new Conflicts(
                                 GateMapper.of(eventId, view),
                                 view.scans().conflicts(eventId),
-                                view.scans().isFull(eventId))),
+                                view.scans().isFull(eventId),
+                                view.scans().unlistedCount(eventId))),
             call.timeout())
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
         .thenApply(
@@ -153,6 +155,7 @@ public final class GateGrpcService implements GateServicePowerApi {
                   .addAllConflicts(page.items().stream().map(found.mapper()::conflict).toList())
                   .setNextPageToken(page.nextToken())
                   .setFull(found.isFull())
+                  .setUnlistedCount(found.unlistedCount())
                   .build();
             });
   }

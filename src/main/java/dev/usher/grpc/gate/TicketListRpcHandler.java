@@ -71,7 +71,12 @@ final class TicketListRpcHandler {
   }
 
   private record Head(
-      GateMapper mapper, String series, long lastNumber, boolean isCancelled, int conflicts) {}
+      GateMapper mapper,
+      String series,
+      long lastNumber,
+      boolean isCancelled,
+      int conflicts,
+      int unlisted) {}
 
   private final SeatGroups seats;
   private final TicketCodeService codes;
@@ -109,7 +114,8 @@ final class TicketListRpcHandler {
                                 view.ledger().lastReceipt().getSeries(),
                                 view.ledger().lastNumber(),
                                 event.row().hasCancellation(),
-                                view.scans().conflictCount(eventId))),
+                                view.scans().conflictCount(eventId),
+                                view.scans().unlistedCount(eventId))),
             call.timeout())
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
@@ -198,7 +204,10 @@ final class TicketListRpcHandler {
 
   private Attendance count(Head head, CallContext call) {
     var ids = List.copyOf(bookingIds(head));
-    var total = Attendance.newBuilder().setConflictCount(head.conflicts());
+    var total =
+        Attendance.newBuilder()
+            .setConflictCount(head.conflicts())
+            .setUnlistedConflictCount(head.unlisted());
     while (!ids.isEmpty()) {
       var page = new ArrayList<GateBooking>();
       ids = ids.subList(fill(page, head, ids, call), ids.size());

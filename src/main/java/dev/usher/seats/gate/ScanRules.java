@@ -94,9 +94,11 @@ public final class ScanRules {
     if (!scan.getOrigin().getOffline()) {
       return end.setKind(Kind.KIND_REFUSED).build();
     }
-    return table.isFull(eventId)
-        ? end.setKind(Kind.KIND_UNLISTED).build()
-        : list(eventId, scan, end.setKind(Kind.KIND_CONFLICT).build());
+    if (table.isFull(eventId)) {
+      table.countUnlisted(eventId, now.getTimeMillis());
+      return end.setKind(Kind.KIND_UNLISTED).build();
+    }
+    return list(eventId, scan, end.setKind(Kind.KIND_CONFLICT).build());
   }
 
   /** One without tickets if there is none. */

@@ -11,8 +11,12 @@ public interface ScanView {
   /** Of all events, in no particular order. */
   List<KeptScan> conflicts();
 
+  /** Listed and unlisted ones. */
   int conflictCount(String eventId);
 
-  /** Whether the event can get no further conflict or undone scan. */
+  /** Conflicts that came while the list was full. One that was uploaded twice counts twice. */
+  int unlistedCount(String eventId);
+
+  /** Whether the event can list no further conflict or undone scan. */
   boolean isFull(String eventId);
 }

@@ -7,6 +7,9 @@ import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.TestAuthActor;
+import dev.usher.seats.gate.ScanTable;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,5 +49,21 @@ class GateCommandsTest {
 
     assertThat(gate("", "undo " + booking.getName() + " A-2").out()).contains("not redeemed");
     assertThat(gate("", "status hamlet-1").out()).isEqualTo("Inside: 1 of 2. Conflicts: 1.\n");
+  }
+
+  @Test
+  void conflictsBeyondTheListAreCountedAlsoAfterARestart() throws IOException {
+    books.open(FIRST_EVENT);
+
+    var recorded = gate("nonsense\n".repeat(ScanTable.MAX_PER_EVENT + 2), "record hamlet-1");
+    books.edge.first.reinstall(new SeatGroupState(0, ScratchFile.Factory.inTemporaryDirectory()));
+
+    assertThat(recorded.out())
+        .endsWith("conflict: code unreadable\n" + "unlisted: code unreadable\n".repeat(2));
+    assertThat(gate("", "status hamlet-1").out())
+        .isEqualTo("Inside: 0 of 0. Conflicts: 5002, 2 of them not listed.\n");
+    var listed = gate("", "conflicts hamlet-1");
+    assertThat(listed.out()).hasLineCount(1 + ScanTable.MAX_PER_EVENT);
+    assertThat(listed.err()).contains("The list is full", "Conflicts that are not listed: 2\n");
   }
 }

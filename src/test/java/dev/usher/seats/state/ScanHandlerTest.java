@@ -66,19 +66,23 @@ class ScanHandlerTest {
   }
 
   @Test
-  void aFullListTakesNoConflictAndNoUndoingButTicketsStillAdmitAndItEmptiesInTime() {
+  void aFullListOnlyCountsConflictsAndTakesNoUndoingButTicketsStillAdmitAndItEmptiesInTime() {
     upload("first", "a-1");
     fill(EVENT);
     long records = group.view().ledger().lastNumber();
+    assertThat(group.view().scans().unlistedCount(EVENT)).isZero();
 
     assertThat(upload("more", "a-1").getKind()).isEqualTo(Kind.KIND_UNLISTED);
     group.refused(ErrorReason.GROUP_FULL, undo("b1", "a-1"));
     assertThat(group.view().ledger().lastNumber()).isEqualTo(records);
-    assertThat(group.view().scans().conflictCount(EVENT)).isEqualTo(ScanTable.MAX_PER_EVENT);
+    assertThat(group.view().scans().conflictCount(EVENT)).isEqualTo(ScanTable.MAX_PER_EVENT + 1);
+    assertThat(group.view().scans().conflicts(EVENT)).hasSize(ScanTable.MAX_PER_EVENT);
+    assertThat(group.view().scans().unlistedCount(EVENT)).isOne();
     assertThat(upload("valid", "a-2").getKind()).isEqualTo(Kind.KIND_ADMITTED);
 
     group.advanceTime(ScanTable.RETENTION);
     assertThat(group.view().scans().conflicts()).isEmpty();
+    assertThat(group.view().scans().conflictCount(EVENT)).isZero();
   }
 
   @Test
