@@ -9,13 +9,19 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.hc.client5.http.DnsResolver;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -23,12 +29,16 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
+import org.apache.hc.client5.http.ssl.HostnameVerificationPolicy;
+import org.apache.hc.client5.http.ssl.HttpsSupport;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.ssl.SSLContexts;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
@@ -55,19 +65,30 @@ public final class WebhookPoster implements AutoCloseable {
   private final CloseableHttpClient https;
   private final CloseableHttpClient plain;
 
+  /** Trusts the certificates that the JDK trusts. */
   public WebhookPoster(AddressRule rule, InstantSource clock) {
-    this.rule = rule;
-    this.clock = clock;
-    this.https = client(new CheckingResolver(rule, true));
-    this.plain = client(new CheckingResolver(rule, false));
+    this(rule, clock, SSLContexts.createDefault());
   }
 
-  private static CloseableHttpClient client(DnsResolver resolver) {
+  WebhookPoster(AddressRule rule, InstantSource clock, SSLContext tls) {
+    this.rule = rule;
+    this.clock = clock;
+    this.https = client(new CheckingResolver(rule, true), tls);
+    this.plain = client(new CheckingResolver(rule, false), tls);
+  }
+
+  private static CloseableHttpClient client(DnsResolver resolver, SSLContext tls) {
     var limits =
         Http1Config.custom().setMaxLineLength(MAX_ANSWER_BYTES).setMaxHeaderCount(MAX_HEADERS);
     return HttpClients.createMinimal(
         PoolingHttpClientConnectionManagerBuilder.create()
             .setDnsResolver(resolver)
+            // Unlike the JDK's check of the host's name, the client's has an exception of its own.
+            .setTlsSocketStrategy(
+                new DefaultClientTlsStrategy(
+                    tls,
+                    HostnameVerificationPolicy.CLIENT,
+                    HttpsSupport.getDefaultHostnameVerifier()))
             .setConnectionFactory(
                 ManagedHttpClientConnectionFactory.builder().http1Config(limits.build()).build())
             .setMaxConnTotal(MAX_CONNECTIONS)
@@ -137,11 +158,23 @@ public final class WebhookPoster implements AutoCloseable {
     return switch (failure) {
       case RefusedAddressException refused -> String.valueOf(refused.getMessage());
       case UnknownHostException unknown -> "the host's name is unknown";
-      case SSLException tls -> "TLS failed; check the receiver's certificate";
+      case SSLPeerUnverifiedException name -> "the receiver's certificate is for another host";
+      case SSLException tls -> describeTls(tls);
       case InterruptedIOException late -> "no answer in time";
       case ConnectException refused -> "cannot connect";
       default -> "the connection failed (" + failure.getClass().getSimpleName() + ")";
     };
+  }
+
+  private static String describeTls(SSLException failure) {
+    var causes = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+    if (causes.stream().anyMatch(CertificateExpiredException.class::isInstance)) {
+      return "the receiver's certificate has expired";
+    }
+    return causes.stream().anyMatch(CertificateException.class::isInstance)
+        ? "the receiver's certificate is not trusted; it needs the full chain to an authority that"
+            + " the node knows"
+        : "TLS failed; check that the receiver speaks TLS 1.2 or later at this port";
   }
 
   @Override

@@ -9,6 +9,8 @@ import com.standardwebhooks.exceptions.EmptyWebhookSecretException;
 import com.standardwebhooks.exceptions.WebhookVerificationException;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import dev.usher.api.webhook.v1.CreateWebhookEndpointRequest;
 import dev.usher.api.webhook.v1.WebhookEndpoint;
 import dev.usher.api.webhook.v1.WebhookServiceGrpc;
@@ -22,12 +24,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import javax.net.ssl.SSLContext;
 
 /**
  * A house's system on loopback. It checks each message with the verifier of the Standard Webhooks
@@ -77,8 +81,14 @@ public final class TestWebhookReceiver implements AutoCloseable {
   private CompletableFuture<Void> mayAnswer = CompletableFuture.completedFuture(null);
 
   public TestWebhookReceiver() {
+    this(Optional.empty());
+  }
+
+  /** With a context, it speaks HTTPS. */
+  TestWebhookReceiver(Optional<SSLContext> tls) {
     try {
-      server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+      server = tls.isPresent() ? https(tls.get()) : HttpServer.create();
+      server.bind(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -87,8 +97,15 @@ public final class TestWebhookReceiver implements AutoCloseable {
     server.start();
   }
 
+  private static HttpsServer https(SSLContext tls) throws IOException {
+    var server = HttpsServer.create();
+    server.setHttpsConfigurator(new HttpsConfigurator(tls));
+    return server;
+  }
+
   public String uri() {
-    return "http://127.0.0.1:" + server.getAddress().getPort() + "/usher";
+    var scheme = server instanceof HttpsServer ? "https" : "http";
+    return scheme + "://127.0.0.1:" + server.getAddress().getPort() + "/usher";
   }
 
   /**

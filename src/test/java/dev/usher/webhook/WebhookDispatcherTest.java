@@ -32,26 +32,30 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real state machines, services and command line, with a dispatcher that the test runs. */
 class WebhookDispatcherTest {
+  private static final AddressRule LOOPBACK = AddressRule.listing(List.of("127.0.0.1"));
+
   @AutoClose private final BooksFixture books = new BooksFixture();
   @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
 
   /** The verifier wants the real time in a signature. Pauses follow the log's clock. */
   @AutoClose
-  private final WebhookPoster poster =
-      new WebhookPoster(AddressRule.listing(List.of("127.0.0.1")), InstantSource.system());
+  private final WebhookPoster poster = new WebhookPoster(LOOPBACK, InstantSource.system());
 
   private final EdgeFixture edge = books.edge;
   private final SimpleMeterRegistry metrics = new SimpleMeterRegistry();
-  @AutoClose private final WebhookDispatcher node = newNode();
+  @AutoClose private final WebhookDispatcher node = newNode(poster);
   @TempDir Path home;
   private int seat;
 
@@ -62,11 +66,11 @@ class WebhookDispatcherTest {
     books.open(FIRST_EVENT);
   }
 
-  private WebhookDispatcher newNode() {
+  private WebhookDispatcher newNode(WebhookPoster itsPoster) {
     return new WebhookDispatcher(
         edge.seats,
         new AccountDirectoryClient(edge.system),
-        poster,
+        itsPoster,
         () -> Instant.ofEpochMilli(edge.first.time()),
         metrics);
   }
@@ -152,7 +156,7 @@ class WebhookDispatcherTest {
     edge.first.setAvailable(true);
     edge.first.reinstall(new SeatGroupState(0, ScratchFile.Factory.inTemporaryDirectory()));
     edge.system.reinstall(new AccountDirectoryState());
-    try (var successor = newNode()) {
+    try (var successor = newNode(poster)) {
       deliver(successor);
     }
     sell();
@@ -256,6 +260,46 @@ class WebhookDispatcherTest {
     var message = WebhookMessage.test("", Instant.now());
     assertThat(poster.post(endpoint.getFirst(), message, Duration.ofMillis(100)))
         .contains("no answer in time");
+  }
+
+  @Test
+  void aMessageGoesByHttpsOnlyOnceTheNodeTrustsTheReceiver() throws Exception {
+    var authority = new TestAuthority();
+    var certificate = authority.server("127.0.0.1", Instant.now().plus(Duration.ofDays(1)));
+    try (var secure = new TestWebhookReceiver(Optional.of(certificate));
+        var trusting = new WebhookPoster(LOOPBACK, InstantSource.system(), authority.trust());
+        var restarted = newNode(trusting)) {
+      secure.verifyWith(usher("create " + secure.uri()));
+      var booking = sell();
+
+      deliver(node);
+      assertThat(secure.requests()).isEmpty();
+      assertThat(usher("list")).contains("failing", "certificate is not trusted");
+
+      books.advanceTime(Duration.ofSeconds(10));
+      deliver(restarted);
+      assertThat(secure.messages()).extracting(Delivery::name).containsExactly(booking.getName());
+      assertThat(status().getState()).isEqualTo(WebhookEndpoint.State.STATE_ACTIVE);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.2, 1, is for another host", "127.0.0.1, -1, has expired"})
+  void aTrustedAuthorityDoesNotMakeUpForAWrongCertificate(String host, int daysLeft, String cause)
+      throws Exception {
+    var authority = new TestAuthority();
+    var certificate = authority.server(host, Instant.now().plus(Duration.ofDays(daysLeft)));
+    try (var secure = new TestWebhookReceiver(Optional.of(certificate));
+        var trusting = new WebhookPoster(LOOPBACK, InstantSource.system(), authority.trust());
+        var sender = newNode(trusting)) {
+      secure.verifyWith(usher("create " + secure.uri()));
+      sell();
+
+      deliver(sender);
+
+      assertThat(secure.requests()).isEmpty();
+      assertThat(usher("list")).contains("failing", "certificate " + cause);
+    }
   }
 
   @Test
