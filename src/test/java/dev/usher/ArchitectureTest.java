@@ -224,6 +224,7 @@ class ArchitectureTest {
     allow(
         "booking.audit",
         "directory..",
+        "draw",
         "seats.counter",
         "seats.exchange",
         "seats.holder",
@@ -465,6 +466,7 @@ class ArchitectureTest {
         "seats.proto");
     allow("cli.integration", "cli.client", "cli.command", "cli.term");
     allow("cli.waitlist", "cli.client", "cli.command", "cli.event", "cli.term");
+    allow("cli.customer", "cli.client", "cli.command", "cli.term", "planfile.sheet");
     allow("cli.gate", "cli.client", "cli.command", "cli.term");
     allow("cli.report", "cli.client", "cli.command", "cli.term", "sheet");
     allow("cli.books", "sheet", "cli.client", "cli.command", "cli.term", "picture");

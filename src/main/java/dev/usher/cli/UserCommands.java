@@ -28,6 +28,7 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RoleNames;
 import dev.usher.cli.command.SessionStore;
+import dev.usher.cli.customer.ImportCustomersCommand;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
@@ -51,6 +52,7 @@ final class UserCommands {
         "Manage accounts: password, roles, sessions, second factor.",
         new ListUsers(cli),
         new Show(cli),
+        new ImportCustomersCommand(cli),
         new Roles(cli),
         new Disable(cli),
         new Enable(cli),

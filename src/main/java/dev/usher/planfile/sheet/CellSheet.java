@@ -63,7 +63,7 @@ public record CellSheet(String name, List<Line> lines) {
       cellCount += cells.size();
       if (++lineCount > MAX_LINES || cellCount > MAX_CELLS) {
         throw new InvalidTextException(
-            "has more than %d lines or %d cells; keep only the list of seats"
+            "has more than %d lines or %d cells; keep only the list, or a part of it"
                 .formatted(MAX_LINES, MAX_CELLS));
       }
       lines.add(new Line(number, List.copyOf(cells)));
