@@ -31,6 +31,8 @@ import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.retry.Backoff;
+import dev.usher.room.RoomFixture;
+import dev.usher.room.WaitingRooms;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
@@ -38,7 +40,9 @@ import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -161,6 +165,13 @@ public final class BookingFixture implements AutoCloseable {
   @Override
   public void close() {
     sagaKit.shutdownTestKit();
+  }
+
+  public RoomFixture rooms() {
+    return new RoomFixture(
+        new WaitingRooms(directory, seats, Optional.empty(), new SecureRandom()),
+        () -> Instant.ofEpochMilli(directoryLog.time()),
+        List.of(directoryLog));
   }
 
   /** An account with a good card "pm-NAME". */

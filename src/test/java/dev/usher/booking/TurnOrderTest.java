@@ -11,12 +11,7 @@ import dev.usher.booking.BookingCoordinator.Authorizing;
 import dev.usher.directory.room.RoomLimits;
 import dev.usher.directory.room.RoomView.Turn;
 import dev.usher.room.RoomFixture;
-import dev.usher.room.WaitingRooms;
 import dev.usher.seats.proto.BookingRecord.State;
-import java.security.SecureRandom;
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -31,11 +26,7 @@ class TurnOrderTest {
           .buyer("bob")
           .card("ann", FakePaymentProvider.THREE_D_SECURE_CARD);
   private final BookingTestNode node = fixture.node();
-  private final RoomFixture room =
-      new RoomFixture(
-          new WaitingRooms(fixture.directory, fixture.seats, Optional.empty(), new SecureRandom()),
-          () -> Instant.ofEpochMilli(fixture.directoryLog.time()),
-          List.of(fixture.directoryLog));
+  private final RoomFixture room = fixture.rooms();
 
   TurnOrderTest() {
     room.announce("room", EVENT);

@@ -46,6 +46,7 @@ public final class BookingInvariantChecker {
     CANCELLED_MEANS_CREDITED("G15", "a cancelled event has a valid ticket, or has kept money"),
     SHIFTS_ADD_UP("G17", "a closed shift does not have the sums of its records"),
     EXCHANGES_ADD_UP("G16", "the two bookings of an exchange disagree"),
+    NO_WAY_ROUND_THE_ROOM("G22", "an event of a room needs no turn, or a sealed list has changed"),
     NO_MAIL_IS_LOST(
         "G19", "the mails that were dealt with are not those that the ledger calls for");
 

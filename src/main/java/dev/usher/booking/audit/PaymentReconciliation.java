@@ -257,6 +257,8 @@ public final class PaymentReconciliation {
     private final List<Difference> differences = new ArrayList<>();
     private final CounterInvariantChecker shifts =
         new CounterInvariantChecker(await(accounts.read(view -> view.shifts().all(), timeout)));
+    private final RoomInvariantChecker rooms =
+        await(accounts.read(view -> RoomInvariantChecker.of(view.rooms()), timeout));
 
     /** Bookings with a recent authorization: their sagas may still run, on any node. */
     private final Set<String> runningSagas = new HashSet<>();
@@ -314,6 +316,7 @@ public final class PaymentReconciliation {
       var creditedEvents = new HashSet<String>();
       for (var event : await(group.read(SeatGroupView::events, timeout))) {
         eventsWithoutBookings.add(event.eventId());
+        addDifferences(rooms.check(event.row()));
         if (event.row().getCancellation().getComplete()) {
           creditedEvents.add(event.eventId());
         }
@@ -451,6 +454,7 @@ public final class PaymentReconciliation {
       var pendingSagas = new HashSet<>(savedSagas);
       pendingSagas.addAll(runningSagas);
       addDifferences(shifts.end());
+      addDifferences(rooms.checkSeals());
       addDifferences(exchanges.end());
       file.parts().forEach(part -> comparePart(part, pendingSagas, sinceMs));
       return new Report(

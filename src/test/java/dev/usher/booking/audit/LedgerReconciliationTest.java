@@ -13,6 +13,7 @@ import dev.usher.booking.BookingTestData;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.replica.Replica;
+import dev.usher.room.RoomFixture;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -30,6 +31,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -190,6 +192,33 @@ class LedgerReconciliationTest {
     mail(MailCommand.newBuilder().setAdvance(AdvanceMail.newBuilder().setLedger(step)));
 
     assertThat(broken()).containsOnly(Promise.NO_MAIL_IS_LOST);
+  }
+
+  @Test
+  void anEventThatDoesNotKnowItsRoomBreaksG22UntilTheLeaderTellsIt() {
+    var room = announceRoom();
+    assertThat(broken()).containsExactly(Promise.NO_WAY_ROUND_THE_ROOM);
+
+    room.pass(RoomFixture.CLOSE);
+    assertThat(broken()).isEmpty();
+  }
+
+  @Test
+  void aListThatIsNotTheSealedOneBreaksG22() {
+    var room = announceRoom();
+    room.pass(RoomFixture.CLOSE);
+    var sealed = await(room.rooms.read(RoomInvariantChecker::of, fixture.backend.timeout()));
+
+    var changed = new RoomInvariantChecker(sealed.rooms(), Map.of("room", new long[] {7}));
+
+    assertThat(changed.checkSeals()).extracting(Difference::name).containsExactly("rooms/room");
+  }
+
+  private RoomFixture announceRoom() {
+    var room = fixture.rooms();
+    room.announce("room", EVENT);
+    room.enter("room", "ann");
+    return room;
   }
 
   private void mail(MailCommand.Builder mail) {
