@@ -4,17 +4,11 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CliContext;
-import dev.usher.cli.command.RequestIdOption;
-import dev.usher.cli.command.SeatLookup;
+import dev.usher.cli.command.NewCodesCommand;
 import dev.usher.text.Characters;
-import java.util.List;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code usher transfer} and {@code ticket reissue}. */
 final class TransferCommands {
@@ -33,18 +27,7 @@ final class TransferCommands {
         "Example:",
         "  usher transfer events/hamlet/bookings/b52… stalls-a-2 --to sam@example.org"
       })
-  static final class Transfer extends ApiCommand {
-    @Mixin final BookingNameParameter booking = new BookingNameParameter();
-
-    @Parameters(
-        index = "1..*",
-        arity = "1..*",
-        split = ",",
-        paramLabel = "SEAT",
-        hideParamSyntax = true,
-        description = "Seats to send.")
-    List<String> seats = List.of();
-
+  static final class Transfer extends NewCodesCommand {
     @Option(
         names = "--to",
         paramLabel = "EMAIL",
@@ -58,20 +41,16 @@ final class TransferCommands {
         description = "Of the friend's mails. Default: yours.")
     String language = "";
 
-    @Mixin final RequestIdOption requestId = new RequestIdOption();
-
     Transfer(CliContext cli) {
       super(cli);
     }
 
     @Override
-    protected int run(UsherClient client) {
-      var name = booking.validated();
-      var lookup = new SeatLookup(client, name);
+    protected int run(UsherClient client, NamedTickets tickets) {
       var request =
           TransferTicketRequest.newBuilder()
-              .setName(name)
-              .addAllSeats(lookup.seats(seats))
+              .setName(tickets.booking())
+              .addAllSeats(tickets.seats())
               .setEmail(email)
               .setLanguage(language)
               .setRequestId(requestId.id())
@@ -80,8 +59,7 @@ final class TransferCommands {
           requestId.call(cli, client, BookingServiceGrpc.getTransferTicketMethod(), request),
           () ->
               "Sent to %s: %s. The old codes no longer admit."
-                  .formatted(
-                      Characters.printable(email.strip()), lookup.text(request.getSeatsList())));
+                  .formatted(Characters.printable(email.strip()), tickets.seatsText()));
     }
   }
 
@@ -99,46 +77,28 @@ final class TransferCommands {
         "  usher ticket reissue events/hamlet/bookings/b52… stalls-a-2",
         "  usher ticket reissue events/hamlet/bookings/b52… stalls-a-2 --to-buyer"
       })
-  static final class Reissue extends ApiCommand {
-    @Mixin final BookingNameParameter booking = new BookingNameParameter();
-
-    @Parameters(
-        index = "1..*",
-        arity = "1..*",
-        split = ",",
-        paramLabel = "SEAT",
-        hideParamSyntax = true,
-        description = "Seats that get new codes.")
-    List<String> seats = List.of();
-
+  static final class Reissue extends NewCodesCommand {
     @Option(names = "--to-buyer", description = "Undo transfers: the buyer gets the tickets back.")
     boolean toBuyer;
-
-    @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     Reissue(CliContext cli) {
       super(cli);
     }
 
     @Override
-    protected int run(UsherClient client) {
-      var name = booking.validated();
-      var lookup = new SeatLookup(client, name);
+    protected int run(UsherClient client, NamedTickets tickets) {
       var request =
           ReissueTicketRequest.newBuilder()
-              .setName(name)
-              .addAllSeats(lookup.seats(seats))
+              .setName(tickets.booking())
+              .addAllSeats(tickets.seats())
               .setToBuyer(toBuyer)
               .setRequestId(requestId.id())
               .build();
       return print(
           requestId.call(cli, client, BookingServiceGrpc.getReissueTicketMethod(), request),
           () ->
-              "%s: %s. The old codes no longer admit.%nShow the new ones: usher tickets %s"
-                  .formatted(
-                      toBuyer ? "Back with the buyer" : "Reissued",
-                      lookup.text(request.getSeatsList()),
-                      name));
+              tickets.report(
+                  (toBuyer ? "Back with the buyer: " : "Reissued: ") + tickets.seatsText()));
     }
   }
 }
