@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * ask within its lifetime. Errors are not shared: they may be about the caller. Thread-safe.
  */
 final class SharedResponses {
-  private static final int MAX_BYTES = 32 << 20;
+  static final int MAX_BYTES = 32 << 20;
   private static final int BYTES_PER_ENTRY = 1 << 10;
 
   /** What was deleted is served for no longer than this. */

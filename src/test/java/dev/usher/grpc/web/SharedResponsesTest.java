@@ -8,10 +8,20 @@ import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAuthActor;
+import dev.usher.grpc.web.SharedResponses.Call;
 import io.micrometer.core.instrument.Timer;
 import java.net.URLEncoder;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SharedResponsesTest {
   private static final String PLAN = CatalogService.name + "/GetSeatingPlan";
@@ -80,6 +90,40 @@ class SharedResponsesTest {
         .contains("encoding=json");
     assertThat(json(browser.get(address(EVENT, "{\"name\":"))).get("message").asText())
         .contains("malformed JSON");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, 0", "0, 1000"})
+  void theCacheFillsUpToItsBoundAndStillAnswersEverybody(int responseKib, int requestKib) {
+    var shared = new SharedResponses();
+    var body = ByteString.fromString("x".repeat(responseKib << 10));
+    var message = ByteString.fromString("y".repeat(requestKib << 10));
+    int fitting = SharedResponses.MAX_BYTES / (body.size() + message.size());
+    var calls =
+        IntStream.range(0, fitting + 5).mapToObj(i -> new Call("Method" + i, message, 60)).toList();
+    var made = HttpResponse.create().withEntity(body);
+    // An error is not kept, so asking with it changes nothing.
+    var notKept = HttpResponse.create().withStatus(StatusCodes.NOT_FOUND);
+
+    assertThat(calls)
+        .allMatch(
+            call ->
+                get(shared, call, made).entity().getContentLengthOption().orElseThrow()
+                    == body.size());
+    assertThat(
+            calls.stream().filter(call -> get(shared, call, notKept).status().isSuccess()).count())
+        .isBetween(fitting - 1L, (long) fitting);
+  }
+
+  private static HttpResponse get(SharedResponses shared, Call call, HttpResponse made) {
+    return shared
+        .get(
+            call,
+            HttpRequest.GET("/"),
+            () -> CompletableFuture.completedStage(made),
+            Optional::empty)
+        .toCompletableFuture()
+        .join();
   }
 
   private static String address(String method, String json) {
