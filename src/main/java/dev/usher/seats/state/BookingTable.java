@@ -5,9 +5,6 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
-import dev.usher.seats.BookingMoney;
-import dev.usher.seats.SeatGroupView.SettlementBacklog;
-import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
@@ -24,7 +21,6 @@ import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -38,9 +34,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bookings of the group, indexed by user and by pending settlement. Settled ones move to the
- * {@link BookingArchive}, which all reads include: after their event, or earlier when there are too
- * many. A booking that changes afterwards is kept here again and hides its archived state.
+ * The bookings of the group, indexed by user and by {@linkplain SettlementIndex settlement}.
+ * Settled ones move to the {@link BookingArchive}, which all reads include: after their event, or
+ * earlier when there are too many. A booking that changes afterwards is kept here again and hides
+ * its archived state.
  *
  * <p>A rejected or fenced booking is purged {@link SeatLimits#REFUSED_BOOKING_RETENTION} after its
  * last change, unless a settlement is pending.
@@ -111,9 +108,6 @@ final class BookingTable {
     }
   }
 
-  /** A booking with a pending settlement. */
-  private record Pending(long sinceRevision, ResourceKey key) {}
-
   private static final long NEVER = Long.MAX_VALUE;
   private static final Set<State> WITH_SEATS =
       EnumSet.of(State.STATE_COMMITTED, State.STATE_CONFIRMED, State.STATE_RESERVED);
@@ -122,7 +116,7 @@ final class BookingTable {
   private static final long ROW_BYTES = 550;
 
   /** Makes the bookings of an event neighbours. */
-  private static final Comparator<ResourceKey> BY_EVENT =
+  static final Comparator<ResourceKey> BY_EVENT =
       (a, b) ->
           a.eventId().equals(b.eventId())
               ? a.id().compareTo(b.id())
@@ -143,12 +137,8 @@ final class BookingTable {
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   // Of all rows. A user gets tickets of one booking, as a rule.
   private final Map<String, TreeSet<ResourceKey>> byRecipient = new HashMap<>();
-  private final TreeSet<Pending> pendingSettlements =
-      new TreeSet<>(Comparator.comparingLong(Pending::sinceRevision).thenComparing(Pending::key));
-  private final TreeSet<Pending> pendingCapturesAndVoids =
-      new TreeSet<>(pendingSettlements.comparator());
-  // Includes archived bookings.
-  private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BY_EVENT);
+  private final SettlementIndex settlements =
+      new SettlementIndex(this::get, key -> row(key).open().pendingSinceMs(), this::sharedKeyOf);
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
 
   BookingTable(EventTable events, ScratchFile.Factory files) {
@@ -305,65 +295,6 @@ final class BookingTable {
     return row == null ? archived : row.sold();
   }
 
-  /** Oldest first. */
-  List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
-    return oldest(pendingSettlements, except, limit);
-  }
-
-  /** Oldest first. */
-  List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
-    return oldest(pendingCapturesAndVoids, except, limit);
-  }
-
-  private List<BookingRecord> oldest(TreeSet<Pending> pending, Set<String> except, int limit) {
-    return pending.stream()
-        .map(Pending::key)
-        .filter(key -> !except.contains(SeatResourceName.booking(key)))
-        .limit(limit)
-        .map(this::get)
-        .toList();
-  }
-
-  List<BookingRecord> withOpenReversals(int limit) {
-    return openReversals.stream().limit(limit).map(this::get).toList();
-  }
-
-  /** Takes each state of a booking in turn; the last one counts. */
-  void indexReversals(BookingRecord booking) {
-    if (booking.getReversalsCount() == 0) {
-      return;
-    }
-    if (isSold(booking) && !BookingMoney.open(booking).isEmpty()) {
-      openReversals.add(sharedKeyOf(booking));
-    } else {
-      openReversals.remove(keyOf(booking));
-    }
-  }
-
-  Map<SettlementKind, SettlementBacklog> settlementBacklog() {
-    Map<SettlementKind, SettlementBacklog> all = new EnumMap<>(SettlementKind.class);
-    for (var pending : pendingSettlements) {
-      var row = row(pending.key());
-      var one = new SettlementBacklog(1, row.open().pendingSinceMs());
-      pendingKinds(row.booking()).forEach(kind -> all.merge(kind, one, SettlementBacklog::plus));
-    }
-    return all;
-  }
-
-  private static Set<SettlementKind> pendingKinds(BookingRecord booking) {
-    var kinds = EnumSet.noneOf(SettlementKind.class);
-    if (booking.getCapturePending()) {
-      kinds.add(SettlementKind.CAPTURE);
-    }
-    if (booking.getVoidPending()) {
-      kinds.add(SettlementKind.VOID);
-    }
-    if (booking.getRefundPending()) {
-      kinds.add(SettlementKind.REFUND);
-    }
-    return kinds;
-  }
-
   /** By event and id, so that the order stays the same while bookings are archived. */
   List<BookingRecord> pageAfter(ResourceKey key, int limit) {
     var page = new ArrayList<>(pageOfEvent(key, limit));
@@ -472,7 +403,7 @@ final class BookingTable {
             open,
             before != null && before.isInArchive());
     putRow(row);
-    indexReversals(booking);
+    settlements.indexReversals(booking);
     indexRecipients(booking, key);
     if (openBefore.purgeMs() != NEVER) {
       purgeQueue.remove(openBefore.purgeMs(), key);
@@ -483,20 +414,7 @@ final class BookingTable {
     if (isNewlySold) {
       addSold(booking.getUserId(), row);
     }
-    indexPending(new Pending(Math.max(pendingSince, open.pendingSinceRevision()), key), booking);
-  }
-
-  private void indexPending(Pending pending, BookingRecord booking) {
-    if (hasPendingSettlement(booking)) {
-      pendingSettlements.add(pending);
-    } else {
-      pendingSettlements.remove(pending);
-    }
-    if (booking.getCapturePending() || booking.getVoidPending()) {
-      pendingCapturesAndVoids.add(pending);
-    } else {
-      pendingCapturesAndVoids.remove(pending);
-    }
+    settlements.indexPending(Math.max(pendingSince, open.pendingSinceRevision()), key, booking);
   }
 
   private ResourceKey sharedKeyOf(BookingRecord booking) {
@@ -607,7 +525,9 @@ final class BookingTable {
     if (!hasPendingSettlement(booking)) {
       return 0;
     }
-    return before != null && pendingKinds(before.booking()).equals(pendingKinds(booking))
+    return before != null
+            && SettlementIndex.pendingKinds(before.booking())
+                .equals(SettlementIndex.pendingKinds(booking))
         ? before.open().pendingSinceMs()
         : timeMs;
   }
@@ -631,6 +551,10 @@ final class BookingTable {
   /** Excludes archived bookings. */
   long bytes() {
     return ROW_BYTES * rows.size();
+  }
+
+  SettlementIndex settlements() {
+    return settlements;
   }
 
   BookingArchive archive() {
@@ -667,7 +591,7 @@ final class BookingTable {
             state.getPendingSinceRevision(),
             state.getPendingSinceMillis());
     putRow(Row.of(key, state.getBooking(), state.getSoldRevision(), open, isInArchive));
-    indexReversals(state.getBooking());
+    settlements.indexReversals(state.getBooking());
     indexRecipients(state.getBooking(), key);
     if (purgeMs != NEVER) {
       purgeQueue.add(purgeMs, key);
@@ -685,8 +609,8 @@ final class BookingTable {
         .filter(row -> row.open().pendingSinceRevision() > 0)
         .forEach(
             row ->
-                indexPending(
-                    new Pending(row.open().pendingSinceRevision(), row.key()), row.booking()));
+                settlements.indexPending(
+                    row.open().pendingSinceRevision(), row.key(), row.booking()));
   }
 
   void clear() {
@@ -698,9 +622,7 @@ final class BookingTable {
     byUser.clear();
     byRecipient.clear();
     soldById.clear();
-    pendingSettlements.clear();
-    pendingCapturesAndVoids.clear();
-    openReversals.clear();
+    settlements.clear();
     purgeQueue.clear();
   }
 
@@ -720,8 +642,9 @@ final class BookingTable {
                 row.open().refusal().ifPresent(digest::add);
               }
             });
-    digest.add(pendingSettlements.size());
-    pendingSettlements.forEach(pending -> add(digest, pending.key()));
+    var pending = settlements.pendingKeys();
+    digest.add(pending.size());
+    pending.forEach(key -> add(digest, key));
     var users = new TreeMap<>(byUser);
     users.forEach(
         (user, keys) -> {

@@ -222,12 +222,12 @@ final class SeatGroupReader implements SeatGroupView {
 
   @Override
   public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
-    return upgraded(parts.bookings.pendingSettlements(except, limit));
+    return upgraded(parts.bookings.settlements().pending(except, limit));
   }
 
   @Override
   public List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
-    return upgraded(parts.bookings.pendingCapturesAndVoids(except, limit));
+    return upgraded(parts.bookings.settlements().pendingCapturesAndVoids(except, limit));
   }
 
   @Override
@@ -238,12 +238,12 @@ final class SeatGroupReader implements SeatGroupView {
 
   @Override
   public List<BookingRecord> withOpenReversals(int limit) {
-    return upgraded(parts.bookings.withOpenReversals(limit));
+    return upgraded(parts.bookings.settlements().withOpenReversals(limit));
   }
 
   @Override
   public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
-    return parts.bookings.settlementBacklog();
+    return parts.bookings.settlements().backlog();
   }
 
   @Override

@@ -363,7 +363,11 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   private void restoreBlock(Bytes piece, ArchivedBookings block) {
     parts.bookings.archive().addPiece(piece, block);
-    parts.bookings.archive().withReversals(block).forEach(parts.bookings::indexReversals);
+    parts
+        .bookings
+        .archive()
+        .withReversals(block)
+        .forEach(parts.bookings.settlements()::indexReversals);
     if (isOldSnapshot) {
       block.getBookingsList().stream()
           .filter(booking -> !booking.getCancelled() && !booking.getReleased())
