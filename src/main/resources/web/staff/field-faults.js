@@ -30,6 +30,7 @@ export function useFieldFault() {
 /** @param {[HTMLElement, Fault][]} faults of inputs; the first one gets the focus */
 function show(faults) {
   shown.set(Object.fromEntries(faults.map(([input, fault]) => [input.closest('.field')?.id, fault])));
+  for (const [input] of faults) input.closest('details')?.setAttribute('open', '');
   faults[0]?.[0].scrollIntoView({ block: 'center' });
   faults[0]?.[0].focus();
 }
@@ -82,7 +83,11 @@ export function showRefusal(form, error, texts) {
         : [];
   /** @type {[HTMLElement, Fault][]} */
   const placed = faults.flatMap(({ names, text, lang }) => {
-    const input = names.map((part) => form.querySelector(`.field[id] [name="${CSS.escape(part)}"]`)).find(Boolean);
+    // What follows an index is a field of that row, not the form's field of the same name.
+    const row = names.findIndex((part) => part.includes('['));
+    const input = (row < 0 ? names : [names[row]])
+      .map((part) => form.querySelector(`.field[id] [name="${CSS.escape(part)}"]`))
+      .find(Boolean);
     return input
       ? [[/** @type {HTMLElement} */ (input), { text: text.charAt(0).toUpperCase() + text.slice(1), lang }]]
       : [];

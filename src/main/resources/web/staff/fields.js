@@ -99,7 +99,8 @@ function Labelled({ label, hint, fault: typed, isLabelHidden, children }) {
  */
 export function TextField({ label, hint, isLabelHidden, value, onChange, maxlength = Infinity, ...input }) {
   const fault = value?.length > Number(maxlength) ? s.faults.tooLong(number(value.length), number(maxlength)) : '';
-  const ref = useFault(fault);
+  const isBlank = Reflect.get(input, 'required') && /^\s+$/.test(value);
+  const ref = useFault(isBlank ? s.faults.empty : fault);
   return html`
     <${Labelled} ...${{ label, hint, fault, isLabelHidden }}>${(/** @type {object} */ own) => html`
       <${input.rows ? 'textarea' : 'input'} autocomplete="off" ...${own} ...${input} ref=${ref} value=${value ?? ''}

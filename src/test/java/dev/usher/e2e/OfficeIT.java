@@ -105,7 +105,7 @@ class OfficeIT {
   private static void typeBadValuesInGermanAndLeave(BrowserOffice office) {
     var page = office.page();
     office.button("Deutsch").click();
-    office.field("Name").fill("");
+    office.field("Name").fill(" ");
     office.field("Beschreibung").fill("x".repeat(4001));
     office.field("Ab Alter").fill("1.5");
     office.button("Speichern").click();

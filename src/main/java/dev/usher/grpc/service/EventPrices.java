@@ -167,7 +167,7 @@ record EventPrices(PriceUpdate update) {
 
     List<PriceRecord> prices(String field, List<CategoryPrice> in) {
       if (in.isEmpty() || in.size() > MAX_PRICES) {
-        violations.add(field, "must be 1 to " + MAX_PRICES);
+        violations.add(field, "must have a price for 1 to " + MAX_PRICES + " categories");
         return List.of();
       }
       var prices = new ArrayList<PriceRecord>();
