@@ -1,6 +1,6 @@
 /**
- * Accounts, sessions, payment methods and the journal of persistent actors: the replicated state of
- * the system group.
+ * The replicated state of the system group: accounts, guests, sessions, payment methods, the house,
+ * tills, waiting rooms, keys, webhook endpoints and the journal of persistent actors.
  *
  * <p>Start with {@link dev.usher.directory.AccountDirectoryState}, which applies the commands of
  * {@code directory_command.proto}. Other packages use {@link
