@@ -38,7 +38,7 @@ class WaitingCallsTest {
           () -> nanos);
   private final WaitingCalls calls =
       new WaitingCalls(
-          new Admission(1, 0, limits.visits(), this::setAlarm, Runnable::run, () -> nanos),
+          new Admission(2, 1, 0, limits.visits(), this::setAlarm, Runnable::run, () -> nanos),
           limits,
           () -> nanos);
 

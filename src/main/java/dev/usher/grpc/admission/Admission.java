@@ -22,11 +22,11 @@ import java.util.function.LongSupplier;
  * came later, at every step. Payments take their room from the calls of newcomers. Thread-safe.
  */
 public final class Admission {
-  /** Enough calls at once to fill the log's batches. More would only make each of them slower. */
-  static final int ENTRY_CALLS = 32;
-
-  /** What payments leave to newcomers, so that a slow provider does not hide the shop. */
-  static final int MIN_ENTRY_CALLS = 4;
+  /**
+   * Enough to keep a core busy while some wait for the log. With more, the port accepts connections
+   * too slowly, and a crowd waits in front of blank pages instead of in line.
+   */
+  static final int ENTRY_CALLS_PER_CORE = 3;
 
   /** A hash takes a tenth of a second. The spare calls read and write the log meanwhile. */
   static final int PASSWORD_CALLS_PER_THREAD = 4;
@@ -70,6 +70,7 @@ public final class Admission {
    * @param executor continues the calls that have waited
    */
   public Admission(
+      int cores,
       int hashThreads,
       int providerRate,
       Visits visits,
@@ -86,10 +87,11 @@ public final class Admission {
     lines.put(
         Policy.Line.LINE_PASSWORD,
         new Line(() -> hashThreads * PASSWORD_CALLS_PER_THREAD, Duration.ofSeconds(10)));
+    // One call for each core is left to newcomers, so that a slow provider does not hide the shop.
     lines.put(
         Policy.Line.LINE_ENTRY,
         new Line(
-            () -> Math.max(MIN_ENTRY_CALLS, ENTRY_CALLS - payments.active()),
+            () -> Math.max(cores, cores * ENTRY_CALLS_PER_CORE - payments.active()),
             Duration.ofSeconds(2)));
     this.visits = visits;
     this.alarm = alarm;

@@ -132,6 +132,7 @@ final class ServiceHandlers {
     this.limits = new CallLimiter(deps.runtime().limits(), deps.runtime().nanoTime());
     this.admission =
         new Admission(
+            Math.max(2, Runtime.getRuntime().availableProcessors()),
             PasswordHasher.THREADS,
             deps.payments().requestsPerSecond(),
             limits.visits(),

@@ -5,7 +5,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.zip.GZIPInputStream;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.HttpException;
@@ -14,25 +13,26 @@ import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
 import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.Timeout;
 
 /** One HTTP/1.1 connection. Visitors share none, so that a node pays for each as in a real sale. */
 final class BrowserConnection implements AutoCloseable {
-  /** Longer than any call waits in line and runs. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(75);
+  /** With the default buffers, ten thousand visitors fill a gigabyte. */
+  private static final Http1Config SMALL = Http1Config.custom().setBufferSize(1_024).build();
 
   private final NodeAddress server;
-  private final DefaultBHttpClientConnection http =
-      new DefaultBHttpClientConnection(Http1Config.DEFAULT);
+  private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(SMALL);
 
   BrowserConnection(NodeAddress server) {
     this.server = server;
   }
 
   /** Connects if necessary. The response's body has to be read before the next request. */
-  ClassicHttpResponse send(ClassicRequestBuilder builder) throws IOException {
+  ClassicHttpResponse send(ClassicRequestBuilder builder, long timeoutMs) throws IOException {
     if (!http.isOpen()) {
-      connect();
+      connect(timeoutMs);
     }
+    http.setSocketTimeout(Timeout.ofMilliseconds(timeoutMs));
     var request = builder.build();
     request.setHeader("Host", server);
     if (request.getEntity() != null) {
@@ -54,12 +54,11 @@ final class BrowserConnection implements AutoCloseable {
     }
   }
 
-  private void connect() throws IOException {
+  private void connect(long timeoutMs) throws IOException {
     var socket = new Socket();
     http.bind(socket);
     socket.setTcpNoDelay(true);
-    socket.setSoTimeout((int) TIMEOUT.toMillis());
-    socket.connect(new InetSocketAddress(server.host(), server.port()), (int) TIMEOUT.toMillis());
+    socket.connect(new InetSocketAddress(server.host(), server.port()), (int) timeoutMs);
   }
 
   static byte[] body(ClassicHttpResponse response) throws IOException {

@@ -10,6 +10,8 @@ import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 
 /** What a buyer does at the payment sandbox: its card form, and the bank's page. */
 record ProviderForms(NodeAddress sandbox, String key) {
+  private static final long TIMEOUT_MS = 60_000;
+
   /** Returns the id of the new card. */
   String enterCard(TestCard test) throws ShownError {
     var card = test.card();
@@ -37,7 +39,8 @@ record ProviderForms(NodeAddress sandbox, String key) {
           connection.send(
               ClassicRequestBuilder.post(path)
                   .addHeader("Authorization", "Bearer " + key)
-                  .setEntity(form, ContentType.APPLICATION_FORM_URLENCODED));
+                  .setEntity(form, ContentType.APPLICATION_FORM_URLENCODED),
+              TIMEOUT_MS);
       if (response.getCode() >= 400) {
         throw new IOException("HTTP " + response.getCode());
       }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
@@ -87,7 +88,8 @@ public record RoomQueue(String room, List<String> tokens) {
           status.has("randomness")
               ? MS_PER_PLACE * ahead(entry, status)
               : MS_PER_ENTRY * status.path("entryCount").asInt();
-      Thread.sleep(Math.clamp(pauseMs, POLL_MS, MAX_POLL_MS));
+      double spread = ThreadLocalRandom.current().nextDouble(0.75, 1.25);
+      Thread.sleep((long) (Math.clamp(pauseMs, POLL_MS, MAX_POLL_MS) * spread));
     }
   }
 

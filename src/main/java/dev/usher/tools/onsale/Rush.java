@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -73,11 +74,7 @@ public final class Rush implements AutoCloseable {
   public static Rush start(
       RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
     var rush = new Rush(plan, layout, event, room);
-    for (int number = 0; number < plan.visitors(); number++) {
-      int visitor = number;
-      rush.visitors.execute(() -> rush.visit(visitor));
-    }
-    rush.visitors.shutdown();
+    rush.visitors.execute(rush::letArrive);
     return rush;
   }
 
@@ -90,12 +87,25 @@ public final class Rush implements AutoCloseable {
     return visitors.awaitTermination(time.toNanos(), TimeUnit.NANOSECONDS);
   }
 
+  private void letArrive() {
+    try {
+      for (int number = 0; number < plan.visitors(); number++) {
+        var due = plan.arrival().multipliedBy(number).dividedBy(plan.visitors());
+        Thread.sleep(due.minus(tally.now()));
+        int visitor = number;
+        visitors.execute(() -> visit(visitor));
+      }
+    } catch (InterruptedException | RejectedExecutionException closed) {
+      // Nobody else comes.
+    } finally {
+      visitors.shutdown();
+    }
+  }
+
   private void visit(int number) {
     int buyer = number / (1 + plan.lookers());
     int position = number % (1 + plan.lookers());
     try (var browser = new StrangerBrowser(nodes, buyer + position, number, tally::placeShown)) {
-      var due = plan.arrival().multipliedBy(number).dividedBy(plan.visitors());
-      Thread.sleep(due.minus(tally.now()));
       var arrival = tally.arrive();
       var stranger = new Stranger(browser, event, provider, tally);
       if (position > 0) {

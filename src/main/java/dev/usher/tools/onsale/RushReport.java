@@ -20,6 +20,7 @@ import java.util.Map;
  */
 record RushReport(
     RushTally.Counts counts,
+    List<Reached> pages,
     List<Reached> maps,
     List<Served> served,
     Map<String, Integer> errors,
@@ -32,6 +33,7 @@ record RushReport(
   static RushReport of(RushTally tally, long tooManyRequests, int differences) {
     return new RushReport(
         tally.counts(),
+        tally.pages(),
         tally.maps(),
         tally.served(),
         tally.errors(),
@@ -98,6 +100,7 @@ record RushReport(
                 number(100 * outOfOrder()) + " %");
     var waits =
         Table.of("SECONDS UNTIL", "P50", "P99")
+            .row("the page", number(quantile(pages, 0.5)), number(quantile(pages, 0.99)))
             .row("the map", number(quantile(maps, 0.5)), number(quantile(maps, 0.99)))
             .row("tickets", number(quantile(tickets(), 0.5)), number(quantile(tickets(), 0.99)));
     var trouble =
@@ -133,12 +136,15 @@ record RushReport(
         .put("placesShown", places)
         .put("provider429", tooManyRequests)
         .put("differences", differences);
-    json.putObject("secondsToMap").put("p50", quantile(maps, 0.5)).put("p99", quantile(maps, 0.99));
-    json.putObject("secondsToTickets")
-        .put("p50", quantile(tickets(), 0.5))
-        .put("p99", quantile(tickets(), 0.99));
+    putTimes(json.putObject("secondsToPage"), pages);
+    putTimes(json.putObject("secondsToMap"), maps);
+    putTimes(json.putObject("secondsToTickets"), tickets());
     json.set("errorsByReason", StrangerBrowser.MAPPER.valueToTree(errors));
     json.set("buyersBySecond", StrangerBrowser.MAPPER.valueToTree(ticketsBy(1)));
     return json.toString();
+  }
+
+  private static void putTimes(ObjectNode json, List<Reached> steps) {
+    json.put("p50", quantile(steps, 0.5)).put("p99", quantile(steps, 0.99));
   }
 }

@@ -35,6 +35,7 @@ public final class RushTally {
   private final AtomicInteger soldOut = new AtomicInteger();
   private final AtomicInteger gaveUp = new AtomicInteger();
   private final AtomicInteger places = new AtomicInteger();
+  private final Queue<Reached> pages = new ConcurrentLinkedQueue<>();
   private final Queue<Reached> maps = new ConcurrentLinkedQueue<>();
   private final Queue<Served> served = new ConcurrentLinkedQueue<>();
   private final Map<String, Integer> errors = new ConcurrentHashMap<>();
@@ -53,6 +54,10 @@ public final class RushTally {
     var now = now();
     opening.compareAndSet(Duration.ZERO, now);
     return now;
+  }
+
+  void sawPage(Duration arrival) {
+    pages.add(reached(arrival));
   }
 
   void sawMap(Duration arrival) {
@@ -92,6 +97,10 @@ public final class RushTally {
 
   int placesShown() {
     return places.get();
+  }
+
+  List<Reached> pages() {
+    return List.copyOf(pages);
   }
 
   List<Reached> maps() {

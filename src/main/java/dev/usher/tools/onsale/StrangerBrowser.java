@@ -25,10 +25,15 @@ final class StrangerBrowser implements AutoCloseable {
 
   // These are the times of rpc.js and line.js.
   private static final long ATTEMPT_MS = 8_000;
+  private static final long GRACE_MS = 500;
+  private static final long SILENCE_MS = 45_000;
   private static final long MS_PER_PLACE = 20;
   private static final long MAX_MORE_MS = 40_000;
   private static final long GIVE_UP_MS = 30_000;
   private static final long PAUSE_MS = 200;
+
+  /** How long a person waits in front of a blank page. */
+  private static final long PAGE_MS = 120_000;
 
   private static final ContentType STREAM = ContentType.create("application/connect+json");
   private static final int END_OF_STREAM = 2;
@@ -96,16 +101,22 @@ final class StrangerBrowser implements AutoCloseable {
 
   JsonNode callCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
-    return retry(timeoutMs -> json(sendGet(cached(method, message))));
+    return retry(timeoutMs -> json(sendGet(cached(method, message), timeoutMs)));
+  }
+
+  byte[] openPage(String path) throws ShownError, InterruptedException {
+    return retry(timeoutMs -> EntityUtils.toByteArray(sendGet(path, PAGE_MS).getEntity()));
   }
 
   /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */
-  void download(String path) throws ShownError, InterruptedException {
-    retry(timeoutMs -> EntityUtils.toByteArray(sendGet(path).getEntity()));
+  byte[] downloadCached(String method, Map<String, ?> message)
+      throws ShownError, InterruptedException {
+    var path = cached(method, message);
+    return retry(timeoutMs -> EntityUtils.toByteArray(sendGet(path, timeoutMs).getEntity()));
   }
 
-  private ClassicHttpResponse sendGet(String path) throws IOException, ShownError {
-    var response = calls.send(withHeaders(ClassicRequestBuilder.get(path)));
+  private ClassicHttpResponse sendGet(String path, long timeoutMs) throws IOException, ShownError {
+    var response = calls.send(withHeaders(ClassicRequestBuilder.get(path)), timeoutMs);
     if (response.getCode() != 200) {
       EntityUtils.consume(response.getEntity());
       throw new ShownError("HTTP " + response.getCode(), response.getCode() == 503, 0);
@@ -114,7 +125,7 @@ final class StrangerBrowser implements AutoCloseable {
   }
 
   /** The address of a call whose response may be cached. */
-  static String cached(String method, Map<String, ?> message) {
+  private static String cached(String method, Map<String, ?> message) {
     var json = MAPPER.valueToTree(message).toString();
     return path(method)
         + "?encoding=json&message="
@@ -131,7 +142,7 @@ final class StrangerBrowser implements AutoCloseable {
               withHeaders(ClassicRequestBuilder.post(path(method)))
                   .addHeader("connect-timeout-ms", Long.toString(timeoutMs))
                   .setEntity(MAPPER.writeValueAsBytes(message), ContentType.APPLICATION_JSON);
-          var response = calls.send(request);
+          var response = calls.send(request, timeoutMs + GRACE_MS);
           var setCookie = response.getFirstHeader("Set-Cookie");
           if (setCookie != null) {
             cookie = setCookie.getValue().substring(0, setCookie.getValue().indexOf(';'));
@@ -158,7 +169,7 @@ final class StrangerBrowser implements AutoCloseable {
           var request =
               withHeaders(ClassicRequestBuilder.post(path(method)))
                   .setEntity(frame.put(json).array(), STREAM);
-          var response = stream.send(request);
+          var response = stream.send(request, SILENCE_MS);
           if (response.getCode() != 200) {
             return json(response);
           }

@@ -20,14 +20,16 @@ import org.junit.jupiter.api.Test;
 
 class AdmissionTest {
   private static final Duration PATIENCE = Duration.ofSeconds(1);
-  private static final int PROVIDER_RATE = 30;
+  private static final int PROVIDER_RATE = 10;
+  private static final int CORES = 4;
+  private static final int ENTRY_CALLS = CORES * Admission.ENTRY_CALLS_PER_CORE;
 
   private long nanos;
   private long alarmCount;
   private final TreeMap<Long, Runnable> alarms = new TreeMap<>();
   private final Visits visits = new Visits(() -> nanos);
   private final Admission admission =
-      new Admission(1, PROVIDER_RATE, visits, this::setAlarm, Runnable::run, () -> nanos);
+      new Admission(CORES, 1, PROVIDER_RATE, visits, this::setAlarm, Runnable::run, () -> nanos);
 
   @Test
   void waitingCallsStartInTheOrderInWhichTheirVisitsBegan() {
@@ -66,7 +68,7 @@ class AdmissionTest {
   void paymentsTakeTheRoomOfNewcomersButForAFew() {
     var payments = fill(LINE_PAYMENT, PROVIDER_RATE);
     assertThat(enter(LINE_PAYMENT, "one more")).isNotDone();
-    fill(LINE_ENTRY, Admission.MIN_ENTRY_CALLS);
+    fill(LINE_ENTRY, CORES);
     var newcomer = enter(LINE_ENTRY, "newcomer");
     assertThat(newcomer).isNotDone();
 
@@ -77,7 +79,7 @@ class AdmissionTest {
 
   @Test
   void newcomersDoNotHoldUpAPayment() {
-    fill(LINE_ENTRY, Admission.ENTRY_CALLS);
+    fill(LINE_ENTRY, ENTRY_CALLS);
     assertThat(enter(LINE_ENTRY, "newcomer")).isNotDone();
 
     assertThat(enter(LINE_PAYMENT, "buyer")).isDone();
@@ -85,7 +87,7 @@ class AdmissionTest {
 
   @Test
   void staffGoAheadOfEveryVisitor() {
-    var running = fill(LINE_ENTRY, Admission.ENTRY_CALLS);
+    var running = fill(LINE_ENTRY, ENTRY_CALLS);
     var visitor = enter(LINE_ENTRY, "visitor");
     visits.staffCalled(address("counter"));
     var counter = enter(LINE_ENTRY, "counter");
@@ -98,7 +100,7 @@ class AdmissionTest {
 
   @Test
   void anEarlyAddressCannotStayInFront() {
-    var running = fill(LINE_ENTRY, Admission.ENTRY_CALLS).getFirst();
+    var running = fill(LINE_ENTRY, ENTRY_CALLS).getFirst();
     visits.numberOf(address("greedy"));
     var patient = enter(LINE_ENTRY, "patient");
 
@@ -115,17 +117,17 @@ class AdmissionTest {
 
   @Test
   void callsThatHangGiveUpTheirRoomOnce() {
-    var hanging = fill(LINE_ENTRY, Admission.ENTRY_CALLS);
+    var hanging = fill(LINE_ENTRY, ENTRY_CALLS);
     pass(Duration.ofSeconds(3));
     hanging.forEach(AdmissionTest::end);
 
-    fill(LINE_ENTRY, Admission.ENTRY_CALLS);
+    fill(LINE_ENTRY, ENTRY_CALLS);
     assertThat(enter(LINE_ENTRY, "one more")).isNotDone();
   }
 
   @Test
   void aFullLineAnswersItsLastAtOnce() {
-    fill(LINE_ENTRY, Admission.ENTRY_CALLS);
+    fill(LINE_ENTRY, ENTRY_CALLS);
     visits.numberOf(address("early"));
     var waiting = IntStream.range(0, Line.MAX_WAITING).mapToObj(n -> enter(LINE_ENTRY, "w" + n));
     var last = waiting.toList().getLast();
