@@ -43,7 +43,13 @@ export function readSetupLink() {
 
 /** @type {typeof call} */
 export const gateCall = (service, method, message, options) =>
-  call(service, method, message, { timeoutMs: 10_000, attemptMs: 5_000, ...options, key: device.value.key });
+  call(service, method, message, {
+    timeoutMs: 10_000,
+    attemptMs: 5_000,
+    graceMs: 500,
+    ...options,
+    key: device.value.key,
+  });
 
 /** @param {unknown} error */
 export const isLockedOut = (error) => ['unauthenticated', 'permission_denied'].includes(Object(error).code);

@@ -6,6 +6,21 @@ const MAX_MORE_MS = 40_000;
 /** Keeps a page from asking in a loop while the line is full and answers at once. */
 const MIN_ATTEMPT_MS = 2_000;
 
+/**
+ * How much longer than its timeout a page waits for an answer. It grows while nodes are silent: a crowd that hangs up
+ * and calls again would keep them busy with callers who have gone.
+ */
+export const grace = {
+  ms: 500,
+  /** @param {number} usedMs the grace of the attempt that got no answer */
+  grow(usedMs) {
+    grace.ms = Math.max(grace.ms, Math.min(60_000, 2 * usedMs + 8_000));
+  },
+  reset() {
+    grace.ms = 500;
+  },
+};
+
 /** @type {Map<object, number>} */
 const places = new Map();
 

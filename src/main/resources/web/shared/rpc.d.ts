@@ -73,6 +73,7 @@ export function call<S extends Service, M extends keyof Calls<S>>(
   options?: {
     timeoutMs?: number;
     attemptMs?: number;
+    graceMs?: number;
     signal?: AbortSignal;
     onRetry?: (error: unknown) => void;
     isOnce?: boolean;

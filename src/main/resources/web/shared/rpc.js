@@ -15,7 +15,7 @@
  * Fields with default values are missing in answers, and 64-bit numbers are strings (proto3 JSON).
  */
 import { readDetails } from './error-details.js';
-import { inLine, placeOf } from './line.js';
+import { grace, inLine, placeOf } from './line.js';
 
 const ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 100;
@@ -105,6 +105,7 @@ async function post(node, service, method, contentType, body, timeoutMs, signal,
     cache: 'no-store',
   });
   readClock(response, sentMs);
+  grace.reset();
   return response;
 }
 
@@ -115,7 +116,7 @@ const isTemporary = (error) => !(error instanceof CallError) || error.code === '
  *
  * @param service for example 'booking.BookingService'
  * @param options timeoutMs: limit for all attempts together (default 30 s);
- *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition;
+ *   attemptMs: for one of them; graceMs: in place of line.js's; signal: an AbortSignal; onRetry(error): before each repetition;
  *   isOnce: the caller repeats the call itself, and its next call goes to the next node;
  *   link, key: the token of a booking's link, or an API key, in place of the session
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
@@ -127,12 +128,14 @@ export async function call(service, method, message = {}, options = {}) {
   );
 }
 
-async function callAnyNode(service, method, message, { timeoutMs, attemptMs, signal, onRetry, isOnce, link, key }) {
+async function callAnyNode(service, method, message, options) {
+  const { timeoutMs, attemptMs, signal, onRetry, isOnce, link, key } = options;
   const endMs = Date.now() + timeoutMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     const node = nodes[current];
     const limitMs = Math.max(1, Math.min(attemptMs, endMs - Date.now()));
-    const timeout = AbortSignal.timeout(limitMs + 500);
+    const graceMs = options.graceMs ?? grace.ms;
+    const timeout = AbortSignal.timeout(limitMs + graceMs);
     try {
       const response = await post(
         node,
@@ -154,6 +157,7 @@ async function callAnyNode(service, method, message, { timeoutMs, attemptMs, sig
         report(false);
         throw error;
       }
+      if (timeout.aborted) grace.grow(graceMs);
       failed(node);
       if (isOnce || Date.now() + pauseMs >= endMs) {
         throw error instanceof CallError ? error : new CallError({ code: 'unavailable', message: 'No node answers.' });
@@ -167,13 +171,17 @@ async function callAnyNode(service, method, message, { timeoutMs, attemptMs, sig
 /** Calls a method whose response browsers and proxies may keep. There is no session in it. */
 export async function callCached(service, method, message) {
   const query = new URLSearchParams({ encoding: 'json', message: JSON.stringify(message) });
+  const graceMs = grace.ms;
+  const signal = AbortSignal.timeout(ATTEMPT_MS + graceMs);
   try {
     const address = `${nodes[current]}/usher.${service.replace('.', '.v1.')}/${method}?${query}`;
-    const response = await fetch(address, { credentials: 'omit', signal: AbortSignal.timeout(ATTEMPT_MS) });
+    const response = await fetch(address, { credentials: 'omit', signal });
+    grace.reset();
     if (response.ok) return await response.json();
   } catch {
-    // The ordinary call finds another node, and has the reason of a refusal.
+    if (signal.aborted) grace.grow(graceMs);
   }
+  // The ordinary call finds another node, and has the reason of a refusal.
   return call(service, method, message);
 }
 

@@ -218,6 +218,9 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
         killAt = Integer.MAX_VALUE;
       }
     }
+    if (killAt != Integer.MAX_VALUE) {
+      progress.println("The sale ended before the leader could be killed");
+    }
   }
 
   /** False during an election. */
@@ -228,7 +231,7 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
                 ClusterServiceGrpc.getGetClusterStatusMethod(),
                 GetClusterStatusRequest.getDefaultInstance());
     var leader =
-        LeaderLookup.find(status, "seats-0")
+        LeaderLookup.find(status, "groups/seats-0")
             .flatMap(found -> sale.cluster().layout().node(found.id()));
     leader.ifPresent(
         node -> {

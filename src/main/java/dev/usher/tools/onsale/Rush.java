@@ -105,9 +105,10 @@ public final class Rush implements AutoCloseable {
   private void visit(int number) {
     int buyer = number / (1 + plan.lookers());
     int position = number % (1 + plan.lookers());
-    try (var browser = new StrangerBrowser(nodes, buyer + position, number, tally::placeShown)) {
+    try (var browser = new StrangerBrowser(nodes, buyer + position, number, tally)) {
       var arrival = tally.arrive();
       var stranger = new Stranger(browser, event, provider, tally);
+      stranger.openPage(arrival);
       if (position > 0) {
         stranger.look(arrival);
         Thread.sleep(LOOK);

@@ -15,6 +15,7 @@ import java.util.Map;
  * The result of a rush. Times are in seconds.
  *
  * @param places how often a page would have shown a place in line
+ * @param hangUps attempts that a page would have given up, to ask another node
  * @param tooManyRequests the provider's answers with status 429
  * @param differences that {@code reconcile} finds afterwards
  */
@@ -25,6 +26,7 @@ record RushReport(
     List<Served> served,
     Map<String, Integer> errors,
     int places,
+    int hangUps,
     long tooManyRequests,
     int differences) {
   private static final int MAX_CHART_ROWS = 12;
@@ -38,6 +40,7 @@ record RushReport(
         tally.served(),
         tally.errors(),
         tally.placesShown(),
+        tally.hangUps(),
         tooManyRequests,
         differences);
   }
@@ -104,8 +107,8 @@ record RushReport(
             .row("the map", number(quantile(maps, 0.5)), number(quantile(maps, 0.99)))
             .row("tickets", number(quantile(tickets(), 0.5)), number(quantile(tickets(), 0.99)));
     var trouble =
-        Table.of("ERRORS SHOWN", "PLACES SHOWN", "PROVIDER'S 429", "DIFFERENCES")
-            .row(counts.errors(), places, tooManyRequests, differences);
+        Table.of("ERRORS SHOWN", "PLACES SHOWN", "HANG-UPS", "PROVIDER'S 429", "DIFFERENCES")
+            .row(counts.errors(), places, hangUps, tooManyRequests, differences);
     var text =
         new StringBuilder(String.join("\n", sale.render(), waits.render(), trouble.render()));
     errors.forEach((reason, count) -> text.append("  %d × %s\n".formatted(count, reason)));
@@ -134,6 +137,7 @@ record RushReport(
         .put("buyersPerSecond", buyersPerSecond())
         .put("outOfOrderShare", outOfOrder())
         .put("placesShown", places)
+        .put("hangUps", hangUps)
         .put("provider429", tooManyRequests)
         .put("differences", differences);
     putTimes(json.putObject("secondsToPage"), pages);

@@ -35,6 +35,7 @@ public final class RushTally {
   private final AtomicInteger soldOut = new AtomicInteger();
   private final AtomicInteger gaveUp = new AtomicInteger();
   private final AtomicInteger places = new AtomicInteger();
+  private final AtomicInteger hangUps = new AtomicInteger();
   private final Queue<Reached> pages = new ConcurrentLinkedQueue<>();
   private final Queue<Reached> maps = new ConcurrentLinkedQueue<>();
   private final Queue<Served> served = new ConcurrentLinkedQueue<>();
@@ -57,7 +58,7 @@ public final class RushTally {
   }
 
   void sawPage(Duration arrival) {
-    pages.add(reached(arrival));
+    pages.add(new Reached(arrival, now()));
   }
 
   void sawMap(Duration arrival) {
@@ -85,6 +86,10 @@ public final class RushTally {
     places.incrementAndGet();
   }
 
+  void hungUp() {
+    hangUps.incrementAndGet();
+  }
+
   void errorShown(String reason) {
     errors.merge(reason, 1, Integer::sum);
   }
@@ -97,6 +102,10 @@ public final class RushTally {
 
   int placesShown() {
     return places.get();
+  }
+
+  int hangUps() {
+    return hangUps.get();
   }
 
   List<Reached> pages() {

@@ -45,13 +45,16 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
     }
   }
 
-  /** Opens the event's page, and returns when it can draw the map. */
-  void look(Duration arrival) throws ShownError, InterruptedException {
+  void openPage(Duration arrival) throws ShownError, InterruptedException {
     patiently(() -> browser.openPage("/" + event));
     tally.sawPage(arrival);
+    patiently(() -> browser.call(CATALOG + "GetEvent", Map.of("name", event)));
+  }
+
+  /** Returns when the event's page can draw the map. */
+  void look(Duration arrival) throws ShownError, InterruptedException {
     patiently(
         () -> {
-          browser.call(CATALOG + "GetEvent", Map.of("name", event));
           var seats =
               browser.watch(BOOKING + "WatchSeats", Map.of("parent", event, "mapOnly", true));
           var plan = Map.of("name", seats.at("/map/seatingPlan").asText());

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.usher.cli.client.NodeAddress;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,8 @@ final class StrangerBrowser implements AutoCloseable {
 
   // These are the times of rpc.js and line.js.
   private static final long ATTEMPT_MS = 8_000;
-  private static final long GRACE_MS = 500;
+  private static final long MIN_GRACE_MS = 500;
+  private static final long MAX_GRACE_MS = 60_000;
   private static final long SILENCE_MS = 45_000;
   private static final long MS_PER_PLACE = 20;
   private static final long MAX_MORE_MS = 40_000;
@@ -75,8 +77,9 @@ final class StrangerBrowser implements AutoCloseable {
 
   private final List<NodeAddress> nodes;
   private final String address;
-  private final Runnable onPlace;
+  private final RushTally tally;
   private int node;
+  private long graceMs = MIN_GRACE_MS;
   private BrowserConnection calls;
   private BrowserConnection stream;
   private String cookie = "";
@@ -84,13 +87,12 @@ final class StrangerBrowser implements AutoCloseable {
   /**
    * @param number gives it an address in the range for benchmarks (RFC 2544), which it names as a
    *     proxy would
-   * @param onPlace runs each time the page would show a place in line
    */
-  StrangerBrowser(List<NodeAddress> nodes, int firstNode, int number, Runnable onPlace) {
+  StrangerBrowser(List<NodeAddress> nodes, int firstNode, int number, RushTally tally) {
     this.nodes = nodes;
     this.node = firstNode % nodes.size();
     this.address = "198.%d.%d.%d".formatted(18 + (number >> 16), (number >> 8) & 255, number & 255);
-    this.onPlace = onPlace;
+    this.tally = tally;
     this.calls = new BrowserConnection(nodes.get(node));
     this.stream = new BrowserConnection(nodes.get(node));
   }
@@ -101,7 +103,7 @@ final class StrangerBrowser implements AutoCloseable {
 
   JsonNode callCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
-    return retry(timeoutMs -> json(sendGet(cached(method, message), timeoutMs)));
+    return retry(timeoutMs -> json(sendGet(cached(method, message), timeoutMs + graceMs)));
   }
 
   byte[] openPage(String path) throws ShownError, InterruptedException {
@@ -112,7 +114,8 @@ final class StrangerBrowser implements AutoCloseable {
   byte[] downloadCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
     var path = cached(method, message);
-    return retry(timeoutMs -> EntityUtils.toByteArray(sendGet(path, timeoutMs).getEntity()));
+    return retry(
+        timeoutMs -> EntityUtils.toByteArray(sendGet(path, timeoutMs + graceMs).getEntity()));
   }
 
   private ClassicHttpResponse sendGet(String path, long timeoutMs) throws IOException, ShownError {
@@ -142,7 +145,7 @@ final class StrangerBrowser implements AutoCloseable {
               withHeaders(ClassicRequestBuilder.post(path(method)))
                   .addHeader("connect-timeout-ms", Long.toString(timeoutMs))
                   .setEntity(MAPPER.writeValueAsBytes(message), ContentType.APPLICATION_JSON);
-          var response = calls.send(request, timeoutMs + GRACE_MS);
+          var response = calls.send(request, timeoutMs + graceMs);
           var setCookie = response.getFirstHeader("Set-Cookie");
           if (setCookie != null) {
             cookie = setCookie.getValue().substring(0, setCookie.getValue().indexOf(';'));
@@ -207,17 +210,24 @@ final class StrangerBrowser implements AutoCloseable {
     while (true) {
       ShownError error;
       try {
-        return attempt.make(ATTEMPT_MS + moreMs);
+        var answer = attempt.make(ATTEMPT_MS + moreMs);
+        graceMs = MIN_GRACE_MS;
+        return answer;
       } catch (IOException e) {
         if (Thread.interrupted()) {
           throw new InterruptedException();
         }
+        if (e instanceof SocketTimeoutException) {
+          tally.hungUp();
+          graceMs = Math.min(MAX_GRACE_MS, 2 * graceMs + ATTEMPT_MS);
+        }
         error = new ShownError("no node answers", true, 0);
       } catch (ShownError e) {
+        graceMs = MIN_GRACE_MS;
         error = e;
       }
       if (error.place > 0) {
-        onPlace.run();
+        tally.placeShown();
         moreMs = Math.min(MAX_MORE_MS, error.place * MS_PER_PLACE);
         startNanos = System.nanoTime();
         continue;

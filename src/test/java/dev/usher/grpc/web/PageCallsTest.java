@@ -122,6 +122,22 @@ class PageCallsTest {
     assertThat(seen).hasToString("[8000,100,10000,0,4]");
   }
 
+  @Test
+  void aPageWaitsLongerAfterEachSilenceUntilANodeAnswers() throws Exception {
+    var waits =
+        run(
+            """
+            const waits = [];
+            AbortSignal.timeout = (ms) => (waits.push(ms) <= 4 ? AbortSignal.abort() : new AbortController().signal);
+            const ask = () => call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' }, { timeoutMs: 600_000 });
+            await ask();
+            await ask();
+            console.log(JSON.stringify(waits));
+            """);
+
+    assertThat(waits).hasToString("[8500,17000,34000,68000,68000,8500]");
+  }
+
   private JsonNode run(String script) throws Exception {
     return run(edge.server, script);
   }

@@ -46,6 +46,6 @@ class RushReportTest {
   private static RushReport report(Served... served) {
     var counts = new RushTally.Counts(4, 4, served.length, 0, 0, 3);
     return new RushReport(
-        counts, List.of(), List.of(), List.of(served), Map.of("NO_LEADER", 3), 0, 0, 0);
+        counts, List.of(), List.of(), List.of(served), Map.of("NO_LEADER", 3), 0, 0, 0, 0);
   }
 }
