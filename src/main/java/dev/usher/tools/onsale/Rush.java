@@ -108,7 +108,8 @@ public final class Rush implements AutoCloseable {
     try (var browser = new StrangerBrowser(nodes, buyer + position, number, tally)) {
       var arrival = tally.arrive();
       var stranger = new Stranger(browser, event, provider, tally);
-      stranger.openPage(arrival);
+      // A node would close the second connection of somebody who waits in a room.
+      stranger.openPage(arrival, room.isEmpty() || position > 0);
       if (position > 0) {
         stranger.look(arrival);
         Thread.sleep(LOOK);

@@ -45,21 +45,18 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
     }
   }
 
-  void openPage(Duration arrival) throws ShownError, InterruptedException {
-    patiently(() -> browser.openPage("/" + event));
+  void openPage(Duration arrival, boolean withFiles) throws ShownError, InterruptedException {
+    patiently(() -> browser.openPage("/" + event, withFiles));
     tally.sawPage(arrival);
     patiently(() -> browser.call(CATALOG + "GetEvent", Map.of("name", event)));
   }
 
   /** Returns when the event's page can draw the map. */
   void look(Duration arrival) throws ShownError, InterruptedException {
-    patiently(
-        () -> {
-          var seats =
-              browser.watch(BOOKING + "WatchSeats", Map.of("parent", event, "mapOnly", true));
-          var plan = Map.of("name", seats.at("/map/seatingPlan").asText());
-          return browser.downloadCached(CATALOG + "GetSeatingPlan", plan);
-        });
+    var request = Map.of("parent", event, "mapOnly", true);
+    var seats = patiently(() -> browser.watch(BOOKING + "WatchSeats", request));
+    var plan = Map.of("name", seats.at("/map/seatingPlan").asText());
+    patiently(() -> browser.downloadCached(CATALOG + "GetSeatingPlan", plan));
     tally.sawMap(arrival);
   }
 

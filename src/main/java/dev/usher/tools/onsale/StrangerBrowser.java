@@ -1,5 +1,7 @@
 package dev.usher.tools.onsale;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.usher.cli.client.NodeAddress;
@@ -8,10 +10,10 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.EntityUtils;
@@ -37,6 +39,7 @@ final class StrangerBrowser implements AutoCloseable {
   /** How long a person waits in front of a blank page. */
   private static final long PAGE_MS = 120_000;
 
+  private static final Pattern LOGO = Pattern.compile("rel=\"icon\" href=\"([^\"]+)");
   private static final ContentType STREAM = ContentType.create("application/connect+json");
   private static final int END_OF_STREAM = 2;
 
@@ -103,11 +106,23 @@ final class StrangerBrowser implements AutoCloseable {
 
   JsonNode callCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
-    return retry(timeoutMs -> json(sendGet(cached(method, message), timeoutMs + graceMs)));
+    return retry(timeoutMs -> json(sendGet(calls, cached(method, message), timeoutMs + graceMs)));
   }
 
-  byte[] openPage(String path) throws ShownError, InterruptedException {
-    return retry(timeoutMs -> EntityUtils.toByteArray(sendGet(path, PAGE_MS).getEntity()));
+  /**
+   * @param withFiles a browser opens more connections for a page's files, and keeps them for later
+   *     calls. Here the logo stands for all files.
+   */
+  String openPage(String path, boolean withFiles) throws ShownError, InterruptedException {
+    return retry(
+        timeoutMs -> {
+          var html = new String(BrowserConnection.body(sendGet(calls, path, PAGE_MS)), UTF_8);
+          var logo = LOGO.matcher(html);
+          if (withFiles && logo.find()) {
+            EntityUtils.consume(sendGet(stream, logo.group(1), PAGE_MS).getEntity());
+          }
+          return html;
+        });
   }
 
   /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */
@@ -115,11 +130,13 @@ final class StrangerBrowser implements AutoCloseable {
       throws ShownError, InterruptedException {
     var path = cached(method, message);
     return retry(
-        timeoutMs -> EntityUtils.toByteArray(sendGet(path, timeoutMs + graceMs).getEntity()));
+        timeoutMs ->
+            EntityUtils.toByteArray(sendGet(calls, path, timeoutMs + graceMs).getEntity()));
   }
 
-  private ClassicHttpResponse sendGet(String path, long timeoutMs) throws IOException, ShownError {
-    var response = calls.send(withHeaders(ClassicRequestBuilder.get(path)), timeoutMs);
+  private ClassicHttpResponse sendGet(BrowserConnection connection, String path, long timeoutMs)
+      throws IOException, ShownError {
+    var response = connection.send(withHeaders(ClassicRequestBuilder.get(path)), timeoutMs);
     if (response.getCode() != 200) {
       EntityUtils.consume(response.getEntity());
       throw new ShownError("HTTP " + response.getCode(), response.getCode() == 503, 0);
@@ -130,9 +147,7 @@ final class StrangerBrowser implements AutoCloseable {
   /** The address of a call whose response may be cached. */
   private static String cached(String method, Map<String, ?> message) {
     var json = MAPPER.valueToTree(message).toString();
-    return path(method)
-        + "?encoding=json&message="
-        + URLEncoder.encode(json, StandardCharsets.UTF_8);
+    return path(method) + "?encoding=json&message=" + URLEncoder.encode(json, UTF_8);
   }
 
   /**
@@ -166,7 +181,6 @@ final class StrangerBrowser implements AutoCloseable {
   JsonNode watch(String method, Map<String, ?> message) throws ShownError, InterruptedException {
     return retry(
         timeoutMs -> {
-          closeStream();
           var json = MAPPER.writeValueAsBytes(message);
           var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
           var request =
@@ -180,6 +194,7 @@ final class StrangerBrowser implements AutoCloseable {
           int flags = frames.readByte();
           var first = MAPPER.readTree(frames.readNBytes(frames.readInt()));
           if (flags == END_OF_STREAM) {
+            closeStream();
             throw ShownError.of(first.path("error"));
           }
           return first;
@@ -238,6 +253,7 @@ final class StrangerBrowser implements AutoCloseable {
       node = (node + 1) % nodes.size();
       calls.close();
       calls = new BrowserConnection(nodes.get(node));
+      closeStream();
       if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
         throw error;
       }
