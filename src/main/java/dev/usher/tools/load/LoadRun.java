@@ -62,6 +62,10 @@ public final class LoadRun {
 
   private static final int CONCURRENT_SIGN_UPS = 4;
   private static final int MAX_BUYERS = 32;
+
+  /** A node refuses all payments of an account after ten, and a repeated request adds one. */
+  private static final int DECLINES_PER_BUYER = 8;
+
   private static final int PROGRESS_INTERVAL = 50;
 
   // Different offsets, so that the affected bookings do not overlap.
@@ -102,11 +106,13 @@ public final class LoadRun {
    */
   public LoadReport run(Money price, Card valid, Card declined) {
     int count = Math.min(settings.clients(), MAX_BUYERS);
-    progress.begin("Creating " + count + " buyers");
+    int failingCount = (int) (settings.bookings() * settings.declined()) / DECLINES_PER_BUYER + 1;
+    progress.begin("Creating " + (count + failingCount) + " buyers");
     List<Buyer> paying = Buyer.createAll(anonymous, "load", count, CONCURRENT_SIGN_UPS, valid);
     List<Buyer> failing =
-        Parallel.map(count, CONCURRENT_SIGN_UPS, i -> paying.get(i).withCard(declined));
-    progress.done("Created " + count + " buyers, each with a valid and a declined card");
+        Buyer.createAll(anonymous, "declined", failingCount, CONCURRENT_SIGN_UPS, declined);
+    progress.done(
+        "Created " + count + " buyers with a valid card, " + failingCount + " with a declined one");
     progress.begin("Creating events with 5,000 seats");
     try (var seats = SeatSupply.open(new OrganizerClient(operator), price, settings.bookings());
         var sandbox = SandboxClient.of(cluster)) {
@@ -122,12 +128,16 @@ public final class LoadRun {
     var declined = new EvenShare(settings.declined(), DECLINED_OFFSET);
     var orders = new ArrayList<LoadBookingRequest>();
     var target = seats.next();
+    int declines = 0;
     for (int i = 0; i < settings.bookings(); i++) {
       // A rival requests the seat of the previous order at about the same time.
       if (i > 0 && !rivals.includes(i)) {
         target = seats.next();
       }
-      var buyer = (declined.includes(i) ? failing : paying).get(i % paying.size());
+      var buyer =
+          declined.includes(i)
+              ? failing.get(declines++ % failing.size())
+              : paying.get(i % paying.size());
       orders.add(LoadBookingRequest.of(buyer.startingAt(i), target.event(), target.seat()));
     }
     return List.copyOf(orders);
