@@ -116,7 +116,8 @@ const isTemporary = (error) => !(error instanceof CallError) || error.code === '
  *
  * @param service for example 'booking.BookingService'
  * @param options timeoutMs: limit for all attempts together (default 30 s);
- *   attemptMs: for one of them; graceMs: in place of line.js's; signal: an AbortSignal; onRetry(error): before each repetition;
+ *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition;
+ *   graceMs: a fixed wait beyond attemptMs, in place of the one that grows (line.js);
  *   isOnce: the caller repeats the call itself, and its next call goes to the next node;
  *   link, key: the token of a booking's link, or an API key, in place of the session
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
