@@ -116,6 +116,8 @@ final class Chromium implements AutoCloseable {
         page.evaluate(
             """
             async () => {
+              // Halfway between two colours, a button can have too little contrast.
+              document.getAnimations().filter((it) => it instanceof CSSTransition).forEach((it) => it.finish());
               const { violations } = await axe.run(document, { iframes: false, resultTypes: ['violations'] });
               return violations.filter(({ impact }) => ['serious', 'critical'].includes(impact))
                 .map(({ id, help, nodes }) => `${id}: ${help}: ${nodes.map(({ html }) => html).join('\\n')}`);

@@ -160,6 +160,7 @@ class RoomIT {
     tab.locator("main [role=timer]").waitFor();
     assertThat(tab.locator("main [role=timer]").innerText()).matches("(10|[5-9]):\\d\\d");
     click(tab, "Find the best seats");
+    tab.getByText("Show other seats").waitFor();
     assertFits(tab);
     click(tab, "Reserve 2 seats");
     tab.locator(".countdown").waitFor();
