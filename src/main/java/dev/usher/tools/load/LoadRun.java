@@ -63,7 +63,7 @@ public final class LoadRun {
   private static final int CONCURRENT_SIGN_UPS = 4;
   private static final int MAX_BUYERS = 32;
 
-  /** A node refuses all payments of an account after ten, and a repeated request adds one. */
+  /** A node refuses an account's payments after ten declines. A repeated request adds one. */
   private static final int DECLINES_PER_BUYER = 8;
 
   private static final int PROGRESS_INTERVAL = 50;
