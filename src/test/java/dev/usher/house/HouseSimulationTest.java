@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One season at a time: seasons share a printer and the languages, with their locks. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
 class HouseSimulationTest {
@@ -17,7 +16,6 @@ class HouseSimulationTest {
       Boolean.getBoolean("usher.exhaustive") ? HouseCoverage.MIN_SEEDS : 8;
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void everySeasonAddsUp() {
     var coverage = new HouseCoverage();
     for (long seed = 1; seed <= SEEDS; seed++) {
@@ -31,7 +29,6 @@ class HouseSimulationTest {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void aSeedAlwaysGivesTheSameRun() {
     var crashes = Set.of(HouseFaults.Kind.STEP);
 

@@ -3,8 +3,10 @@ package dev.usher.house.world;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
@@ -39,10 +41,10 @@ final class CarriedThread implements Executor {
   private final Thread.UncaughtExceptionHandler failures;
   private final Thread thread;
 
-  /** Its next part, if a thread outside the simulation has woken it. */
-  private volatile CompletableFuture<Runnable> fromOutside = new CompletableFuture<>();
+  /** Its next part, if anything but a task of the simulation has woken it. */
+  private final BlockingQueue<Runnable> unscheduled = new LinkedBlockingQueue<>();
 
-  private boolean isScheduled;
+  private boolean isCarried;
 
   private CarriedThread(SimulatedProcess process, Runnable body) {
     this.process = process;
@@ -76,11 +78,12 @@ final class CarriedThread implements Executor {
 
   @Override
   public void execute(Runnable part) {
-    if (loop.equals(EventLoop.CURRENT.get())) {
-      isScheduled = true;
+    if (loop.equals(EventLoop.CURRENT.get()) && !isCarried) {
       process.execute(() -> carry(part));
     } else {
-      fromOutside.complete(part);
+      // The JDK also calls this on the loop's thread, if a wake-up has overtaken the parking.
+      unscheduled.add(part);
+      loop.interject(process, () -> carry(unscheduled.poll()));
     }
   }
 
@@ -89,12 +92,21 @@ final class CarriedThread implements Executor {
    * so that the simulation does not notice.
    */
   private void carry(Runnable part) {
-    isScheduled = false;
-    part.run();
-    while (!isScheduled && waitsForLockOutside()) {
-      var next = fromOutside.orTimeout(MAX_WAIT_FOR_LOCK.toSeconds(), TimeUnit.SECONDS).join();
-      fromOutside = new CompletableFuture<>();
+    isCarried = true;
+    for (var next = part; next != null; next = waitsForLockOutside() ? awaitPart() : null) {
       next.run();
+    }
+    isCarried = false;
+  }
+
+  private Runnable awaitPart() {
+    try {
+      return Objects.requireNonNull(
+          unscheduled.poll(MAX_WAIT_FOR_LOCK.toSeconds(), TimeUnit.SECONDS),
+          "a thread outside the simulation keeps a lock");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
     }
   }
 

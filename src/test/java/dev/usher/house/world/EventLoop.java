@@ -3,7 +3,9 @@ package dev.usher.house.world;
 import java.time.Duration;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -49,6 +51,7 @@ public final class EventLoop {
   }
 
   private final PriorityQueue<Task> tasks = new PriorityQueue<>();
+  private final Queue<Task> interjected = new ConcurrentLinkedQueue<>();
   private final SplittableRandom random;
   private final long startMs;
   private final Story story = new Story(this::millis);
@@ -130,6 +133,13 @@ public final class EventLoop {
   }
 
   /**
+   * Runs the action before the next task, and takes neither time nor chance. Safe for any thread.
+   */
+  void interject(SimulatedProcess owner, Runnable action) {
+    interjected.add(new Task(0, 0, owner, action));
+  }
+
+  /**
    * Runs the script on a virtual thread of the process, and all else until the script ends.
    *
    * @throws AssertionError if the script, a task or a thread failed
@@ -154,6 +164,14 @@ public final class EventLoop {
   }
 
   private void runNext() {
+    var first = interjected.poll();
+    if (first != null) {
+      if (first.owner.isAlive()) {
+        running = first.owner;
+        first.action.run();
+      }
+      return;
+    }
     var task = tasks.poll();
     if (task == null) {
       throw new AssertionError("the script waits for something that nobody does");

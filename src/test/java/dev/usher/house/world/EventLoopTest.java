@@ -3,11 +3,16 @@ package dev.usher.house.world;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -76,8 +81,7 @@ class EventLoopTest {
                       node.execute(
                           () -> {
                             escape.start();
-                            com.google.common.util.concurrent.Uninterruptibles.joinUninterruptibly(
-                                escape);
+                            Uninterruptibles.joinUninterruptibly(escape);
                           });
                       script.sleep(Duration.ofSeconds(1));
                     }))
@@ -128,5 +132,86 @@ class EventLoopTest {
         });
 
     assertThat(done).containsExactly("locked");
+  }
+
+  @Test
+  void aRealThreadThatCompetesForALockDoesNotChangeTheRun() {
+    var lock = new ReentrantLock();
+    assertSameRunWithRival(
+        work -> {
+          lock.lock();
+          try {
+            work.run();
+          } finally {
+            lock.unlock();
+          }
+        });
+  }
+
+  @Test
+  void aRealThreadThatCompetesForAMonitorDoesNotChangeTheRun() {
+    var monitor = new Object();
+    assertSameRunWithRival(
+        work -> {
+          synchronized (monitor) {
+            work.run();
+          }
+        });
+  }
+
+  /** The JDK's concurrent collections yield when they meet another thread. */
+  @Test
+  void aThreadThatIsReadyAgainAtOnceDoesNotChangeTheRun() {
+    assertThat(fingerprint(Thread::yield)).isEqualTo(fingerprint(() -> {}));
+  }
+
+  /** A lock can wake its waiter long after that has taken it and gone on. */
+  @Test
+  void aLateWakeUpFromARealThreadLosesNoThread() {
+    loop.run(
+        script,
+        () -> {
+          var sleeper = Thread.currentThread();
+          node.execute(
+              () ->
+                  Uninterruptibles.joinUninterruptibly(
+                      Thread.ofPlatform().start(() -> LockSupport.unpark(sleeper))));
+          script.sleep(Duration.ofSeconds(1));
+        });
+
+    assertThat(loop.millis() - EventLoop.START_MS).isEqualTo(1_000);
+  }
+
+  private static void assertSameRunWithRival(Executor exclusively) {
+    Runnable step =
+        () -> exclusively.execute(() -> IntStream.range(0, 200).forEach(i -> Thread.onSpinWait()));
+    long alone = fingerprint(step);
+    var isOver = new AtomicBoolean();
+    Thread.ofPlatform()
+        .start(
+            () -> {
+              for (int i = 0; i < 100_000 && !isOver.get(); i++) {
+                step.run();
+              }
+            });
+    try {
+      assertThat(fingerprint(step)).isEqualTo(alone);
+    } finally {
+      isOver.set(true);
+    }
+  }
+
+  private static long fingerprint(Runnable step) {
+    var loop = new EventLoop(1);
+    var process = new SimulatedProcess(loop, "script");
+    loop.run(
+        process,
+        () -> {
+          for (int i = 0; i < 20_000; i++) {
+            step.run();
+            process.sleep(Duration.ofMillis(1));
+          }
+        });
+    return loop.fingerprint();
   }
 }
