@@ -2,7 +2,7 @@
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
-import { number } from '../shared/words.js';
+import { describeSeats, number } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { Form, TextField } from '../staff/fields.js';
@@ -43,13 +43,22 @@ export function VenuePage({ id }) {
 }
 
 /** @param {VenueJson} venue */
-const valuesOf = ({ displayName = '', city = '', timeZone = '', address = '', accessibility = '', parking = '' }) => ({
+const valuesOf = ({
+  displayName = '',
+  city = '',
+  timeZone = '',
+  address = '',
+  accessibility = '',
+  parking = '',
+  bestSeatId = '',
+}) => ({
   displayName,
   city,
   timeZone,
   address,
   accessibility,
   parking,
+  bestSeatId,
 });
 
 /** @param {{ id: string, first: VenueJson }} props */
@@ -75,6 +84,19 @@ function Venue({ id, first }) {
   };
   /** @param {keyof typeof labels} key */
   const field = (key) => ({ label: labels[key], ...form.field(key) });
+  const seats = plan.value?.seats?.filter(({ standingArea }) => !standingArea) ?? [];
+  const best = seats.find(({ seatId }) => seatId === form.values.bestSeatId);
+  const setBest = form.field('bestSeatId').onChange;
+  const choose = (/** @type {number} */ seat) => setBest(seats[seat]?.seatId ?? '');
+  const bestSeat = html`
+    <div class="field">
+      <span>${labels.bestSeatId}</span>
+      <p role="status">
+        ${best ? describeSeats([best])[0] : v.nearestToStage}${' '}
+        ${best && html`<button type="button" class="link" onClick=${() => setBest('')}>${v.noBestSeat}</button>`}
+      </p>
+      <small>${v.bestSeatHint}</small>
+    </div>`;
   return html`
     <${PageHeader} title=${venue.displayName} back=${{ href: '/office/venues', text: e.venues }}
       text=${v.placeCount(number(venue.seatCount ?? 0))}>
@@ -82,7 +104,7 @@ function Venue({ id, first }) {
       <a class="primary" href="/office/new-event?venue=${id}"><${Icon} name="plus" />${e.newEvent}</a>
     <//>
     <div class="columns overview">
-      <div><${Loaded} state=${plan}>${(/** @type {object} */ json) => html`<${VenuePlan} plan=${json} />`}<//></div>
+      <div><${Loaded} state=${plan}>${(/** @type {object} */ json) => html`<${VenuePlan} plan=${json} onChoose=${choose} />`}<//></div>
       <${Card} title=${v.details}>
         <${Form} action=${form.save} label=${s.save} labels=${labels}>
           <${TextField} ...${field('displayName')} required maxlength="200" />
@@ -91,6 +113,7 @@ function Venue({ id, first }) {
           <${TextField} ...${field('address')} rows=${2} maxlength="500" />
           <${TextField} ...${field('accessibility')} rows=${2} maxlength="500" />
           <${TextField} ...${field('parking')} rows=${2} maxlength="500" />
+          ${seats.length > 0 && bestSeat}
           ${form.conflict}
         <//>
       <//>

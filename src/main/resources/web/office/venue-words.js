@@ -9,6 +9,7 @@ export const labels = ownWords({
     address: 'Address',
     accessibility: 'Access with a wheelchair',
     parking: 'Parking',
+    bestSeatId: 'Best seat',
   },
   de: {
     displayName: 'Name',
@@ -17,6 +18,7 @@ export const labels = ownWords({
     address: 'Anschrift',
     accessibility: 'Zugang mit Rollstuhl',
     parking: 'Parken',
+    bestSeatId: 'Bester Platz',
   },
 });
 
@@ -28,6 +30,9 @@ export const v = ownWords({
     details: 'Details',
     placeCount: (n = '') => `${n} places`,
     zoneHint: 'If you change it, its events keep their moment, and show another time.',
+    nearestToStage: 'The middle of the first row',
+    noBestSeat: 'Reset',
+    bestSeatHint: 'Choose it on the map. Buyers who ask for the best seats get those around it.',
     delete: 'Delete the venue',
     deleteText: 'Its seating plan goes with it. This cannot be undone.',
     deleted: 'Deleted.',
@@ -90,6 +95,9 @@ export const v = ownWords({
     details: 'Angaben',
     placeCount: (n = '') => `${n} Plätze`,
     zoneHint: 'Nach einer Änderung behalten Veranstaltungen ihren Zeitpunkt und zeigen eine andere Uhrzeit.',
+    nearestToStage: 'Die Mitte der ersten Reihe',
+    noBestSeat: 'Zurücksetzen',
+    bestSeatHint: 'Im Saalplan wählen. Wer die besten Plätze sucht, bekommt die Plätze um ihn herum.',
     delete: 'Spielstätte löschen',
     deleteText: 'Ihr Saalplan geht mit. Das lässt sich nicht rückgängig machen.',
     deleted: 'Gelöscht.',

@@ -19,6 +19,7 @@ export class Sale {
   close(): void;
   isFree(seat: number): boolean;
   freeCount(seats?: Iterable<number>): number;
+  isSoldOut(): boolean;
   price(seat: number): Money | undefined;
   seatName(seat: number): string;
   seatsOf(names: string[]): Seat[];

@@ -137,6 +137,11 @@ export class Sale {
     return count;
   }
 
+  /** As `Event.availability`, but live: only wheelchair spaces and companion seats are free, if any. */
+  isSoldOut() {
+    return !this.plan.seats.some(({ access }, seat) => !access && this.isFree(seat));
+  }
+
   price(seat) {
     return this.prices[this.plan.price[seat]]?.amount;
   }

@@ -53,7 +53,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, onFound, onUnmet }) {
       if (isAtEnd) found = await findOffers(sale, next);
       if (turn !== asked.current) return;
       const reason = next.accessible ? w.noWheelchairSpace : w.noneFound(next.count, next.together);
-      const none = sale.freeCount() === 0 ? w.soldOutHint : reason;
+      const none = sale.isSoldOut() && !next.accessible ? w.soldOutHint : reason;
       setFound({ offers: found, except: isAtEnd ? [] : shown, hint: found.length === 0 ? none : isAtEnd && t.noOtherSeats });
       onUnmet(found.length === 0 ? next : undefined);
       // Stays with the price that the buyer has picked.

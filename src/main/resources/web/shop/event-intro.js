@@ -4,7 +4,7 @@ import { html, useEffect, useState } from '../shared/preact.js';
 import { clock, dateAndTime, money, shortDate, w, zonedClock } from '../shared/words.js';
 import { Description, Prices, Returns, Visit } from './event-details.js';
 import { isCancelled, isOnSale } from './event-status.js';
-import { addressOf, byStart, canBook, offerOf, paidPrices, useProgramme } from './programme.js';
+import { addressOf, availabilityOf, byStart, canBook, offerOf, paidPrices, useProgramme } from './programme.js';
 import { Poster, placeOf, splitDescription, traitsOf } from './programme-parts.js';
 import { t } from './programme-words.js';
 
@@ -51,7 +51,7 @@ export function EventFrame({ event, children }) {
 function Facts({ event, isPainted }) {
   const { startTime = '', timeZone, doorsOpenTime, movedFromTime } = event;
   const isOff = isCancelled(event);
-  const paid = paidPrices([event]);
+  const paid = canBook(event) ? availabilityOf(event).paid : paidPrices([event]);
   const range = paid.length > 0 ? w.priceRange([...new Set([paid[0], paid.at(-1)].map(money))]) : w.free;
   const doors =
     doorsOpenTime && !isOff ? [t.doors(isPainted ? clock(doorsOpenTime, timeZone) : '\u2007'.repeat(5))] : [];
@@ -60,7 +60,7 @@ function Facts({ event, isPainted }) {
       <p class=${isOff ? 'event-when called-off' : 'event-when'}>
         <time datetime=${startTime}>${isPainted ? dateAndTime(startTime, timeZone) : '\u00a0'}</time>
         ${movedFromTime && !isOff && html`<span class="tag urgent">${t.movedFrom(shortDate(movedFromTime, timeZone))}</span>`}
-        ${isOnSale(event) && !canBook(event) && html`<span class="tag">${w.soldOut}</span>`}
+        ${isOnSale(event) && !canBook(event) && html`<span class="tag">${offerOf([event]).status}</span>`}
       </p>
       <ul class="traits">
         ${[placeOf(event), ...doors, ...traitsOf(event)].map((trait) => html`<li><bdi>${trait}</bdi></li>`)}

@@ -128,7 +128,7 @@ function Choosing({ sale, promo }) {
         ${
           hasSeats &&
           html`<${BestSeats} sale=${sale} limit=${Math.max(1, limit - count + chosen.length)} chosen=${chosen}
-            isQuiet=${count > 0 || sale.freeCount() === 0} onFound=${(seats) => choose(seats, seats)} onUnmet=${setUnmet} />`
+            isQuiet=${count > 0 || sale.isSoldOut()} promo=${promo.offer} onFound=${(seats) => choose(seats, seats)} onUnmet=${setUnmet} />`
         }
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         <${Waitlist} sale=${sale} unmet=${unmet} />

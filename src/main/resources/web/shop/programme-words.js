@@ -26,6 +26,7 @@ export const t = ownWords({
     dates: 'Dates and tickets',
     otherDates: 'Other dates',
     book: 'Choose seats',
+    onlyWheelchairs: 'Sold out, except wheelchair spaces',
     moved: 'New date',
     movedFrom: (/** @type {string} */ day) => `Moved from ${day}`,
     doors: (/** @type {string} */ time) => `Doors ${time}`,
@@ -54,6 +55,7 @@ export const t = ownWords({
     onMap: 'Show on a map',
   },
   de: {
+    onlyWheelchairs: 'Ausverkauft bis auf Rollstuhlplätze',
     search: 'Im Spielplan suchen',
     month: 'Monat',
     allMonths: 'Alle',

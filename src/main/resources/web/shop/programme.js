@@ -4,6 +4,7 @@ import { call, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, money, nanos, w } from '../shared/words.js';
 import { isCancelled, isOnSale, saleStatus } from './event-status.js';
+import { t } from './programme-words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -99,7 +100,14 @@ function groupProductions(events) {
 export const addressOf = (/** @type {Production} */ { id, dates }) =>
   dates.length === 1 ? `/${dates[0].name}` : `/productions/${id}`;
 
-export const canBook = (/** @type {EventJson} */ event) => isOnSale(event) && Boolean(event.freeSeatCount);
+/** What is left for buyers. An older node says only how many seats of any kind are free. */
+export function availabilityOf(/** @type {EventJson} */ event) {
+  const { availability = { seatCount: event.freeSeatCount, prices: paidPrices([event]) } } = event;
+  const { seatCount = 0, wheelchairSpaceCount = 0, prices = [] } = availability;
+  return { seatCount, wheelchairSpaceCount, paid: prices.filter((price) => !isFree(price)) };
+}
+
+export const canBook = (/** @type {EventJson} */ event) => isOnSale(event) && availabilityOf(event).seatCount > 0;
 
 /** The lowest first. Leaves out seats that cost nothing, which are usually those of companions. */
 export const paidPrices = (/** @type {EventJson[]} */ events) =>
@@ -116,6 +124,9 @@ export const paidPrices = (/** @type {EventJson[]} */ events) =>
 export function offerOf(dates) {
   const open = dates.filter(canBook);
   if (open.length === 0) {
+    if (dates.some((event) => isOnSale(event) && availabilityOf(event).wheelchairSpaceCount > 0)) {
+      return { status: t.onlyWheelchairs };
+    }
     const telling =
       dates.find(({ saleState }) => saleState === 'SALE_STATE_NOT_STARTED') ??
       dates.find(({ saleState }) => saleState !== 'SALE_STATE_ENDED') ??
@@ -123,9 +134,10 @@ export function offerOf(dates) {
       dates[0];
     return { status: saleStatus(telling) || w.soldOut };
   }
-  const [lowest] = paidPrices(open);
-  const areFewLeft = open.every(({ freeSeatCount = 0, seatCount = 0 }) => freeSeatCount < seatCount * FEW_LEFT_SHARE);
-  const free = open.reduce((all, { freeSeatCount = 0 }) => all + freeSeatCount, 0);
+  const left = open.map(availabilityOf);
+  const [lowest] = left.flatMap(({ paid }) => paid).sort((a, b) => nanos(a) - nanos(b));
+  const areFewLeft = open.every(({ seatCount = 0 }, i) => left[i].seatCount < seatCount * FEW_LEFT_SHARE);
+  const free = left.reduce((all, { seatCount }) => all + seatCount, 0);
   return { price: lowest ? w.from(money(lowest)) : w.free, status: areFewLeft ? w.fewLeft(free) : undefined };
 }
 

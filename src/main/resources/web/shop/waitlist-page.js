@@ -38,9 +38,7 @@ export function WaitlistInvitation({ sale, soldOut, unmet }) {
         <a href=${own.hold ? `/${own.hold}` : address}>${own.hold ? t.seeOffer : t.seeWish}</a>
       </div>`;
   }
-  const isFull = !sale.plan.seats.some(
-    (/** @type {{ access?: string }} */ { access }, /** @type {number} */ seat) => !access && sale.isFree(seat),
-  );
+  const isFull = sale.isSoldOut();
   const query = new URLSearchParams({
     ...(unmet && { count: String(unmet.count) }),
     ...(unmet?.accessible && { accessible: '' }),

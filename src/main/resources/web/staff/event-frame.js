@@ -38,11 +38,11 @@ export function EventBadge({ event }) {
 }
 
 /** @type {(event: EventJson) => [keyof typeof s.states, string?]} */
-function stateOf({ state, saleState, freeSeatCount }) {
+function stateOf({ state, saleState, freeSeatCount, availability = { seatCount: freeSeatCount } }) {
   if (state === 'STATE_DRAFT') return ['draft'];
   if (state === 'STATE_CANCELLED') return ['cancelled', 'bad'];
   if (saleState === 'SALE_STATE_ENDED') return ['ended'];
   if (saleState === 'SALE_STATE_PAUSED') return ['paused', 'warn'];
   if (saleState === 'SALE_STATE_NOT_STARTED') return ['scheduled', 'warn'];
-  return freeSeatCount ? ['open', 'good'] : ['soldOut', 'accent'];
+  return availability.seatCount ? ['open', 'good'] : ['soldOut', 'accent'];
 }

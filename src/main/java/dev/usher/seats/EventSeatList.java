@@ -2,6 +2,7 @@ package dev.usher.seats;
 
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.plan.SeatPlanGeometry;
 import java.util.AbstractList;
 import java.util.BitSet;
 import java.util.RandomAccess;
@@ -13,26 +14,34 @@ public final class EventSeatList extends AbstractList<Seat> implements RandomAcc
   public static final EventSeatList NONE =
       new EventSeatList(
           SeatPlan.EMPTY,
+          SeatPlan.EMPTY.rows(),
           new BitSet(),
           position -> {
             throw new IndexOutOfBoundsException(position);
           });
 
   private final SeatPlan plan;
+  private final SeatPlanGeometry rows;
   private final BitSet free;
   private final IntFunction<Seat> seats;
 
   /**
    * @param free by the ranks of {@link SeatPlan#rows}; must not change
    */
-  public EventSeatList(SeatPlan plan, BitSet free, IntFunction<Seat> seats) {
+  public EventSeatList(SeatPlan plan, SeatPlanGeometry rows, BitSet free, IntFunction<Seat> seats) {
     this.plan = plan;
+    this.rows = rows;
     this.free = free;
     this.seats = seats;
   }
 
   SeatPlan plan() {
     return plan;
+  }
+
+  /** Measured from the venue's best place. */
+  SeatPlanGeometry rows() {
+    return rows;
   }
 
   BitSet free() {

@@ -44,7 +44,7 @@ public final class PreferredSeatChooser {
   public PreferredSeatChooser(EventSeatList seats) {
     this.seats = seats;
     this.layout = seats.plan().layout();
-    this.rows = seats.plan().rows();
+    this.rows = seats.rows();
   }
 
   /**
@@ -109,10 +109,12 @@ public final class PreferredSeatChooser {
     var depths = Arrays.stream(allowed).mapToDouble(layout::depth).summaryStatistics();
     // A little behind it, so that of two middle rows the one further from the stage wins.
     double middle = allowed.length == 0 ? 0 : 0.49 * depths.getMin() + 0.51 * depths.getMax();
+    double bestDepth = allowed.length == 0 ? 0 : layout.depth(rows.inBestRow());
     return seat -> {
       double rowsAway =
           switch (place) {
-            case NEAREST, FRONT -> layout.depth(seat);
+            case NEAREST -> Math.abs(layout.depth(seat) - bestDepth);
+            case FRONT -> layout.depth(seat);
             case MIDDLE -> Math.abs(layout.depth(seat) - middle);
             case BACK -> 1 - layout.depth(seat);
           };

@@ -18,6 +18,7 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatAccess;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -394,8 +396,29 @@ public interface SeatGroupView {
    *
    * @param priceList the one by which new holds and bookings are priced
    */
-  record Event(EventRecord row, PriceList priceList, int seatCount, int freeSeatCount)
+  record Event(
+      EventRecord row,
+      PriceList priceList,
+      int seatCount,
+      int freeSeatCount,
+      Availability availability)
       implements EventPreview {
+    /** With ordinary seats only, and some of them free in each category unless none is. */
+    public Event(EventRecord row, PriceList priceList, int seatCount, int freeSeatCount) {
+      this(
+          row,
+          priceList,
+          seatCount,
+          freeSeatCount,
+          new Availability(
+              freeSeatCount,
+              0,
+              priceList.getPricesList().stream()
+                  .filter(price -> freeSeatCount > 0)
+                  .map(PriceRecord::getCategory)
+                  .collect(Collectors.toUnmodifiableSet())));
+    }
+
     public String eventId() {
       return row.getEventId();
     }

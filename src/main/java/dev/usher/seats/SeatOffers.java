@@ -25,7 +25,7 @@ public final class SeatOffers {
    * @param best its section, row and category are ignored
    * @param maxPriceMinor of one seat
    * @param except ids of seats not to offer
-   * @param near id of a seat to be near to instead of the stage, or empty
+   * @param near id of a seat to be near to instead of the best place, or empty
    */
   public record Wish(BestSeats best, long maxPriceMinor, Set<String> except, String near) {}
 
@@ -43,7 +43,7 @@ public final class SeatOffers {
     this.request = wish.best().toBuilder().clearSection().clearRow().clearCategory().build();
     var plan = seats.plan();
     Integer near = plan.position(wish.near());
-    rows = near == null ? plan.rows() : plan.rows().by(seat -> plan.layout().distance(seat, near));
+    rows = near == null ? seats.rows() : plan.rows().by(seat -> plan.layout().distance(seat, near));
     for (int rank : seats.free().stream().toArray()) {
       var seat = seats.get(rows.position(rank));
       boolean isAccessible = seat.access() != SeatAccess.SEAT_ACCESS_UNSPECIFIED;

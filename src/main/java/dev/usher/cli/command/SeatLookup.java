@@ -2,6 +2,8 @@ package dev.usher.cli.command;
 
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.StandingPlaces;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
@@ -44,6 +46,30 @@ public final class SeatLookup {
   public SeatLookup(UsherClient client, String resource) {
     this.client = client;
     this.event = resource.replaceFirst("^(events/[^/]+)/.*", "$1");
+  }
+
+  /** Among the seats of a venue's plan, which only organizers can read. */
+  public static SeatLookup ofVenue(UsherClient client, String venue) {
+    var plan =
+        client.call(
+            CatalogServiceGrpc.getGetVenuePlanMethod(),
+            GetVenuePlanRequest.newBuilder().setName(venue).build());
+    var lookup = new SeatLookup(client, venue);
+    lookup.words =
+        new SeatWords(
+            plan.getSeatsList().stream()
+                .map(
+                    seat ->
+                        Seat.newBuilder()
+                            .setName(venue + "/seats/" + seat.getSeatId())
+                            .setSection(seat.getSection())
+                            .setRow(seat.getRow())
+                            .setNumber(seat.getNumber())
+                            .setRowLabel(seat.getRowLabel())
+                            .setSeatLabel(seat.getSeatLabel())
+                            .build())
+                .toList());
+    return lookup;
   }
 
   /**

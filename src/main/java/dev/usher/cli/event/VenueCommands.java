@@ -13,6 +13,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import java.util.LinkedHashMap;
@@ -65,7 +66,7 @@ final class VenueCommands {
 
   @Command(
       name = "update",
-      header = "Change the texts or the time zone of a venue.",
+      header = "Change the texts, the time zone or the best seat of a venue.",
       description = {"", "Its events show the change too. A seating plan cannot be changed."},
       footer = {"", "Example:", "  usher venue update playhouse --zone Europe/Amsterdam"})
   static final class Update extends ApiCommand {
@@ -102,6 +103,15 @@ final class VenueCommands {
         order = 6)
     Optional<String> zone = Optional.empty();
 
+    @Option(
+        names = "--best-seat",
+        paramLabel = "SEAT",
+        description =
+            "The best seats are around this one, such as 'Stalls F 10'. none: nearest to the"
+                + " stage.",
+        order = 7)
+    Optional<String> bestSeat = Optional.empty();
+
     Update(CliContext cli) {
       super(cli);
     }
@@ -116,6 +126,9 @@ final class VenueCommands {
       fields.put("accessibility", accessibility.map(changed::setAccessibility));
       fields.put("parking", parking.map(changed::setParking));
       fields.put("time_zone", zone.map(changed::setTimeZone));
+      fields.put(
+          "best_seat_id",
+          bestSeat.map(typed -> changed.setBestSeatId(seatId(client, changed.getName(), typed))));
       fields.values().removeIf(Optional::isEmpty);
       if (fields.isEmpty()) {
         throw CliException.usage("nothing to change; see usher venue update --help");
@@ -131,6 +144,17 @@ final class VenueCommands {
       return print(updated, () -> text(updated));
     }
 
+    private static String seatId(UsherClient client, String venue, String typed) {
+      if (typed.isBlank() || typed.strip().equalsIgnoreCase("none")) {
+        return "";
+      }
+      var seats = SeatLookup.ofVenue(client, venue).seats(List.of(typed.split(",", -1)));
+      if (seats.size() != 1) {
+        throw CliException.usage("--best-seat takes one seat, such as 'Stalls F 10'");
+      }
+      return ShortNames.id(seats.getFirst());
+    }
+
     private String text(Venue updated) {
       return Table.of("Updated", ShortNames.id(updated.getName()))
               .row("Name", updated.getDisplayName())
@@ -139,6 +163,7 @@ final class VenueCommands {
               .row("Accessibility", updated.getAccessibility())
               .row("Parking", updated.getParking())
               .row("Time zone", updated.getTimeZone())
+              .row("Best seat", updated.getBestSeatId())
               .render()
           + (zone.isPresent()
               ? "Its events start at the same instants, shown in this zone.\n"

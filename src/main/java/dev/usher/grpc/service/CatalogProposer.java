@@ -91,6 +91,12 @@ final class CatalogProposer {
         ClusterVersion.V5,
         !command.hasCreateVenue() && !command.hasCreateEvent() && !command.hasPublishEvent(),
         "cannot change or delete events and venues");
+    requireVersion(
+        clusterVersion,
+        ClusterVersion.V6,
+        !venue.getBestSeatId().isEmpty()
+            || command.getUpdateVenue().getFieldsList().contains(VenueMapper.BEST_SEAT),
+        "knows no best seat of a venue");
   }
 
   private static void requireVersion(int version, int needed, boolean isNeeded, String lack) {

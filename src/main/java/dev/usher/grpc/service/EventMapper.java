@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.catalog.v1.Event;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
@@ -95,6 +96,7 @@ public final class EventMapper {
             .setSeatLimitPerUser(row.getSeatLimitPerUser())
             .setSeatCount(event.seatCount())
             .setFreeSeatCount(event.freeSeatCount())
+            .setAvailability(availability(event))
             .setRevision(row.getRevision())
             .setEtag(Etags.of(row.getRevision()));
     if (!row.getPictureId().isEmpty()) {
@@ -122,6 +124,17 @@ public final class EventMapper {
     }
     EventPrices.toProto(event, out);
     return out.build();
+  }
+
+  private static Event.Availability.Builder availability(SeatGroupView.Event event) {
+    var left = event.availability();
+    return Event.Availability.newBuilder()
+        .setSeatCount(left.seats())
+        .setWheelchairSpaceCount(left.wheelchairSpaces())
+        .addAllPrices(
+            left.pricesMinor(event.prices()).stream()
+                .map(minor -> MoneyCodec.toProto(minor, event.currency()))
+                .toList());
   }
 
   private static Event.State state(EventRecord row) {

@@ -54,6 +54,8 @@ record VenueImport(CreateVenue venue, List<String> findings) {
     return switch (plan) {
       case PlanImport.Imported imported -> {
         venue.setPlan(imported.plan()).addAllRepairs(imported.repairs());
+        venue.setBestSeatId(in.getVenue().getBestSeatId());
+        VenueMapper.checkBestSeat(venue.getBestSeatId(), imported.plan(), violations);
         if (venue.getDisplayName().isEmpty()) {
           venue.setDisplayName(
               PlanImport.displayName(imported, in.getPlanOptions(), in.getVenueId()));

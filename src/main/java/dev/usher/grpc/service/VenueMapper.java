@@ -9,6 +9,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.plan.CompanionSeats;
+import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanStandingArea;
@@ -19,6 +20,8 @@ import java.util.List;
 
 /** Converts between venues and plans of the public API and those of the log. */
 final class VenueMapper {
+  static final String BEST_SEAT = "best_seat_id";
+
   private static final int MAX_NAME_LENGTH = 200;
 
   private VenueMapper() {}
@@ -37,12 +40,20 @@ final class VenueMapper {
           switch (path) {
             case "display_name" -> violations.name(field, text, MAX_NAME_LENGTH);
             case "city" -> violations.optionalName(field, text, MAX_NAME_LENGTH);
+            case BEST_SEAT -> text;
             case "time_zone" -> parseZone(field, text, violations);
             default -> violations.lines(field, text, SeatLimits.MAX_TEXT_LENGTH);
           };
       details.setField(VenueDetails.getDescriptor().findFieldByName(path), clean);
     }
     return details.build();
+  }
+
+  static void checkBestSeat(String seatId, Plan plan, Violations violations) {
+    var numbered = plan.getSeatsList().subList(0, StandingAreas.numberedSeats(plan));
+    if (!seatId.isEmpty() && numbered.stream().noneMatch(seat -> seat.getSeatId().equals(seatId))) {
+      violations.add("venue." + BEST_SEAT, "must be the id of a numbered seat of the plan");
+    }
   }
 
   static Venue toProto(SeatGroupView.Venue venue, ZoneId clusterZone) {
@@ -54,6 +65,7 @@ final class VenueMapper {
         .setAddress(details.getAddress())
         .setAccessibility(details.getAccessibility())
         .setParking(details.getParking())
+        .setBestSeatId(details.getBestSeatId())
         .setTimeZone(details.getTimeZone().isEmpty() ? clusterZone.getId() : details.getTimeZone())
         .addAllCategories(venue.categories())
         .setSeatCount(venue.seatCount())
@@ -72,6 +84,7 @@ final class VenueMapper {
         .setAddress(venue.getInfo().getAddress())
         .setAccessibility(venue.getInfo().getAccessibility())
         .setParking(venue.getInfo().getParking())
+        .setBestSeatId(venue.getBestSeatId())
         .setTimeZone(venue.getTimeZone().isEmpty() ? defaultZone : venue.getTimeZone())
         .addAllCategories(venue.getPlan().getCategoriesList())
         .setSeatCount(venue.getPlan().getSeatsCount())

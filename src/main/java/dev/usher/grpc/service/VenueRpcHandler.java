@@ -29,6 +29,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateVenue;
 import dev.usher.seats.proto.UseVenue;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -120,6 +121,9 @@ final class VenueRpcHandler {
       venue.setDefaultTimeZone(defaultZone);
     }
     var command = SeatCommand.newBuilder().setCreateVenue(venue).build();
+    if (!venue.getBestSeatId().isEmpty()) {
+      requireVersionEverywhere(command);
+    }
     return proposer
         .propose(call, "CreateVenue", requestId, venue.getVenueId(), command)
         .thenCompose(done -> ApiErrors.readBack(read(venue.getVenueId(), call)))
@@ -184,7 +188,13 @@ final class VenueRpcHandler {
     var violations = new Violations();
     var venue = in.getVenue();
     var venueId = ResourceNames.parse(venue.getName(), "venues", "venue.name", violations);
-    var paths = UpdateMasks.paths(in.getUpdateMask(), venue, VenueMapper::isEditable, violations);
+    var paths =
+        new ArrayList<>(
+            UpdateMasks.paths(in.getUpdateMask(), venue, VenueMapper::isEditable, violations));
+    if (UpdateMasks.isWhole(in.getUpdateMask()) && venue.getBestSeatId().isEmpty()) {
+      // A program that does not know the field must not clear it.
+      paths.remove(VenueMapper.BEST_SEAT);
+    }
     var update =
         UpdateVenue.newBuilder()
             .setVenueId(venueId)
@@ -195,14 +205,29 @@ final class VenueRpcHandler {
     violations.check();
     var command = SeatCommand.newBuilder().setUpdateVenue(update).build();
     requireVersionEverywhere(command);
-    return proposer
-        .propose(call, "UpdateVenue", requestId, venueId, command)
+    return checkBestSeat(venueId, update.getValues().getBestSeatId(), call)
+        .thenCompose(valid -> proposer.propose(call, "UpdateVenue", requestId, venueId, command))
         .thenCompose(done -> ApiErrors.readBack(find(venueId, call)))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(venue.getName())))
         .thenCompose(
             updated ->
                 ApiErrors.readBack(copyToEvents(updated, call))
                     .thenApply(copied -> VenueMapper.toProto(updated, clusterZone)));
+  }
+
+  private CompletionStage<Void> checkBestSeat(String venueId, String seatId, CallContext call) {
+    if (seatId.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return seats
+        .groupOf(venueId)
+        .read(view -> view.plan(venueId), call.timeout())
+        .thenAccept(
+            plan -> {
+              var violations = new Violations();
+              plan.ifPresent(found -> VenueMapper.checkBestSeat(seatId, found, violations));
+              violations.check();
+            });
   }
 
   private CompletionStage<Optional<SeatGroupView.Venue>> find(String venueId, CallContext call) {

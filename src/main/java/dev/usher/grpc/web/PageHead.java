@@ -169,13 +169,12 @@ record PageHead(House house, String origin, Subject subject) {
 
   /** Free seats beside paid ones are usually those of companions, and not what others pay. */
   private void offers(Event event, ObjectNode offers) {
-    var paid =
-        event.getPricesList().stream()
-            .map(CategoryPrice::getPrice)
-            .map(PageHead::amount)
-            .filter(amount -> amount.signum() > 0)
-            .sorted()
-            .toList();
+    var left = event.getAvailability();
+    var prices =
+        left.getSeatCount() > 0
+            ? left.getPricesList().stream()
+            : event.getPricesList().stream().map(CategoryPrice::getPrice);
+    var paid = prices.map(PageHead::amount).filter(amount -> amount.signum() > 0).sorted().toList();
     offers
         .put("@type", "AggregateOffer")
         .put("url", url())
@@ -187,7 +186,7 @@ record PageHead(House house, String origin, Subject subject) {
       offers.put("validFrom", iso(event.getSaleStartTime(), event));
     }
     if (event.getSaleState() == Event.SaleState.SALE_STATE_OPEN) {
-      offers.put("availability", SCHEMA + (event.getFreeSeatCount() > 0 ? "/InStock" : "/SoldOut"));
+      offers.put("availability", SCHEMA + (left.getSeatCount() > 0 ? "/InStock" : "/SoldOut"));
     }
   }
 

@@ -104,6 +104,10 @@ final class ProgrammeReader {
 
   /** Tells only whether it is sold out, and so does not change with every sale. */
   static Event withoutCount(Event event) {
-    return event.toBuilder().setFreeSeatCount(Math.min(1, event.getFreeSeatCount())).build();
+    var rough = event.toBuilder().setFreeSeatCount(Math.min(1, event.getFreeSeatCount()));
+    var left = rough.getAvailabilityBuilder();
+    left.setSeatCount(Math.min(1, left.getSeatCount()))
+        .setWheelchairSpaceCount(Math.min(1, left.getWheelchairSpaceCount()));
+    return rough.build();
   }
 }

@@ -112,11 +112,14 @@ public final class EventRows {
     }
     var others = row.toBuilder();
     of(command.build()).getAllFields().keySet().forEach(others::clearField);
-    if (!venue.getTimeZone().isEmpty() || venue.getRevision() > 0) {
-      others.setVenue(
-          VenueDetails.newBuilder()
-              .setTimeZone(venue.getTimeZone())
-              .setRevision(venue.getRevision()));
+    var later =
+        VenueDetails.newBuilder()
+            .setTimeZone(venue.getTimeZone())
+            .setRevision(venue.getRevision())
+            .setBestSeatId(venue.getBestSeatId())
+            .build();
+    if (later.getSerializedSize() > 0) {
+      others.setVenue(later);
     }
     if (others.build().getSerializedSize() > 0) {
       command.setOtherFields(others);

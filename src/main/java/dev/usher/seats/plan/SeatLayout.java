@@ -174,6 +174,17 @@ public final class SeatLayout {
     return depth(seat) + ASIDE_WEIGHT * aside(seat);
   }
 
+  /**
+   * As {@link #cost(int)}, where a seat is the best place. Rows before and behind it are equally
+   * good.
+   */
+  public double cost(int seat, int best) {
+    return isStanding(seat)
+        ? 0
+        : (1 - ASIDE_WEIGHT) * Math.abs(depth(seat) - depth(best))
+            + ASIDE_WEIGHT * distance(seat, best);
+  }
+
   /** From the stage to the nearest seat of this seat's row, more on an upper floor; 0 to 1. */
   public double depth(int seat) {
     return depths[seat] / size;

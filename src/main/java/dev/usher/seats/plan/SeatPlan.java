@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class SeatPlan {
   private static final int ID_BYTES = 16;
 
+  /** Venues can share a plan, and each can change its best seat. */
+  private static final int MAX_BEST_SEATS_KEPT = 4;
+
   public static final SeatPlan EMPTY = new SeatPlan(Plan.getDefaultInstance());
 
   private final Plan definition;
@@ -31,6 +35,7 @@ public final class SeatPlan {
   private final Map<String, Integer> positions;
   private final SeatLayout layout;
   private final SeatPlanGeometry rows;
+  private final Map<Integer, SeatPlanGeometry> rowsByBestSeat = new ConcurrentHashMap<>();
   private volatile @Nullable SeatPlanGeometry version4Rows;
   private final SortedMap<Integer, Integer> spaces;
   private final Set<String> categoriesSoldAlone;
@@ -81,6 +86,18 @@ public final class SeatPlan {
 
   public SeatPlanGeometry rows() {
     return rows;
+  }
+
+  /** With the ranks of {@link #rows}, and this seat as the best place if the plan has it. */
+  public SeatPlanGeometry rowsAround(String bestSeatId) {
+    Integer best = positions.get(bestSeatId);
+    if (best == null) {
+      return rows;
+    }
+    if (rowsByBestSeat.size() > MAX_BEST_SEATS_KEPT) {
+      rowsByBestSeat.clear();
+    }
+    return rowsByBestSeat.computeIfAbsent(best, place -> rows.by(seat -> layout.cost(seat, place)));
   }
 
   public SeatLayout layout() {

@@ -10,7 +10,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -114,6 +116,16 @@ public final class SeatPlanGeometry {
     return found.stream().mapToObj(rows::get);
   }
 
+  /** The position of a seat in the row with the best place. */
+  public int inBestRow() {
+    return positions[
+        rows.stream()
+            .filter(row -> !isStanding(row.from()))
+            .findFirst()
+            .orElseGet(rows::getFirst)
+            .from()];
+  }
+
   /** The ranks of all seats. */
   public BitSet all() {
     return (BitSet) seats.clone();
@@ -131,6 +143,25 @@ public final class SeatPlanGeometry {
     all.or(companions);
     all.and(ranks);
     return all;
+  }
+
+  /** Those that are not {@link #accessible}. */
+  public BitSet ordinary(BitSet ranks) {
+    var rest = (BitSet) ranks.clone();
+    rest.andNot(wheelchairs);
+    rest.andNot(companions);
+    return rest;
+  }
+
+  public int countWheelchairSpaces(BitSet ranks) {
+    return (int) wheelchairs.stream().filter(ranks::get).count();
+  }
+
+  public Set<String> categoriesOf(BitSet ranks) {
+    return categories.entrySet().stream()
+        .filter(category -> category.getValue().intersects(ranks))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Whether a seat from rank {@code from} to before {@code to} is for a wheelchair. */

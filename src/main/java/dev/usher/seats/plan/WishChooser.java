@@ -44,8 +44,7 @@ public final class WishChooser {
       return SeatChooser.chooseAdjacent(rows, available, request, plan::hasAllSpaces)
           .map(SeatChooser.Chosen::ranks);
     }
-    var ordinary = (BitSet) available.clone();
-    ordinary.andNot(rows.accessible(available));
+    var ordinary = rows.ordinary(available);
     rows.preferSeats(ordinary);
     return SeatChooser.choose(rows, ordinary, request) instanceof SeatChooser.Chosen(var ranks)
         ? Optional.of(ranks)

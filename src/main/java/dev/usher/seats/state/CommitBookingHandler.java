@@ -37,6 +37,7 @@ final class CommitBookingHandler {
   private final AttemptTable attempts;
   private final BookingRejections rejections;
   private final Bookkeeper books;
+  private boolean honoursHolds;
 
   CommitBookingHandler(
       EventTable events,
@@ -150,13 +151,30 @@ final class CommitBookingHandler {
                 .checkUse(event.id(), command.getPromoKey(), timeMs, count)
                 .or(() -> event.checkOnSale(timeMs, promo))
                 .or(() -> TurnRule.check(event.row(), command.getHasTurn() || command.getByStaff()))
-            : event.checkHoldPayable(timeMs, promo);
+            : event
+                .checkHoldPayable(timeMs, promo)
+                .filter(closed -> !isHonoured(event, timeMs, command));
     if (notOnSale.isPresent()) {
       return new Rejected(notOnSale.get());
     }
     return command.getHoldId().isEmpty()
         ? decideSeats(index, timeMs, event, command)
         : decideHold(index, event, command);
+  }
+
+  /** From now on a buyer who has a hold can pay it, also if the sale closes meanwhile. */
+  void honourHolds() {
+    honoursHolds = true;
+  }
+
+  private boolean isHonoured(EventTable.LiveEvent event, long timeMs, CommitBooking command) {
+    return honoursHolds
+        && event.honoursHolds(timeMs)
+        && holds
+            .table()
+            .find(AttemptTable.holdOf(command))
+            .filter(hold -> !hold.getAtCounter())
+            .isPresent();
   }
 
   /** The terms that the order's hold has, live or ended, or else those of the order's code now. */

@@ -402,7 +402,14 @@ final class EventTable {
       priceLists.add(PriceLists.first(definition));
       Map<String, Long> prices = new HashMap<>();
       definition.getPricesList().forEach(p -> prices.put(p.getCategory(), p.getPriceMinor()));
-      this.seats = new SeatInventory(plan, prices, row.getRevision(), changed, followsPositions);
+      this.seats =
+          new SeatInventory(
+              plan,
+              prices,
+              row.getRevision(),
+              changed,
+              followsPositions,
+              () -> this.row.getVenue().getBestSeatId());
       this.archiveMs = usualArchiveMs();
     }
 
@@ -521,6 +528,12 @@ final class EventTable {
           : Optional.empty();
     }
 
+    /** Whether a hold that was given can still be paid, whatever has become of the sale. */
+    boolean honoursHolds(long timeMs) {
+      long endMs = Math.max(row.getStartTimeMillis(), EventRows.saleEndMs(row));
+      return !row.hasCancellation() && timeMs - SeatLimits.MAX_HOLD_TTL.toMillis() < endMs;
+    }
+
     /** For the booking of a hold, which a pause does not stop. */
     Optional<Refusal> checkHoldPayable(long timeMs, PromoTerms promo) {
       return EventRows.saleState(row, timeMs, promo.getOpensPresale()) == EventRows.SaleState.PAUSED
@@ -563,7 +576,8 @@ final class EventTable {
 
     /** As it would be with another row and price list. */
     SeatGroupView.Event view(EventRecord other, PriceList prices) {
-      return new SeatGroupView.Event(other, prices, seats.count(), seats.freeCount());
+      return new SeatGroupView.Event(
+          other, prices, seats.count(), seats.freeCount(), seats.availability());
     }
 
     private boolean isUpdated() {

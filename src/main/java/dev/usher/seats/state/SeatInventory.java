@@ -1,6 +1,7 @@
 package dev.usher.seats.state;
 
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.Availability;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatMap;
@@ -22,10 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The seats of one event: the state, holder and last revision of each. A seat has at most one
@@ -50,6 +53,7 @@ final class SeatInventory {
   private final SeatPlan plan;
   private final IntConsumer changed;
   private final BooleanSupplier followsPositions;
+  private final Supplier<String> bestSeatId;
 
   private Map<String, Long> priceByCategory;
 
@@ -68,6 +72,9 @@ final class SeatInventory {
   // By rank, see SeatPlanGeometry.
   private final BitSet free;
 
+  /** Of {@link #free}; absent after a change, until it is read. */
+  private @Nullable Availability availability;
+
   private Runnable onFreed = () -> {};
 
   /** Revision of the last change to any seat; 0 unless the inventory is compact. */
@@ -83,7 +90,9 @@ final class SeatInventory {
       Map<String, Long> priceByCategory,
       long revision,
       IntConsumer changed,
-      BooleanSupplier followsPositions) {
+      BooleanSupplier followsPositions,
+      Supplier<String> bestSeatId) {
+    this.bestSeatId = bestSeatId;
     this.followsPositions = followsPositions;
     this.plan = plan;
     this.priceByCategory = Map.copyOf(priceByCategory);
@@ -118,6 +127,13 @@ final class SeatInventory {
     return free.cardinality();
   }
 
+  Availability availability() {
+    if (availability == null) {
+      availability = Availability.of(plan.rows(), free);
+    }
+    return availability;
+  }
+
   /** The seats as they are now, in three bits each. Any thread may read the list. */
   EventSeatList all() {
     var freeNow = (BitSet) free.clone();
@@ -127,6 +143,7 @@ final class SeatInventory {
     var pricesNow = priceByCategory;
     return new EventSeatList(
         plan,
+        rows(),
         freeNow,
         position ->
             at(
@@ -325,12 +342,12 @@ final class SeatInventory {
   SeatChooser.Choice bestInBlock(BestSeats request, String label) {
     var ranks = new BitSet();
     seatsOfBlock(label).stream().filter(blocked::get).forEach(i -> ranks.set(plan.rows().rank(i)));
-    return SeatChooser.choose(plan.rows(), ranks, request);
+    return SeatChooser.choose(rows(), ranks, request);
   }
 
   /** Like {@link #best}, but never a companion seat without its wheelchair space. */
   Optional<SeatChooser.Chosen> bestWithSpaces(BestSeats request) {
-    var rows = plan.rows();
+    var rows = rows();
     if (request.getAccessible()) {
       return SeatChooser.chooseAdjacent(rows, free, request, plan::hasAllSpaces);
     }
@@ -341,8 +358,12 @@ final class SeatInventory {
         : Optional.empty();
   }
 
+  private SeatPlanGeometry rows() {
+    return plan.rowsAround(bestSeatId.get());
+  }
+
   private SeatPlanGeometry decidingRows() {
-    return followsPositions.getAsBoolean() ? plan.rows() : plan.version4Rows();
+    return followsPositions.getAsBoolean() ? rows() : plan.version4Rows();
   }
 
   /** Of the seats that {@link #best} has chosen, row by row. */
@@ -485,6 +506,7 @@ final class SeatInventory {
 
   private void setFree(int position, boolean isFree) {
     free.set(plan.rows().rank(position), isFree);
+    availability = null;
   }
 
   /** Copies mutable state now; the pieces are serialized lazily. None if compact. */

@@ -177,6 +177,7 @@ final class VenueTable {
         .setAddress(venue.getInfo().getAddress())
         .setAccessibility(venue.getInfo().getAccessibility())
         .setParking(venue.getInfo().getParking())
+        .setBestSeatId(venue.getBestSeatId())
         .setTimeZone(
             venue.getTimeZone().isEmpty() ? venue.getDefaultTimeZone() : venue.getTimeZone())
         .build();

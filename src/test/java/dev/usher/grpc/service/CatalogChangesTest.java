@@ -34,7 +34,9 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.SeatOffers;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
@@ -50,6 +52,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -317,5 +320,45 @@ class CatalogChangesTest {
   private static ApiError refused(String method, Message request) {
     return edge.client.callExpectingError(
         CatalogService.name + "/" + method, request, TestAccounts.ORGANIZER);
+  }
+
+  @Test
+  void aVenuesBestSeatIsOneOfItsPlanAndReachesItsEvents() throws IOException {
+    var plan = ByteString.copyFrom(Files.readAllBytes(Path.of("conf/venues/playhouse.json")));
+    var imported = CreateVenueRequest.newBuilder().setVenueId("barn").setSeatingPlan(plan);
+    imported.getVenueBuilder().setBestSeatId("stalls-z-1");
+    assertThat(refused("CreateVenue", imported.build()).fields())
+        .containsExactly("venue.best_seat_id");
+    imported.getVenueBuilder().setBestSeatId("stalls-d-8");
+    var venue = call("CreateVenue", imported.build(), Venue.getDefaultInstance());
+    var play = play().setVenue(venue.getName()).clearPrices();
+    venue.getCategoriesList().forEach(category -> play.addPrices(price(category)));
+    create("barn-a", play);
+    assertThat(bestSeat("barn-a")).isEqualTo("stalls-d-8");
+
+    var update = UpdateVenueRequest.newBuilder().setVenue(venue.toBuilder().clearEtag());
+    update.getUpdateMaskBuilder().addPaths("*");
+    update.getVenueBuilder().setBestSeatId("nowhere");
+    assertThat(refused("UpdateVenue", update.build()).fields())
+        .containsExactly("venue.best_seat_id");
+    update.getVenueBuilder().setBestSeatId("balcony-a-8");
+    call("UpdateVenue", update.build(), venue);
+    update.getVenueBuilder().clearBestSeatId();
+    call("UpdateVenue", update.build(), venue);
+
+    assertThat(bestSeat("barn-a")).isEqualTo("balcony-a-8");
+  }
+
+  private static String bestSeat(String eventId) {
+    var seats =
+        edge.seats
+            .groupOf(eventId)
+            .readStale(view -> view.seats(eventId))
+            .toCompletableFuture()
+            .join();
+    var wish =
+        new SeatOffers.Wish(
+            BestSeats.newBuilder().setCount(1).build(), Long.MAX_VALUE, Set.of(), "");
+    return SeatOffers.find(seats, wish).getFirst().seats().getFirst().seatId();
   }
 }

@@ -5,6 +5,12 @@ import static dev.usher.seats.state.SeatPlanFixture.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.PreferredSeatChooser;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatOffers;
+import dev.usher.seats.proto.SeatCommand;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Holds for the best free seats (docs/booking.md §6). */
@@ -233,5 +239,31 @@ class BestSeatsTest {
             .getHold();
 
     assertThat(hold.getSeatIdsList()).containsExactly("a-1", "a-2", "a-3", "a-4", "a-5");
+  }
+
+  @Test
+  void theBestSeatsAreAroundTheSeatThatTheVenueNames() {
+    var hall = SeatPlanFixture.of("sssssss", "sssssss", "sssssss", "sssssss", "sssssss");
+    var copy = SeatCommand.newBuilder();
+    copy.getCopyVenueDetailsBuilder()
+        .setVenueId("plan")
+        .getDetailsBuilder()
+        .setBestSeatId("D-4")
+        .setRevision(1);
+    hall.group.done(copy);
+    hall.group.restart();
+    var seats = hall.group.view().seats(SeatGroupStateFixture.EVENT);
+    var wish = new SeatOffers.Wish(request(3).build(), Long.MAX_VALUE, Set.of(), "");
+    var atAisle =
+        new PreferredSeatChooser(seats)
+            .choose(1, seat -> true, PreferredSeatChooser.Place.NEAREST, true, false);
+
+    assertThat(SeatOffers.find(seats, wish).getFirst().seats())
+        .extracting(SeatGroupView.Seat::seatId)
+        .containsExactly("D-3", "D-4", "D-5");
+    assertThat(atAisle.orElseThrow().seats().getFirst().row()).isEqualTo("D");
+    assertThat(hall.best(3)).containsExactly("D-3", "D-4", "D-5");
+    assertThat(List.of(hall.best(3).get(1), hall.best(3).get(1)))
+        .containsExactlyInAnyOrder("C-4", "E-4");
   }
 }

@@ -3,11 +3,13 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.seats.state.SeatGroupStateFixture.cancel;
 import static dev.usher.seats.state.SeatGroupStateFixture.commit;
+import static dev.usher.seats.state.SeatGroupStateFixture.commitHold;
 import static dev.usher.seats.state.SeatGroupStateFixture.details;
 import static dev.usher.seats.state.SeatGroupStateFixture.hold;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.SeatCommand;
@@ -95,5 +97,30 @@ class SaleWindowTest {
     var event = SeatGroupStateFixture.eventOf(EVENT);
     change.accept(event);
     return SeatGroupStateFixture.withEvent(SeatCommand.newBuilder().setCreateEvent(event));
+  }
+
+  @Test
+  void aHoldCanBePaidUntilItsOwnEndAfterThatOfTheSale() {
+    var group = event(event -> {}).after(UNTIL_START.minusMinutes(1));
+    group.done(hold("h1", "ann", "a-1"));
+    group.done(hold("h2", "bob", "a-2"));
+
+    group.after(Duration.ofMinutes(14)).done(commitHold("b1", "ann", 2500, "h1"));
+
+    assertThat(group.booking("b1").getSeatIdsList()).containsExactly("a-1");
+    group
+        .after(Duration.ofMinutes(1))
+        .refused(ErrorReason.SALE_ENDED, commitHold("b2", "bob", 2500, "h2"));
+  }
+
+  @Test
+  void aLogOfVersion5RefusesThatHold() {
+    var group =
+        new SeatGroupStateFixture(ClusterVersion.V5).with(SeatGroupStateFixture.event(EVENT));
+    group.after(UNTIL_START.minusMinutes(1)).done(hold("h1", "ann", "a-1"));
+
+    group
+        .after(Duration.ofMinutes(1))
+        .refused(ErrorReason.SALE_ENDED, commitHold("b1", "ann", 2500, "h1"));
   }
 }
