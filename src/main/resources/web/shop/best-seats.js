@@ -8,6 +8,7 @@ import { Refusal } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { call } from '../shared/rpc.js';
 import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
+import { priceWith } from './promo-code.js';
 
 /** Offers that others have taken are replaced no sooner, because all open pages ask at once. */
 const REFRESH_MS = 3_000;
@@ -34,7 +35,7 @@ export async function findOffers(sale, { count, upTo, together = true, accessibl
   return offers.map(({ seats, adjacent }) => ({ seats: sale.indexesOf(seats.map(({ name }) => name)), adjacent }));
 }
 
-export function BestSeats({ sale, limit, chosen, isQuiet, onFound, onUnmet }) {
+export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnmet }) {
   const [wish, setWish] = useState({ count: Math.min(2, limit), upTo: '', together: true, accessible: false });
   /** The offers, and the seats of earlier ones for the same wish. */
   const [{ offers, except, hint, error }, setFound] = useState({ offers: [], except: [] });
@@ -154,7 +155,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, onFound, onUnmet }) {
         <div class="offers" role="group" aria-label=${t.offers} ref=${list}>
           ${offers.map(
             (offer, i) => html`
-            <${Offer} sale=${sale} offer=${offer} isPicked=${i === picked} onPick=${() => onFound(offer.seats)} />`,
+            <${Offer} sale=${sale} offer=${offer} promo=${promo} isPicked=${i === picked} onPick=${() => onFound(offer.seats)} />`,
           )}
         </div>`
       }
@@ -166,10 +167,10 @@ function reveal(offers) {
   if (matchMedia('(max-width: 56rem)').matches) offers?.scrollIntoView({ block: 'start' });
 }
 
-function Offer({ sale, offer: { seats, adjacent }, isPicked, onPick }) {
+function Offer({ sale, offer: { seats, adjacent }, promo, isPicked, onPick }) {
   return html`
     <button type="button" aria-pressed=${isPicked} onClick=${onPick}>
-      <b><i class="swatch seat-${sale.plan.kind[seats[0]] + 1}"></i>${price(sum(seats.map((seat) => sale.price(seat))))}</b>
+      <b><i class="swatch seat-${sale.plan.kind[seats[0]] + 1}"></i>${price(sum(seats.map((seat) => priceWith(sale, seat, promo))))}</b>
       <span>${describeSeats(seats.map((seat) => sale.plan.seats[seat])).join('; ')}${!adjacent && ` (${t.apart})`}</span>
     </button>`;
 }

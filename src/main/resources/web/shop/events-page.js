@@ -1,9 +1,11 @@
 /** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
 import { html, useMemo } from '../shared/preact.js';
+import { Lazy } from '../shared/page-loader.js';
 import { Refusal, Title } from '../shared/parts.js';
 import { path } from '../shared/router.js';
 import { useStore } from '../shared/store.js';
 import { dateRange, monthKey, monthName, shortDate, w, zonedClock } from '../shared/words.js';
+import { promoCode } from './kept-code.js';
 import { addressOf, byStart, canBook, groupBy, matching, useProgramme } from './programme.js';
 import { DateList, Offer, Poster, splitDescription, useFirst } from './programme-parts.js';
 import { t } from './programme-words.js';
@@ -28,9 +30,11 @@ function useFilter() {
 
 export function EventsPage() {
   const { productions, error, reload } = useProgramme();
+  const code = useStore(promoCode);
   return html`
     <div class="wide season">
       <${Title}>${w.onSale}<//>
+      ${code && html`<${Lazy} module="promo-code.js" component="WhereCodeWorks" />`}
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !productions && html`<${Loading} />`}
       ${productions?.length === 0 && html`<${Nothing} title=${t.comingSoon} text=${w.nothingOnSale} />`}

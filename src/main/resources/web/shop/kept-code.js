@@ -1,13 +1,18 @@
 /** The promo code of this tab. A link to any page of the shop can bring one: `?code=SPRING`. */
-import { Store } from '../shared/store.js';
+import { call } from '../shared/rpc.js';
+import { Store, useLoaded, useStore } from '../shared/store.js';
 
 const KEY = 'usher.code';
 
 export const promoCode = new Store(sessionStorage.getItem(KEY) ?? '');
 
+/** @type {{ code: string, events: Promise<Set<string> | undefined> } | undefined} */
+let lastAsked;
+
 /** @param {string} code empty for none */
 export function setPromoCode(code) {
   sessionStorage.setItem(KEY, code);
+  lastAsked = undefined;
   promoCode.set(code);
 }
 
@@ -19,4 +24,27 @@ export function takeCodeFromAddress() {
   setPromoCode(code.trim());
   address.searchParams.delete('code');
   history.replaceState(history.state, '', address);
+}
+
+/**
+ * The events at which a code works; undefined if the node does not say. Fails if no event has it. Asks only once, since
+ * each try of such a code counts as a guess.
+ *
+ * @param {string} code
+ */
+export function eventsOfCode(code) {
+  if (lastAsked?.code !== code) {
+    const events = call('booking.BookingService', 'FindPromoCode', { promoCode: code }).then(
+      (found) => new Set(found.events),
+      (error) => (error.reason === 'PROMO_CODE_UNKNOWN' ? Promise.reject(error) : undefined),
+    );
+    lastAsked = { code, events };
+  }
+  return lastAsked.events;
+}
+
+export function useEventsOfCode() {
+  const code = useStore(promoCode);
+  const { value: events, error } = useLoaded(async () => (code ? eventsOfCode(code) : undefined), [code]);
+  return { code, events, error };
 }

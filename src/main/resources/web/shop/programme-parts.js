@@ -1,7 +1,8 @@
 /** What the programme, a production's page and an event's page all show. */
 import { html, useState } from '../shared/preact.js';
-import { dayOfMonth, monthAndYear, weekday, zonedClock } from '../shared/words.js';
+import { dayOfMonth, monthAndYear, w, weekday, zonedClock } from '../shared/words.js';
 import { isCancelled } from './event-status.js';
+import { useEventsOfCode } from './kept-code.js';
 import { canBook, groupBy, offerOf } from './programme.js';
 import { t } from './programme-words.js';
 
@@ -55,8 +56,10 @@ export const traitsOf = (/** @type {EventJson} */ { duration, minimumAge }) => [
 /** @param {{ dates: EventJson[] }} props */
 export function Offer({ dates }) {
   const { price, status } = offerOf(dates);
+  const { code, events } = useEventsOfCode();
   return html`
     <span class="sale-offer">
+      ${dates.some(({ name = '' }) => events?.has(name)) && html`<span class="tag">${w.code} <bdi>${code}</bdi></span>`}
       ${status && html`<span class=${price ? 'tag urgent' : 'tag'}>${status}</span>`}
       ${price && html`<b>${price}</b>`}
     </span>`;

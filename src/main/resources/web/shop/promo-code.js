@@ -6,7 +6,8 @@ import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, money, number, w } from '../shared/words.js';
-import { promoCode, setPromoCode } from './kept-code.js';
+import { eventsOfCode, promoCode, setPromoCode, useEventsOfCode } from './kept-code.js';
+import { addressOf, useProgramme } from './programme.js';
 
 /** @import { PromoCodeOfferJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
@@ -18,6 +19,9 @@ const t = ownWords({
     apply: 'Apply',
     named: (/** @type {string} */ code) => `Code ${code}`,
     remove: 'Remove the code',
+    worksFor: 'works for:',
+    worksElsewhere: 'is for other events:',
+    worksNowhere: 'cannot be used at the moment.',
     percentOff: (/** @type {string} */ rate) => `${rate}% off each ticket.`,
     amountOff: (/** @type {string} */ amount) => `${amount} off each ticket.`,
     feeStays: 'The fee stays the same.',
@@ -31,6 +35,9 @@ const t = ownWords({
     apply: 'Einlösen',
     named: (code) => `Code ${code}`,
     remove: 'Code entfernen',
+    worksFor: 'gilt für:',
+    worksElsewhere: 'gilt für andere Veranstaltungen:',
+    worksNowhere: 'lässt sich zurzeit nicht einlösen.',
     percentOff: (rate) => `${rate} % Rabatt auf jede Karte.`,
     amountOff: (amount) => `${amount} Rabatt auf jede Karte.`,
     feeStays: 'Die Gebühr bleibt gleich.',
@@ -51,7 +58,7 @@ const check = (parent, code) => call('booking.BookingService', 'CheckPromoCode',
  */
 export function usePromo(event, sale) {
   const code = useStore(promoCode);
-  const { value, error, reload } = useLoaded(async () => (code ? check(event, code) : null), [event, code]);
+  const { value, error, reload } = useLoaded(async () => (code ? eventsOfCode(code).then(() => check(event, code)) : null), [event, code]);
   // The hall stays on the screen while the same code is checked again.
   const last = useRef(/** @type {{ code: string, offer?: PromoCodeOfferJson | null }} */ ({ code }));
   if (value !== undefined || error || last.current.code !== code) last.current = { code, offer: value };
@@ -80,6 +87,7 @@ export const priceWith = (sale, seat, offer) =>
  */
 export function CodeNote({ sale, promo: { code, offer, error } }) {
   if (!offer && !error) return null;
+  if (error?.reason === 'PROMO_CODE_UNKNOWN') return html`<div class="wide"><${WhereCodeWorks} isElsewhere /></div>`;
   const { discount: { percent, amount } = {}, opensPresale, openedSeats = [] } = offer ?? {};
   const off = percent ? t.percentOff(number(percent)) : amount && t.amountOff(money(amount));
   const effects = [
@@ -98,10 +106,34 @@ export function CodeNote({ sale, promo: { code, offer, error } }) {
     </div>`;
 }
 
+/**
+ * Names the productions at which the tab's code works.
+ *
+ * @param {{ isElsewhere?: boolean }} props
+ */
+export function WhereCodeWorks({ isElsewhere }) {
+  const { code, events, error } = useEventsOfCode();
+  const { productions } = useProgramme();
+  if (!error && !(events && productions)) return null;
+  const links = (productions ?? [])
+    .map((production) => ({ ...production, dates: production.dates.filter(({ name = '' }) => events?.has(name)) }))
+    .filter(({ dates }) => dates.length > 0)
+    .map((each, i) => html`${i > 0 ? ', ' : ' '}<a href=${addressOf(each)}><bdi>${each.name}</bdi></a>`);
+  const text = links.length === 0 ? t.worksNowhere : isElsewhere ? t.worksElsewhere : t.worksFor;
+  return html`
+    <div class="code-note">
+      <${AppliedCode} code=${code} onRemove=${() => setPromoCode('')}>${!error && text}${links}<//>
+      ${error && html`<${Refusal} error=${error} />`}
+    </div>`;
+}
+
 /** @param {{ event: string, isPresale?: boolean }} props */
 export function EventCodeField({ event, isPresale }) {
   const apply = async (/** @type {string} */ typed) => {
-    setPromoCode((await check(event, typed)).promoCode ?? typed);
+    const offer = await check(event, typed).catch(async (error) => {
+      if (error.reason !== 'PROMO_CODE_UNKNOWN' || !(await eventsOfCode(typed))) throw error;
+    });
+    setPromoCode(offer?.promoCode ?? typed);
     scrollTo(0, 0);
   };
   return html`<${CodeField} label=${isPresale ? t.havePresale : t.have} onApply=${apply} />`;

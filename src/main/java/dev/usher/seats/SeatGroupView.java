@@ -96,6 +96,9 @@ public interface SeatGroupView {
 
   Optional<PromoCodeStatus> promoCode(String eventId, String key);
 
+  /** Of all events of the group. */
+  List<PromoCodeStatus> promoCodesWithKey(String key);
+
   /** The plan with this {@link SeatMap#planId}. */
   Optional<Plan> seatingPlan(String planId);
 

@@ -17,6 +17,8 @@ import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.booking.v1.DeletePromoCodeRequest;
 import dev.usher.api.booking.v1.ExtendHoldRequest;
+import dev.usher.api.booking.v1.FindPromoCodeRequest;
+import dev.usher.api.booking.v1.FindPromoCodeResponse;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
@@ -285,6 +287,12 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   public CompletionStage<PromoCodeOffer> checkPromoCode(
       CheckPromoCodeRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> promoCodes.check(in, call));
+  }
+
+  @Override
+  public CompletionStage<FindPromoCodeResponse> findPromoCode(
+      FindPromoCodeRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> promoCodes.find(in, call));
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -98,14 +99,26 @@ public final class BuyerRules {
     var userId = call.caller().map(Principal::userId);
     require(limits.checkWrongCodes(call.client(), userId), "wrongCodes");
     return work.get()
-        .whenComplete(
-            (result, failure) -> {
-              if (failure != null
-                  && ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-                  && error.reason() == ErrorReason.PROMO_CODE_UNKNOWN) {
-                limits.countWrongCode(call.client(), userId);
-              }
-            });
+        .exceptionallyCompose(
+            failure ->
+                isGuess(promoKey, failure, call)
+                    .thenCompose(
+                        isGuess -> {
+                          if (isGuess) {
+                            limits.countWrongCode(call.client(), userId);
+                          }
+                          return CompletableFuture.failedStage(failure);
+                        }));
+  }
+
+  /** A newsletter's code is tried at every event that its reader looks at. */
+  private CompletionStage<Boolean> isGuess(String promoKey, Throwable failure, CallContext call) {
+    return ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
+            && error.reason() == ErrorReason.PROMO_CODE_UNKNOWN
+        ? EventCode.findAll(access.seats(), promoKey, call)
+            .thenApply(List::isEmpty)
+            .exceptionally(unread -> true)
+        : CompletableFuture.completedStage(false);
   }
 
   /** Places an order, or throws if the caller may not, and counts its outcome. */

@@ -6,6 +6,8 @@ import dev.usher.api.booking.v1.CheckPromoCodeRequest;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.DeletePromoCodeRequest;
 import dev.usher.api.booking.v1.Discount;
+import dev.usher.api.booking.v1.FindPromoCodeRequest;
+import dev.usher.api.booking.v1.FindPromoCodeResponse;
 import dev.usher.api.booking.v1.ListPromoCodesRequest;
 import dev.usher.api.booking.v1.ListPromoCodesResponse;
 import dev.usher.api.booking.v1.PromoCode;
@@ -281,6 +283,29 @@ final class PromoCodeRpcHandler {
                     call.timeout())
                 .thenApply(
                     found -> offer(found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))));
+  }
+
+  CompletionStage<FindPromoCodeResponse> find(FindPromoCodeRequest in, CallContext call) {
+    var violations = new Violations();
+    var key = requiredKey(in.getPromoCode(), violations);
+    violations.check();
+    return buyers.tryCode(
+        key, call, () -> EventCode.findAll(seats, key, call).thenApply(this::usable));
+  }
+
+  private FindPromoCodeResponse usable(List<EventCode> found) {
+    if (found.isEmpty()) {
+      throw ApiErrors.refusal(PromoCodeRules.unknown());
+    }
+    long nowMs = clock.millis();
+    return FindPromoCodeResponse.newBuilder()
+        .addAllEvents(
+            found.stream()
+                .filter(code -> code.isUsable(nowMs))
+                .map(code -> ResourceNames.event(code.event().eventId()))
+                .sorted()
+                .toList())
+        .build();
   }
 
   private Lookup lookUp(SeatGroupView view, SeatGroupView.Event event, String key) {

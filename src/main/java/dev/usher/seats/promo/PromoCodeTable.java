@@ -43,6 +43,7 @@ public final class PromoCodeTable {
 
   private final RowTable<Key, PromoCodeRecord> rows;
   private final RowTable<Key, PromoCodeRecord>.Index<String> byEvent;
+  private final RowTable<Key, PromoCodeRecord>.Index<String> byKey;
   private final LongToIntFunction heldSeats;
 
   /**
@@ -51,6 +52,7 @@ public final class PromoCodeTable {
   public PromoCodeTable(Tables tables, LongToIntFunction heldSeats) {
     this.rows = tables.declare("promo_codes", PromoCodeRecord.parser(), Key::of, LIMIT);
     this.byEvent = rows.index(PromoCodeRecord::getEventId);
+    this.byKey = rows.index(code -> code.getTerms().getKey());
     this.heldSeats = heldSeats;
   }
 
@@ -61,6 +63,10 @@ public final class PromoCodeTable {
   /** By key. */
   public List<PromoCodeStatus> ofEvent(String eventId) {
     return byEvent.find(eventId).map(this::status).toList();
+  }
+
+  public List<PromoCodeStatus> withKey(String key) {
+    return byKey.find(key).map(this::status).toList();
   }
 
   private PromoCodeStatus status(PromoCodeRecord code) {

@@ -134,6 +134,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<PromoCodeStatus> promoCodesWithKey(String key) {
+    return parts.holds.codes().withKey(key);
+  }
+
+  @Override
   public Optional<Plan> seatingPlan(String planId) {
     return parts.plans.find(planId);
   }

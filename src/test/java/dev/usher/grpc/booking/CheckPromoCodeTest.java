@@ -13,11 +13,14 @@ import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CheckPromoCodeRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
+import dev.usher.api.booking.v1.FindPromoCodeRequest;
+import dev.usher.api.booking.v1.FindPromoCodeResponse;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.GrpcTestClient;
+import java.time.Instant;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,12 +92,38 @@ class CheckPromoCodeTest {
       var right = check("grossenacht");
       var method = BookingService.name + "/CheckPromoCode";
 
+      plays.edge.publish("without-codes");
+      var elsewhere = right.toBuilder().setParent("events/without-codes").build();
+      for (int visits = 0; visits < 5; visits++) {
+        assertThat(refusal.apply(elsewhere, ALICE)).as("no guess").isEqualTo("PROMO_CODE_UNKNOWN");
+      }
       assertThat(refusal.apply(check("guess"), ALICE)).isEqualTo("PROMO_CODE_UNKNOWN");
       assertThat(refusal.apply(hold.build(), ALICE)).isEqualTo("PROMO_CODE_UNKNOWN");
       assertThat(refusal.apply(right, ALICE)).isEqualTo("RATE_LIMITED");
       client.call(method, right, PromoCodeOffer.getDefaultInstance(), BOB);
-      assertThat(refusal.apply(check("guess"), "")).isEqualTo("PROMO_CODE_UNKNOWN");
+      assertThat(refusal.apply(find("guess"), "")).isEqualTo("PROMO_CODE_UNKNOWN");
       assertThat(refusal.apply(right, BOB)).isEqualTo("RATE_LIMITED");
     }
+  }
+
+  @Test
+  void aVisitorFindsTheEventsAtWhichACodeCanBeUsedNow() {
+    var later = CreatePromoCodeRequest.newBuilder().setParent(plays.event());
+    later
+        .getPromoCodeBuilder()
+        .setCode("Later")
+        .setOpensPresale(true)
+        .getStartTimeBuilder()
+        .setSeconds(Instant.parse("2099-01-01T00:00:00Z").getEpochSecond());
+    plays.call("CreatePromoCode", later.build(), PromoCode.getDefaultInstance(), ORGANIZER);
+    var none = FindPromoCodeResponse.getDefaultInstance();
+
+    assertThat(plays.call("FindPromoCode", find("grosse nacht"), none, "").getEventsList())
+        .contains(plays.event());
+    assertThat(plays.call("FindPromoCode", find("later"), none, "")).isEqualTo(none);
+  }
+
+  private static FindPromoCodeRequest find(String typed) {
+    return FindPromoCodeRequest.newBuilder().setPromoCode(typed).build();
   }
 }

@@ -83,6 +83,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
 
   private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {
     @Override
+    public List<PromoCodeStatus> promoCodesWithKey(String key) {
+      return now.promoCodesWithKey(key);
+    }
+
+    @Override
     public List<SeatBlock> blocks(String eventId) {
       return now.blocks(eventId);
     }

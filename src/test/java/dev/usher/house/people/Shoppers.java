@@ -15,6 +15,7 @@ import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.booking.v1.ExtendHoldRequest;
+import dev.usher.api.booking.v1.FindPromoCodeRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
@@ -126,6 +127,7 @@ final class Shoppers {
     }
     var code = house.chance(30) ? house.loop.anyOf(List.copyOf(show.promos().keySet())) : "";
     if (!code.isEmpty()) {
+      buyer.caller.attempt(FindPromoCodeRequest.newBuilder().setPromoCode(code));
       buyer.caller.attempt(
           CheckPromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(code));
     }
