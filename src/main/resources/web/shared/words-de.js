@@ -146,7 +146,6 @@ export const de = {
   backToLogin: 'Zurück zur Anmeldung',
   boughtAsGuest: 'Ohne Konto gekauft? Karten wiederfinden',
   accountNeeded: {
-    waitlist: 'Für die Warteliste brauchen Sie ein Konto. Ihr Wunsch bleibt erhalten.',
     shop: 'Zum Reservieren brauchen Sie ein Konto: Dort liegen Ihre Karten. Ihre Auswahl bleibt erhalten.',
     event: 'Für diesen Termin ist die Zahl der Karten pro Person begrenzt, darum brauchen Sie ein Konto. Ihre Auswahl bleibt erhalten.',
     room: 'Jedes Konto betritt den Warteraum einmal. Melden Sie sich an oder legen Sie ein Konto an.',

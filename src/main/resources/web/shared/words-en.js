@@ -146,7 +146,6 @@ export const en = {
   backToLogin: 'Back to the login',
   boughtAsGuest: 'Bought without an account? Find your tickets',
   accountNeeded: {
-    waitlist: 'The waiting list needs an account. Your wish stays.',
     shop: 'You need an account to reserve: it keeps your tickets. What you have chosen stays.',
     event: 'The number of tickets for each person is limited for this date, so you need an account. What you have chosen stays.',
     room: 'Each account enters the waiting room once. Log in, or create an account.',

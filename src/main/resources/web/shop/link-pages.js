@@ -12,7 +12,7 @@ import { t } from './account-words.js';
 const AUTH = 'auth.AuthService';
 
 /** A second link that is opened in the same tab changes only the `#`, and does not load the page. */
-function useToken() {
+export function useToken() {
   const [token, setToken] = useState(location.hash.slice(1));
   useEffect(() => {
     const read = () => setToken(location.hash.slice(1));
@@ -23,7 +23,7 @@ function useToken() {
 }
 
 /** @param {unknown} error */
-const isBadLink = (error) =>
+export const isBadLink = (error) =>
   error instanceof CallError &&
   (error.reason === 'LINK_INVALID' || error.fields.some(({ field }) => field === 'token'));
 

@@ -58,7 +58,10 @@ const check = (parent, code) => call('booking.BookingService', 'CheckPromoCode',
  */
 export function usePromo(event, sale) {
   const code = useStore(promoCode);
-  const { value, error, reload } = useLoaded(async () => (code ? eventsOfCode(code).then(() => check(event, code)) : null), [event, code]);
+  const { value, error, reload } = useLoaded(
+    async () => (code ? eventsOfCode(code).then(() => check(event, code)) : null),
+    [event, code],
+  );
   // The hall stays on the screen while the same code is checked again.
   const last = useRef(/** @type {{ code: string, offer?: PromoCodeOfferJson | null }} */ ({ code }));
   if (value !== undefined || error || last.current.code !== code) last.current = { code, offer: value };
@@ -87,7 +90,8 @@ export const priceWith = (sale, seat, offer) =>
  */
 export function CodeNote({ sale, promo: { code, offer, error } }) {
   if (!offer && !error) return null;
-  if (error?.reason === 'PROMO_CODE_UNKNOWN') return html`<div class="wide"><${WhereCodeWorks} isElsewhere /></div>`;
+  if (Object(error).reason === 'PROMO_CODE_UNKNOWN')
+    return html`<div class="wide"><${WhereCodeWorks} isElsewhere /></div>`;
   const { discount: { percent, amount } = {}, opensPresale, openedSeats = [] } = offer ?? {};
   const off = percent ? t.percentOff(number(percent)) : amount && t.amountOff(money(amount));
   const effects = [

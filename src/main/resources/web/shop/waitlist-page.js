@@ -1,21 +1,24 @@
 /** An event's waiting list: the invitation on the event's page, and the page that joins. */
 import { useAction } from '../shared/action.js';
+import { Field } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { askForLogin, isAccount, sendsMail, user, withSession } from '../shared/session.js';
-import { useLoaded } from '../shared/store.js';
-import { list, price, w } from '../shared/words.js';
+import { sendsMail, user, withSession } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { language, list, price, w } from '../shared/words.js';
+import { EmailTypo } from './email-typo.js';
 import { EventFacts, useSale } from './event-facts.js';
 import { ClosedSale, isOnSale } from './event-status.js';
+import { useToken } from './link-pages.js';
 import { NotFound } from './pages.js';
+import { JoinProblem, LinkedWish } from './waitlist-link.js';
 import { t } from './waitlist-words.js';
 import { headlineOf, isOpen, useWishes, WAITLIST, WishCard } from './wishes.js';
 
 /** @import { Sale } from '../shared/sale.js' */
-/** @import { CallError } from '../shared/rpc.js' */
 /** @typedef {{ count: number, together: boolean, accessible: boolean }} Asked */
 
 const DEFAULT_LIMIT = 10;
@@ -57,6 +60,7 @@ export function WaitlistInvitation({ sale, soldOut, unmet }) {
 export function WaitlistPage({ id }) {
   const { value: sale, error, reload } = useSale(`events/${id}`);
   const { wishes, reload: readWishes } = useWishes(`events/${id}`);
+  const token = useToken();
   if (['not_found', 'invalid_argument'].includes(error?.code ?? '')) return html`<${NotFound} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
   if (!sale || !wishes) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
@@ -65,11 +69,12 @@ export function WaitlistPage({ id }) {
   const joining = isOnSale(event)
     ? html`<${JoinForm} sale=${sale} onJoined=${readWishes} />`
     : html`<${ClosedSale} event=${event} onChange=${reload} />`;
+  const unlinked = own ? html`<${WishCard} wish=${own} event=${event} onChange=${readWishes} />` : joining;
   return html`
     <div class="narrow waitlist">
       <${Title}>${t.title}<//>
       <header><h2><bdi>${event.displayName}</bdi></h2><${EventFacts} event=${event} /></header>
-      ${own ? html`<${WishCard} wish=${own} event=${event} onChange=${readWishes} />` : joining}
+      ${token ? html`<${LinkedWish} key=${token} event=${event} token=${token}>${unlinked}<//>` : unlinked}
       <p class="aside"><a href="/${sale.name}">${t.back}</a></p>
     </div>`;
 }
@@ -114,13 +119,18 @@ function JoinForm({ sale, onJoined }) {
   const { count, place, together, accessible } = wish;
   // A companion's seat often has a category of its own.
   const terms = accessible ? {} : places[place]?.terms;
+  const person = useStore(user);
+  const [typed, setTyped] = useState(/** @type {string | undefined} */ (undefined));
+  const email = typed ?? person?.email ?? '';
+  const [sentTo, setSentTo] = useState('');
   const join = useAction(async () => {
-    if (!isAccount(user.value) && !(await askForLogin({ why: 'waitlist' }))) return;
-    const request = {
-      parent: sale.name,
-      wish: { count, ...terms, allowSplit: !together, accessible },
-      requestId: newRequestId(),
-    };
+    const asked = { parent: sale.name, wish: { count, ...terms, allowSplit: !together, accessible } };
+    if (!person?.emailConfirmed) {
+      setSentTo('');
+      await call(WAITLIST, 'SendWaitlistLink', { ...asked, email, language: language.value });
+      return setSentTo(email.trim());
+    }
+    const request = { ...asked, requestId: newRequestId() };
     const joined = await withSession(() => call(WAITLIST, 'JoinWaitlist', request)).finally(onJoined);
     announce(headlineOf(joined));
   });
@@ -166,36 +176,18 @@ function JoinForm({ sale, onJoined }) {
           html`<label class="check"><input type="checkbox" checked=${accessible} onChange=${change('accessible')} />${w.withWheelchair}</label>`
         }
       </div>
-      ${join.error && html`<${JoinProblem} sale=${sale} error=${join.error} />`}
-      <button class="primary" disabled=${join.isBusy}>${t.join}</button>
+      ${
+        !person?.emailConfirmed &&
+        html`
+        <div>
+          <${Field} name="email" label=${w.email} inputmode="email" autocomplete="email" autocapitalize="none"
+            spellcheck=${false} value=${email} hint=${t.emailHint}
+            onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => setTyped(target.value)} />
+          <${EmailTypo} email=${email} onChange=${setTyped} />
+        </div>`
+      }
+      ${join.error && html`<${JoinProblem} event=${sale.event} error=${join.error} />`}
+      ${sentTo && html`<${Note} tone="offer" title=${t.linkSent}><p>${t.openLink(sentTo)}</p><//>`}
+      <button class=${sentTo ? 'quiet' : 'primary'} disabled=${join.isBusy}>${sentTo ? t.sendLink : t.join}</button>
     </form>`;
-}
-
-/** @param {{ sale: Sale, error: Error & Partial<CallError> }} props */
-function JoinProblem({ sale, error }) {
-  if (error.reason === 'EMAIL_UNCONFIRMED') return html`<${ConfirmFirst} />`;
-  /** @type {Record<string, string[]>} */
-  const problems = t.problems;
-  const [title, text] = problems[error.reason ?? ''] ?? [];
-  if (!title) return html`<${Refusal} error=${error} />`;
-  return html`
-    <${Note} title=${title}>
-      <p>${text}</p>
-      ${error.reason === 'SEATS_AVAILABLE' && html`<a class="button quiet" href="/${sale.name}">${t.chooseSeats}</a>`}
-    <//>`;
-}
-
-function ConfirmFirst() {
-  const [isSent, setSent] = useState(false);
-  const send = useAction(async () => {
-    await withSession(() => call('auth.AuthService', 'SendConfirmationLink', {}));
-    setSent(true);
-  });
-  return html`
-    <${Note} title=${t.confirmFirst}>
-      <p>${t.confirmText}</p>
-      <button type="button" class="quiet" disabled=${send.isBusy} onClick=${send.run}>${t.sendLink}</button>
-      ${isSent && html`<p>${t.linkSent}</p>`}
-    <//>
-    ${send.error && html`<${Refusal} error=${send.error} />`}`;
 }

@@ -14,7 +14,7 @@ import { t } from './waitlist-words.js';
 /** @import { WishJson } from '@api/waitlist/v1/waitlist_service_pb.js' */
 
 export const WAITLIST = 'waitlist.WaitlistService';
-const POLL_MS = 30_000;
+export const POLL_MS = 30_000;
 
 /** @param {WishJson} wish */
 export const isOpen = ({ state }) => state === 'STATE_WAITING' || state === 'STATE_OFFERED';
@@ -85,11 +85,12 @@ export function headlineOf({ state, place = 0 }) {
 /**
  * Its children name the event.
  *
- * @param {{ wish: WishJson, event: EventJson, onChange: () => void, children?: unknown }} props
+ * @param {{ wish: WishJson, event: EventJson, onChange: () => void, children?: unknown,
+ *   link?: { leave: () => Promise<unknown>, toOffer: unknown } }} props `link`: if the wish was opened without a session
  */
-export function WishCard({ wish, event, onChange, children }) {
+export function WishCard({ wish, event, onChange, children, link }) {
   const leave = useAction(async () => {
-    await withSession(() => call(WAITLIST, 'LeaveWaitlist', { name: wish.name })).catch((error) => {
+    await (link?.leave() ?? withSession(() => call(WAITLIST, 'LeaveWaitlist', { name: wish.name }))).catch((error) => {
       if (error.code !== 'not_found') throw error;
     });
     announce(t.left);
@@ -108,7 +109,7 @@ export function WishCard({ wish, event, onChange, children }) {
       ${hold && html`<p>${t.offeredUntil(dateAndTime(offerExpireTime, event.timeZone))}</p>`}
       ${leave.error && html`<${Refusal} error=${leave.error} />`}
       <div class="actions">
-        ${hold && html`<a class="button primary" href="/${hold}">${t.seeOffer}</a>`}
+        ${hold && (link?.toOffer ?? html`<a class="button primary" href="/${hold}">${t.seeOffer}</a>`)}
         ${state === 'STATE_LAPSED' && html`<a class="button quiet" href="/${event.name}/waitlist">${t.again}</a>`}
         ${giveUp}
       </div>

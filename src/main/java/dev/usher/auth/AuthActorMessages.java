@@ -1,6 +1,7 @@
 package dev.usher.auth;
 
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ApiKeyGrant;
 import java.time.Duration;
 import java.util.List;
@@ -257,6 +258,10 @@ public final class AuthActorMessages {
 
   /** Reply: {@link LoggedIn}. */
   public record CreateGuest(String language, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** A session for a guest whom a link has identified. Replies {@link LoggedIn}. */
+  public record ResumeGuest(User guest, Duration timeout, ActorRef<AccountReply> replyTo)
       implements AccountRequest {}
 
   /**

@@ -53,6 +53,10 @@ final class ContactService {
     return sessions.createGuest(request.language(), call);
   }
 
+  CompletionStage<LoggedIn> resumeGuest(User guest, DeadlineDirectoryClient call) {
+    return sessions.resumeGuest(guest, call);
+  }
+
   CompletionStage<LoggedIn> signUp(SignUp request, DeadlineDirectoryClient call) {
     var contact = request.contact();
     var email = address(contact.email());

@@ -110,14 +110,33 @@ final class SessionService {
   CompletionStage<LoggedIn> createGuest(String language, DeadlineDirectoryClient call) {
     call.requireContactCommands();
     var token = CredentialFormat.token(environment.random());
+    var session = guestSession(CredentialFormat.id("u", environment.random()), token);
+    var command = CreateGuest.newBuilder().setSession(session).setLanguage(language);
+    return open(DirectoryCommand.newBuilder().setCreateGuest(command), token, call);
+  }
+
+  /** Refused if the guest has become an account meanwhile, which a link must not open. */
+  CompletionStage<LoggedIn> resumeGuest(User guest, DeadlineDirectoryClient call) {
+    var token = CredentialFormat.token(environment.random());
+    return open(
+            DirectoryCommand.newBuilder().setCreateSession(guestSession(guest.userId(), token)),
+            token,
+            call)
+        .thenApply(
+            created -> {
+              if (!created.user().guest()) {
+                throw new RefusedException(AuthErrors.linkInvalid());
+              }
+              return created;
+            });
+  }
+
+  private CreateSession.Builder guestSession(String userId, Secret token) {
     var lifetime =
         Collections.min(
             List.of(settings.sessionLifetime(), AccountDirectoryLimits.MAX_GUEST_SESSION_LIFETIME));
-    var session =
-        newSession(CredentialFormat.id("u", environment.random()), token, lifetime)
-            .setIdleLifetimeMillis(settings.sessionIdleLifetime().toMillis());
-    var command = CreateGuest.newBuilder().setSession(session).setLanguage(language);
-    return open(DirectoryCommand.newBuilder().setCreateGuest(command), token, call);
+    return newSession(userId, token, lifetime)
+        .setIdleLifetimeMillis(settings.sessionIdleLifetime().toMillis());
   }
 
   private CreateSession.Builder newSession(String userId, Secret token, Duration lifetime) {

@@ -98,6 +98,19 @@ public final class AccountMails implements AutoCloseable {
     return sendLink("reset", to, link, validFor);
   }
 
+  public CompletionStage<Delivery> joinWaitlist(
+      Addressee to, String eventName, ZonedDateTime start, String link, Duration validFor) {
+    return send(
+        "join",
+        to,
+        (house, words) ->
+            new Letter(house, words, words.say("join.subject", Wording.isolated(eventName)))
+                .heading(eventName)
+                .paragraph(words.say("join.text", words.dayAndTime(start)))
+                .button(words.say("join.button"), link)
+                .note(words.say("join.note", words.duration(validFor))));
+  }
+
   private CompletionStage<Delivery> sendLink(
       String kind, Addressee to, String link, Duration validFor) {
     return send(

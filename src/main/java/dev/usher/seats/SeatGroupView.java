@@ -28,6 +28,7 @@ import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.seats.proto.WishTerms;
 import dev.usher.seats.waitlist.WaitlistView;
 import java.time.ZoneId;
 import java.util.BitSet;
@@ -202,6 +203,9 @@ public interface SeatGroupView {
   CounterView counter();
 
   WaitlistView waitlist();
+
+  /** Why a newcomer with this wish could not join the waiting list at {@code nowMs}. */
+  Optional<Refusal> previewWish(String eventId, WishTerms terms, long nowMs);
 
   ExchangeView exchanges();
 

@@ -51,17 +51,11 @@ class WaitlistIT {
     link(tab, "Join the waiting list").waitFor();
     assertAccessible(tab);
     link(tab, "Join the waiting list").click();
+    tab.getByLabel("Email").fill(email);
     click(tab, "Join the waiting list");
-    click(tab, "Create an account");
-    tab.getByRole(AriaRole.DIALOG).getByLabel("Name").fill("Wanda");
-    logIn(tab, email);
-    tab.getByText("Please confirm your email address first").waitFor();
+    tab.getByText("Only then are you on the list").waitFor();
     assertAccessible(tab);
-    var other = tab.context().newPage();
-    other.navigate(site + mailedLink(fixture, "confirm"));
-    other.getByText("Your address is confirmed").waitFor();
-    other.close();
-    click(tab, "Join the waiting list");
+    tab.navigate(site + mailedLink(fixture, "join"));
     tab.locator("main").getByText("You are number 1 on the waiting list").waitFor();
     assertAccessible(tab);
 
@@ -71,8 +65,7 @@ class WaitlistIT {
         UnblockSeatsRequest.newBuilder().setParent(event).setSelector(row).build());
     var offer = site + mailedLink(fixture, "offer");
     tab.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
-    tab.navigate(site + "/bookings");
-    link(tab, "See the offer and book").waitFor();
+    tab.reload();
     click(tab, "Decline the offer");
     tab.getByText("The seats go to the next person").waitFor();
     assertAccessible(tab);
@@ -84,8 +77,7 @@ class WaitlistIT {
     assertAccessible(office);
 
     var laptop = open(browser, offer, 1280);
-    logIn(laptop, email);
-    laptop.getByText("It is your turn").waitFor();
+    click(laptop, "See the offer and book");
     assertThat(laptop.locator(".countdown").innerText()).containsPattern("1[12]:\\d\\d:\\d\\d");
     assertAccessible(laptop);
     BrowserBuyer.pay(laptop, BrowserBuyer.GOOD_CARD);

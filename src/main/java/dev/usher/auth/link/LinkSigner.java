@@ -125,7 +125,7 @@ public final class LinkSigner {
   }
 
   /** Signs each part with its length, so that different lists cannot collide. */
-  private String mac(String... parts) {
+  String mac(String... parts) {
     try {
       var mac = Mac.getInstance(ALGORITHM);
       mac.init(key);
@@ -140,7 +140,7 @@ public final class LinkSigner {
     }
   }
 
-  private static boolean isEqual(String given, String expected) {
+  static boolean isEqual(String given, String expected) {
     return MessageDigest.isEqual(
         expected.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
   }

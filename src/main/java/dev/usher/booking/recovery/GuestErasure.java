@@ -35,7 +35,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
   /** After the guest's last event. */
   static final Duration RETENTION = Duration.ofDays(180);
 
-  /** Between two reviews while money is open. */
+  /** Between two reviews while money is open, or the guest is on a waiting list. */
   private static final Duration RECHECK = Duration.ofDays(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -118,7 +118,10 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
 
   private GuestReview review(SeatGroupView view, String userId) {
     long recheckMs = Math.max(nowMs.getAsLong(), view.timeMs()) + RECHECK.toMillis();
-    long untilMs = view.attemptsOf(userId).isEmpty() ? 0 : recheckMs;
+    long untilMs =
+        view.attemptsOf(userId).isEmpty() && view.waitlist().ofUser(userId).isEmpty()
+            ? 0
+            : recheckMs;
     for (var booking : view.bookingsOf(UserBookingsQuery.newest(userId, Integer.MAX_VALUE))) {
       if (isMoneyOpen(booking)) {
         untilMs = Math.max(untilMs, recheckMs);

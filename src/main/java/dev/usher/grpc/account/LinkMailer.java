@@ -8,6 +8,7 @@ import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigner.Purpose;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -107,6 +108,36 @@ public final class LinkMailer {
   /** Whether an account can confirm its address, and is asked to. */
   boolean provesAddresses() {
     return mails.isOn() && directory.replica().clusterVersion() >= ClusterVersion.V6;
+  }
+
+  /** Older nodes would erase a guest who only waits. */
+  public void requireProvedAddresses() {
+    requireAvailable();
+    if (!provesAddresses()) {
+      throw ApiErrors.of(
+          ErrorReason.ACCOUNT_REQUIRED,
+          "Some nodes run an older version, so this needs an account.");
+    }
+  }
+
+  public CompletionStage<Empty> sendInvitation(
+      AccountMails.Addressee to,
+      SeatGroupView.Event event,
+      WaitlistTokens.Invitation invitation,
+      CallContext call) {
+    var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone()));
+    return start(
+        call,
+        "join",
+        to.address(),
+        signer -> {
+          var link =
+              WaitlistTokens.link(event.eventId(), new WaitlistTokens(signer).of(invitation));
+          var unused =
+              mails.joinWaitlist(
+                  to, event.displayName(), start, link, WaitlistTokens.INVITATION_LIFETIME);
+          return ACCEPTED;
+        });
   }
 
   /** Whether the account could prove its address, and has not. */

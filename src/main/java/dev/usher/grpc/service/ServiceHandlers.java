@@ -424,8 +424,8 @@ final class ServiceHandlers {
   private WaitlistGrpcService waitlist() {
     return new WaitlistGrpcService(
         authorizer(),
-        deps.seats(),
-        deps.payments().directory(),
+        access,
+        new AuthClient(deps.auth(), system),
         links,
         requestIds,
         deps.runtime().clock());

@@ -1,69 +1,53 @@
 package dev.usher.grpc.waitlist;
 
 import com.google.protobuf.Empty;
+import dev.usher.api.auth.v1.Session;
+import dev.usher.api.waitlist.v1.CreateOfferSessionRequest;
 import dev.usher.api.waitlist.v1.JoinWaitlistRequest;
+import dev.usher.api.waitlist.v1.LeaveWaitlistByLinkRequest;
 import dev.usher.api.waitlist.v1.LeaveWaitlistRequest;
 import dev.usher.api.waitlist.v1.ListWaitlistRequest;
 import dev.usher.api.waitlist.v1.ListWaitlistResponse;
 import dev.usher.api.waitlist.v1.ListWishesRequest;
 import dev.usher.api.waitlist.v1.ListWishesResponse;
+import dev.usher.api.waitlist.v1.OpenWaitlistLinkRequest;
+import dev.usher.api.waitlist.v1.OpenWaitlistLinkResponse;
 import dev.usher.api.waitlist.v1.RemoveWishRequest;
+import dev.usher.api.waitlist.v1.SendWaitlistLinkRequest;
 import dev.usher.api.waitlist.v1.WaitlistServicePowerApi;
 import dev.usher.api.waitlist.v1.Wish;
-import dev.usher.booking.ResourceIds;
-import dev.usher.booking.TurnCheck;
-import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.error.ErrorReason;
-import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
-import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
-import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.AuthClient;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.LinkMailer;
-import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.proto.JoinWaitlist;
-import dev.usher.seats.proto.LeaveWaitlist;
-import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.proto.WishTerms;
-import dev.usher.text.Names;
 import java.time.InstantSource;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
-/** WaitlistService: joining and leaving are here, the lists in {@link WishLists}. */
+/** WaitlistService: see {@link WishCommands}, {@link WishLists} and {@link WaitlistLinks}. */
 public final class WaitlistGrpcService implements WaitlistServicePowerApi {
   private final CallAuthorizer authorizer;
-  private final SeatGroups seats;
-  private final LinkMailer mailer;
-  private final RequestIds requestIds;
-  private final InstantSource clock;
+  private final WishCommands commands;
   private final WishLists lists;
-  private final TurnCheck turns;
+  private final WaitlistLinks links;
 
   public WaitlistGrpcService(
       CallAuthorizer authorizer,
-      SeatGroups seats,
-      AccountDirectoryClient directory,
+      BookingAccess access,
+      AuthClient auth,
       LinkMailer mailer,
       RequestIds requestIds,
       InstantSource clock) {
     this.authorizer = authorizer;
-    this.seats = seats;
-    this.mailer = mailer;
-    this.requestIds = requestIds;
-    this.clock = clock;
-    this.lists = new WishLists(seats, directory, clock);
-    this.turns = new TurnCheck(seats, directory);
+    this.commands = new WishCommands(access, mailer, requestIds, clock);
+    this.lists = new WishLists(access.seats(), access.directory(), clock);
+    this.links = new WaitlistLinks(commands, access, auth, mailer, clock);
   }
 
   @Override
   public CompletionStage<Wish> joinWaitlist(JoinWaitlistRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> join(in, call));
+    return authorizer.unary(in, metadata, call -> commands.join(in, call));
   }
 
   @Override
@@ -74,7 +58,7 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
   @Override
   public CompletionStage<Empty> leaveWaitlist(LeaveWaitlistRequest in, Metadata metadata) {
     return authorizer.unary(
-        in, metadata, call -> leave(in.getName(), in.getRequestId(), call.userId(), call));
+        in, metadata, call -> commands.leave(in.getName(), in.getRequestId(), call.userId(), call));
   }
 
   @Override
@@ -85,110 +69,30 @@ public final class WaitlistGrpcService implements WaitlistServicePowerApi {
 
   @Override
   public CompletionStage<Empty> removeWish(RemoveWishRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> leave(in.getName(), in.getRequestId(), "", call));
+    return authorizer.unary(
+        in, metadata, call -> commands.leave(in.getName(), in.getRequestId(), "", call));
   }
 
-  private CompletionStage<Wish> join(JoinWaitlistRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    var terms = WishMapper.terms(in.getWish(), violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    requireSupported(eventId);
-    requireReachable(call);
-    var key = RequestIds.idempotencyKey(call.userId(), "JoinWaitlist", requestId);
-    var join =
-        JoinWaitlist.newBuilder()
-            .setEventId(eventId)
-            .setWishId(ResourceIds.wishId(call.userId(), requestId))
-            .setUserId(call.userId());
-    return seats
-        .groupOf(eventId)
-        .read(
-            view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()),
-            call.timeout())
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-        .thenApply(event -> join.setTerms(spelledAs(event, terms)).build())
-        .thenCompose(command -> turns.joinWaitlist(key, command, call.timeout()))
-        .thenApply(outcome -> requireApplied(eventId, outcome))
-        .thenCompose(applied -> readBack(eventId, join.getWishId(), call));
+  @Override
+  public CompletionStage<Empty> sendWaitlistLink(SendWaitlistLinkRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> links.send(in, call));
   }
 
-  /** The log compares names exactly. */
-  private static WishTerms spelledAs(SeatGroupView.Event event, WishTerms terms) {
-    var categories = event.prices().stream().map(SeatGroupView.Price::category).toList();
-    var category = Names.spelledAs(terms.getCategory(), categories);
-    if (!category.isEmpty() && !categories.contains(category)) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID,
-          "wish.category",
-          "must be empty or one of: "
-              + categories.stream().limit(10).collect(Collectors.joining(", ")));
-    }
-    return terms.toBuilder().setCategory(category).build();
+  @Override
+  public CompletionStage<OpenWaitlistLinkResponse> openWaitlistLink(
+      OpenWaitlistLinkRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> links.open(in, call));
   }
 
-  /** An offer comes by mail, and keeps seats from others for hours. */
-  private void requireReachable(CallContext call) {
-    if (!mailer.isAvailable()) {
-      throw ApiErrors.of(
-          ErrorReason.MAIL_UNAVAILABLE, "This shop sends no mail, so it has no waiting lists.");
-    }
-    if (!call.user().orElseThrow().emailConfirmed()) {
-      throw ApiErrors.of(
-          ErrorReason.EMAIL_UNCONFIRMED, "Confirm your email address to join a waiting list.");
-    }
+  @Override
+  public CompletionStage<Empty> leaveWaitlistByLink(
+      LeaveWaitlistByLinkRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> links.leave(in, call));
   }
 
-  /** Not found if the request is repeated after the wish was removed. */
-  private CompletionStage<Wish> readBack(String eventId, String wishId, CallContext call) {
-    var read =
-        seats
-            .groupOf(eventId)
-            .read(
-                view ->
-                    view.waitlist()
-                        .find(eventId, wishId)
-                        .map(wish -> WishMapper.wish(view, wish, clock.millis())),
-                call.timeout());
-    return ApiErrors.readBack(read)
-        .thenApply(
-            wish ->
-                wish.orElseThrow(() -> ApiErrors.notFound(ResourceNames.wish(eventId, wishId))));
-  }
-
-  /**
-   * @param ownerId empty for staff
-   */
-  private CompletionStage<Empty> leave(
-      String wishName, String givenId, String ownerId, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(wishName, "wishes", "name", violations);
-    var requestId = requestIds.orRandom(givenId, violations);
-    violations.check();
-    requireSupported(name.eventId());
-    var leave =
-        LeaveWaitlist.newBuilder()
-            .setEventId(name.eventId())
-            .setWishId(name.id())
-            .setUserId(ownerId);
-    var command = SeatCommand.newBuilder().setLeaveWaitlist(leave).build();
-    var key = RequestIds.idempotencyKey(call.userId(), "LeaveWaitlist", requestId);
-    return seats
-        .propose(key, command, call.timeout())
-        .thenApply(outcome -> requireApplied(name.eventId(), outcome))
-        .thenApply(applied -> Empty.getDefaultInstance());
-  }
-
-  private SeatOutcome.Applied requireApplied(String eventId, SeatOutcome outcome) {
-    return ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader());
-  }
-
-  private void requireSupported(String eventId) {
-    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no waiting list. Upgrade them first.");
-    }
+  @Override
+  public CompletionStage<Session> createOfferSession(
+      CreateOfferSessionRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> links.createSession(in, call));
   }
 }

@@ -42,6 +42,15 @@ final class WishMapper {
         .build();
   }
 
+  static Wish.Builder asked(WishTerms terms) {
+    return Wish.newBuilder()
+        .setCount(terms.getCount())
+        .setCategory(terms.getCategory())
+        .setStandingAreaId(terms.getStandingAreaId())
+        .setAllowSplit(terms.getAllowSplit())
+        .setAccessible(terms.getAccessible());
+  }
+
   /**
    * A query for the wish's seat group.
    *
@@ -51,13 +60,8 @@ final class WishMapper {
     var eventId = record.getEventId();
     var terms = record.getTerms();
     var wish =
-        Wish.newBuilder()
+        asked(terms)
             .setName(ResourceNames.wish(eventId, record.getWishId()))
-            .setCount(terms.getCount())
-            .setCategory(terms.getCategory())
-            .setStandingAreaId(terms.getStandingAreaId())
-            .setAllowSplit(terms.getAllowSplit())
-            .setAccessible(terms.getAccessible())
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
     view.planOfEvent(eventId)
         .flatMap(plan -> plan.standingArea(terms.getStandingAreaId()))

@@ -23,6 +23,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.seats.proto.WishTerms;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.waitlist.WaitlistView;
 import java.util.HashMap;
@@ -348,5 +349,13 @@ final class SeatGroupReader implements SeatGroupView {
               var missed = new SeatChanges(revision(), event.seats().changedAfter(afterRevision));
               return parts.watches.subscribe(eventId, afterRevision, missed, consumer);
             });
+  }
+
+  @Override
+  public Optional<Refusal> previewWish(String eventId, WishTerms terms, long nowMs) {
+    return parts
+        .events
+        .find(eventId)
+        .flatMap(event -> parts.waitlist.preview(event, terms, Math.max(timeMs(), nowMs)));
   }
 }

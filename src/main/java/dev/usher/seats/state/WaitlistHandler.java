@@ -64,13 +64,7 @@ final class WaitlistHandler {
             .filter(own -> own.getEventId().equals(event.id()))
             .findFirst();
     var problem =
-        checkFields(wish)
-            .or(() -> event.checkOnSale(timeMs, PromoTerms.getDefaultInstance()))
-            .or(() -> TurnRule.check(event.row(), command.getHasTurn()))
-            .or(() -> earlier.filter(this::isOpen).map(WaitlistHandler::exists))
-            .or(() -> offers.checkLimits(event, wish))
-            .or(() -> checkSeats(event, wish.getTerms()))
-            .or(() -> checkRoom(wish));
+        checkFields(wish).or(() -> check(event, wish, timeMs, command.getHasTurn(), earlier));
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
     }
@@ -78,6 +72,31 @@ final class WaitlistHandler {
     wishes.put(wish);
     offers.watch(event.id());
     return SeatResults.done();
+  }
+
+  Optional<Refusal> preview(LiveEvent event, WishTerms terms, long timeMs) {
+    var wish =
+        WishRecord.newBuilder()
+            .setEventId(event.id())
+            .setUserId("(newcomer)")
+            .setTerms(terms)
+            .build();
+    return check(event, wish, timeMs, false, Optional.empty());
+  }
+
+  private Optional<Refusal> check(
+      LiveEvent event,
+      WishRecord wish,
+      long timeMs,
+      boolean hasTurn,
+      Optional<WishRecord> earlier) {
+    return event
+        .checkOnSale(timeMs, PromoTerms.getDefaultInstance())
+        .or(() -> TurnRule.check(event.row(), hasTurn))
+        .or(() -> earlier.filter(this::isOpen).map(WaitlistHandler::exists))
+        .or(() -> offers.checkLimits(event, wish))
+        .or(() -> checkSeats(event, wish.getTerms()))
+        .or(() -> checkRoom(wish));
   }
 
   private Optional<Refusal> checkFields(WishRecord wish) {

@@ -68,6 +68,27 @@ class GuestErasureTest {
   }
 
   @Test
+  void aGuestStaysWhileItIsOnAWaitingList() {
+    apply(SeatGroupStateFixture.commit("b", "ann", 2500, "a-1"));
+    var command = SeatCommand.newBuilder();
+    command
+        .getJoinWaitlistBuilder()
+        .setEventId(EVENT)
+        .setWishId("w")
+        .setUserId(GUEST)
+        .getTermsBuilder()
+        .setCount(5)
+        .setCategory("Stalls");
+    apply(command);
+    assertThat(existsOnDay(10)).isTrue();
+
+    command.getLeaveWaitlistBuilder().setEventId(EVENT).setWishId("w");
+    apply(command);
+
+    assertThat(existsOnDay(11)).isFalse();
+  }
+
+  @Test
   void aBuyerIsErased180DaysAfterTheEvent() {
     apply(SeatGroupStateFixture.commit("b", GUEST, 2500, "a-1"));
     apply(SeatGroupStateFixture.captured("b", 2500));

@@ -20,6 +20,7 @@ import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.seats.proto.SeatCommand;
 import java.time.Instant;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +117,13 @@ class CheckPromoCodeTest {
         .getStartTimeBuilder()
         .setSeconds(Instant.parse("2099-01-01T00:00:00Z").getEpochSecond());
     plays.call("CreatePromoCode", later.build(), PromoCode.getDefaultInstance(), ORGANIZER);
+    var move = SeatCommand.newBuilder();
+    move.getUpdateEventBuilder()
+        .setEventId(plays.event().substring("events/".length()))
+        .addFields("start_time")
+        .getValuesBuilder()
+        .setStartTimeMillis(Instant.parse("2099-06-01T00:00:00Z").toEpochMilli());
+    plays.edge.propose(move.build());
     var none = FindPromoCodeResponse.getDefaultInstance();
 
     assertThat(plays.call("FindPromoCode", find("grosse nacht"), none, "").getEventsList())

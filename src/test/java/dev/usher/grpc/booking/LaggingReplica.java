@@ -28,6 +28,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.seats.proto.WishTerms;
 import dev.usher.seats.waitlist.WaitlistView;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +83,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
   }
 
   private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {
+    @Override
+    public Optional<Refusal> previewWish(String eventId, WishTerms terms, long nowMs) {
+      return now.previewWish(eventId, terms, nowMs);
+    }
+
     @Override
     public List<PromoCodeStatus> promoCodesWithKey(String key) {
       return now.promoCodesWithKey(key);

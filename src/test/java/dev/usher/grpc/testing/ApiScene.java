@@ -131,6 +131,7 @@ public final class ApiScene {
         yield "events/" + get("$eventId");
       }
       case "$mailedToken" -> mailedToken(get("$email"), "/account/");
+      case "$invitationToken" -> mailedToken(fill("waits-$n@example.org"), "/waitlist#join");
       case "$totpCode" -> TestTotp.codeAt(get("$totpSecret"), edge.system.time());
       default ->
           make(

@@ -322,6 +322,18 @@ final class Organizers {
     organizer.attempt(UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("camera"));
   }
 
+  /** Blocks the free seats of the dearest category, and returns what lifts that block. */
+  Runnable sellOut(ModelShow show) {
+    organizer.attempt(
+        BlockSeatsRequest.newBuilder()
+            .setParent(show.name())
+            .setLabel("later")
+            .setSelector(SeatSelector.newBuilder().setCategory("Premium")));
+    return () ->
+        organizer.attempt(
+            UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("later"));
+  }
+
   /** Drafts that never go on sale, and that buyers do not see. */
   void planAhead() {
     var id = "plan" + house.nextNumber();

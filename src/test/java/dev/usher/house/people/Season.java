@@ -72,6 +72,11 @@ public final class Season {
         new Errand(() -> patrons.with(buyer -> buyer.isConfirmed, shoppers::joinWaitlist), 3, 8, 4),
         new Errand(
             () -> patrons.with(buyer -> !buyer.waitsFor.isEmpty(), shoppers::takeOffer), 1, 8, 8),
+        new Errand(
+            () -> organizers.edit(show -> shoppers.waitByLink(show, organizers.sellOut(show))),
+            3,
+            3,
+            1),
         new Errand(patrons::signUp, 2, 1, 1),
         new Errand(() -> patrons.withAccount(patrons::saveCard), 1, 1, 0),
         new Errand(() -> patrons.withAccount(patrons::changePassword), 1, 1, 1),

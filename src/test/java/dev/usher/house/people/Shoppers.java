@@ -7,6 +7,7 @@ import static dev.usher.house.people.SimulatedHouse.told;
 import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
 import com.google.protobuf.util.Durations;
+import dev.usher.api.auth.v1.Session;
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CancelBookingRequest;
@@ -41,10 +42,15 @@ import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.room.v1.EnterRoomRequest;
 import dev.usher.api.room.v1.GetRoomEntryRequest;
 import dev.usher.api.room.v1.RoomEntry;
+import dev.usher.api.waitlist.v1.CreateOfferSessionRequest;
 import dev.usher.api.waitlist.v1.JoinWaitlistRequest;
+import dev.usher.api.waitlist.v1.LeaveWaitlistByLinkRequest;
 import dev.usher.api.waitlist.v1.LeaveWaitlistRequest;
 import dev.usher.api.waitlist.v1.ListWishesRequest;
 import dev.usher.api.waitlist.v1.ListWishesResponse;
+import dev.usher.api.waitlist.v1.OpenWaitlistLinkRequest;
+import dev.usher.api.waitlist.v1.OpenWaitlistLinkResponse;
+import dev.usher.api.waitlist.v1.SendWaitlistLinkRequest;
 import dev.usher.api.waitlist.v1.Wish;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
@@ -363,6 +369,41 @@ final class Shoppers {
     } else {
       buyer.waitsFor.add(show);
     }
+  }
+
+  /** Somebody without an account waits for a seat of a category that is blocked for a while. */
+  void waitByLink(ModelShow show, Runnable unblock) {
+    var visitor = new ApiCaller(house, "visitor" + house.nextNumber());
+    var email = patrons.newAddress();
+    var request =
+        SendWaitlistLinkRequest.newBuilder()
+            .setParent(show.name())
+            .setEmail(email)
+            .setWish(Wish.newBuilder().setCount(1).setCategory("Premium"));
+    Optional<OpenWaitlistLinkResponse> joined =
+        house
+            .mailboxes
+            .awaitToken(email, "/" + show.name() + "/waitlist", () -> visitor.attempt(request))
+            .flatMap(
+                token -> visitor.attempt(OpenWaitlistLinkRequest.newBuilder().setToken(token)));
+    unblock.run();
+    if (joined.isEmpty()) {
+      return;
+    }
+    var token = joined.get().getToken();
+    if (house.chance(25)) {
+      visitor.call(LeaveWaitlistByLinkRequest.newBuilder().setToken(token));
+      visitor.expectRefusal(CreateOfferSessionRequest.newBuilder().setToken(token));
+      return;
+    }
+    Session session = visitor.call(CreateOfferSessionRequest.newBuilder().setToken(token));
+    Expect.equal(
+        session.getUser().getEmail(), email, "the address of %s", session.getUser().getName());
+    visitor.setToken(session.getToken());
+    var guest = new Patron(visitor, session.getUser().getName(), email, true);
+    guest.waitsFor.add(show);
+    house.customers.put(guest.user, guest);
+    patrons.occupy(guest, this::takeOffer);
   }
 
   void takeOffer(Patron buyer) {

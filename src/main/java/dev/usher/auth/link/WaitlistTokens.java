@@ -1,0 +1,91 @@
+package dev.usher.auth.link;
+
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.raft.Bytes;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The tokens of the waiting list's links. An <em>invitation</em> carries a whole request to join,
+ * so that nothing is stored for an address that nobody reads. The token of a wish works until its
+ * owner's address changes.
+ */
+public record WaitlistTokens(LinkSigner signer) {
+  public static final Duration INVITATION_LIFETIME = Duration.ofDays(1);
+
+  /** Time in milliseconds since 1970, request, MAC. */
+  private static final Pattern INVITATION =
+      Pattern.compile("join\\.([0-9]{1,15})\\.([\\w-]+)\\.[\\w-]+");
+
+  /** User, event, wish, MAC. */
+  private static final Pattern WISH = Pattern.compile("([^.]+)\\.([^.]+)\\.([^.]+)\\.[^.]+");
+
+  public record Invitation(long timeMs, Bytes request) {}
+
+  public record OwnedWish(User owner, String eventId, String wishId) {}
+
+  /** Path and fragment, to be appended to the shop's address. */
+  public static String link(String eventId, String token) {
+    return "/events/" + eventId + "/waitlist#" + token;
+  }
+
+  public String of(Invitation invitation) {
+    return invitation(
+        Long.toString(invitation.timeMs()),
+        Base64.getUrlEncoder().withoutPadding().encodeToString(invitation.request().toArray()));
+  }
+
+  public String of(OwnedWish wish) {
+    var named = String.join(".", wish.owner().userId(), wish.eventId(), wish.wishId());
+    return named + "." + signer.mac("WISH", named, wish.owner().email());
+  }
+
+  private String invitation(String time, String request) {
+    return String.join(".", "join", time, request, signer.mac("JOIN", time, request));
+  }
+
+  /** Empty unless the token is a genuine invitation that has not expired. */
+  public Optional<Invitation> checkInvitation(String token, long nowMs) {
+    return Optional.of(INVITATION.matcher(token))
+        .filter(Matcher::matches)
+        .filter(parts -> LinkSigner.isEqual(token, invitation(parts.group(1), parts.group(2))))
+        .map(
+            parts ->
+                new Invitation(
+                    Long.parseLong(parts.group(1)),
+                    Bytes.wrap(Base64.getUrlDecoder().decode(parts.group(2)))))
+        .filter(found -> nowMs < found.timeMs() + INVITATION_LIFETIME.toMillis());
+  }
+
+  /** Empty unless the token is a genuine one of a wish, and its owner is not disabled. */
+  public Optional<OwnedWish> checkWish(String token, Function<String, Optional<User>> users) {
+    var parts = WISH.matcher(token);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    return users
+        .apply(parts.group(1))
+        .filter(user -> !user.account().getDisabled())
+        .map(user -> new OwnedWish(user, parts.group(2), parts.group(3)))
+        .filter(wish -> LinkSigner.isEqual(token, of(wish)));
+  }
+
+  /**
+   * The id of the guest who waits for an event with this address. It is the same for every link, so
+   * an address has one place, and the event's limit for each buyer binds it.
+   *
+   * @param number from 0; the next one serves once that guest has left the address
+   */
+  public String guestId(String email, String eventId, int number) {
+    return "u"
+        + HexFormat.of()
+            .formatHex(
+                Base64.getUrlDecoder()
+                    .decode(signer.mac("GUEST", email, eventId, Integer.toString(number))));
+  }
+}

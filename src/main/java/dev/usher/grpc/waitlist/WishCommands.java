@@ -1,0 +1,161 @@
+package dev.usher.grpc.waitlist;
+
+import com.google.protobuf.Empty;
+import dev.usher.api.waitlist.v1.JoinWaitlistRequest;
+import dev.usher.api.waitlist.v1.Wish;
+import dev.usher.booking.ResourceIds;
+import dev.usher.booking.TurnCheck;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.BookingAccess;
+import dev.usher.grpc.account.LinkMailer;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.proto.JoinWaitlist;
+import dev.usher.seats.proto.LeaveWaitlist;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.WishTerms;
+import dev.usher.text.Names;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+
+/** Joins and leaves a waiting list, for the owner of a session or of a link. */
+final class WishCommands {
+  private final SeatGroups seats;
+  private final LinkMailer mailer;
+  private final RequestIds requestIds;
+  private final InstantSource clock;
+  private final TurnCheck turns;
+
+  WishCommands(
+      BookingAccess access, LinkMailer mailer, RequestIds requestIds, InstantSource clock) {
+    this.seats = access.seats();
+    this.mailer = mailer;
+    this.requestIds = requestIds;
+    this.clock = clock;
+    this.turns = new TurnCheck(seats, access.directory());
+  }
+
+  CompletionStage<Wish> join(JoinWaitlistRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var terms = WishMapper.terms(in.getWish(), violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    requireSupported(eventId);
+    requireReachable(call);
+    return join(eventId, terms, call.userId(), requestId, call);
+  }
+
+  /** For a user whose address is proved. */
+  CompletionStage<Wish> join(String eventId, WishTerms terms, String userId, CallContext call) {
+    return join(eventId, terms, userId, requestIds.orRandom("", new Violations()), call);
+  }
+
+  private CompletionStage<Wish> join(
+      String eventId, WishTerms terms, String userId, String requestId, CallContext call) {
+    var key = RequestIds.idempotencyKey(userId, "JoinWaitlist", requestId);
+    var join =
+        JoinWaitlist.newBuilder()
+            .setEventId(eventId)
+            .setWishId(ResourceIds.wishId(userId, requestId))
+            .setUserId(userId);
+    return seats
+        .groupOf(eventId)
+        .read(
+            view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()),
+            call.timeout())
+        .thenApply(
+            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))))
+        .thenApply(event -> join.setTerms(spelledAs(event, terms)).build())
+        .thenCompose(command -> turns.joinWaitlist(key, command, call.timeout()))
+        .thenApply(outcome -> requireApplied(eventId, outcome))
+        .thenCompose(applied -> readBack(eventId, join.getWishId(), call));
+  }
+
+  /** The log compares names exactly. */
+  static WishTerms spelledAs(SeatGroupView.Event event, WishTerms terms) {
+    var categories = event.prices().stream().map(SeatGroupView.Price::category).toList();
+    var category = Names.spelledAs(terms.getCategory(), categories);
+    if (!category.isEmpty() && !categories.contains(category)) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "wish.category",
+          "must be empty or one of: "
+              + categories.stream().limit(10).collect(Collectors.joining(", ")));
+    }
+    return terms.toBuilder().setCategory(category).build();
+  }
+
+  /** An offer comes by mail, and keeps seats from others for hours. */
+  private void requireReachable(CallContext call) {
+    if (!mailer.isAvailable()) {
+      throw ApiErrors.of(
+          ErrorReason.MAIL_UNAVAILABLE, "This shop sends no mail, so it has no waiting lists.");
+    }
+    if (!call.user().orElseThrow().emailConfirmed()) {
+      throw ApiErrors.of(
+          ErrorReason.EMAIL_UNCONFIRMED, "Confirm your email address to join a waiting list.");
+    }
+  }
+
+  /** Not found if the request is repeated after the wish was removed. */
+  CompletionStage<Wish> readBack(String eventId, String wishId, CallContext call) {
+    var read =
+        seats
+            .groupOf(eventId)
+            .read(
+                view ->
+                    view.waitlist()
+                        .find(eventId, wishId)
+                        .map(wish -> WishMapper.wish(view, wish, clock.millis())),
+                call.timeout());
+    return ApiErrors.readBack(read)
+        .thenApply(
+            wish ->
+                wish.orElseThrow(() -> ApiErrors.notFound(ResourceNames.wish(eventId, wishId))));
+  }
+
+  /**
+   * @param ownerId empty for staff
+   */
+  CompletionStage<Empty> leave(String wishName, String givenId, String ownerId, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(wishName, "wishes", "name", violations);
+    var requestId = requestIds.orRandom(givenId, violations);
+    violations.check();
+    requireSupported(name.eventId());
+    var leave =
+        LeaveWaitlist.newBuilder()
+            .setEventId(name.eventId())
+            .setWishId(name.id())
+            .setUserId(ownerId);
+    var command = SeatCommand.newBuilder().setLeaveWaitlist(leave).build();
+    var key =
+        RequestIds.idempotencyKey(
+            ownerId.isEmpty() ? call.userId() : ownerId, "LeaveWaitlist", requestId);
+    return seats
+        .propose(key, command, call.timeout())
+        .thenApply(outcome -> requireApplied(name.eventId(), outcome))
+        .thenApply(applied -> Empty.getDefaultInstance());
+  }
+
+  private SeatOutcome.Applied requireApplied(String eventId, SeatOutcome outcome) {
+    return ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader());
+  }
+
+  private void requireSupported(String eventId) {
+    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY,
+          "Some nodes run an older version, which has no waiting list. Upgrade them first.");
+    }
+  }
+}
