@@ -166,7 +166,9 @@ final class EventTable {
   void remove(long index, LiveEvent event) {
     priceLists.removeAll(event);
     events.remove(event.id());
-    archiveQueue.remove(event.archiveMs, event.id());
+    if (!event.isArchived) {
+      archiveQueue.remove(event.archiveMs, event.id());
+    }
     watches.end(event.id(), index);
   }
 

@@ -259,4 +259,15 @@ class CatalogTest {
     rest.accept(venue);
     return SeatCommand.newBuilder().setCreateVenue(venue);
   }
+
+  @Test
+  void anEventThatSoldNothingCanBeDeletedAfterItIsArchived() {
+    var past = SeatGroupStateFixture.withEvent();
+    past.archive();
+
+    past.done(TestCatalog.deleteEvent(SeatGroupStateFixture.EVENT));
+
+    past.restart();
+    assertThat(past.view().events()).isEmpty();
+  }
 }

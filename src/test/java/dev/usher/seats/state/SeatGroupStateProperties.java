@@ -21,6 +21,7 @@ import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.storage.ScratchFile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,6 +61,22 @@ class SeatGroupStateProperties {
       }
     }
     CommandKinds.requireAll(SeatCommand.getDescriptor());
+  }
+
+  /** A command that throws stops every replica, and again after each restart. */
+  @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  void replicasGoOnAlikeThroughTheEndOfTheSaleAndTheArchive(
+      @ForAll("logs") List<RandomLogEntry> log) {
+    var group = SeatGroupStateFixture.withEvent();
+    group.done(SeatGroupStateFixture.event("side"));
+    group.advanceTime(Duration.ofDays(30).minusSeconds(30L * log.size()));
+    log.forEach(group::play);
+    group.advanceTime(Duration.ofDays(61));
+    var replica = group.restored(group.model.snapshot());
+
+    log.forEach(step -> group.play(step, replica));
+
+    assertThat(replica.model.digest()).isEqualTo(group.model.digest());
   }
 
   /** The snapshot without its first piece, which has the log's index and time. */
