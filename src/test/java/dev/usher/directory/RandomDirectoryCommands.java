@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * Makes random commands that suit the directory's state. One in six names a user or session that
  * may not exist.
  */
-final class RandomDirectoryCommands {
+public final class RandomDirectoryCommands {
   /** Commands with commands of their own come more often. */
   private static final List<CommandCase> KINDS =
       Stream.of(CommandCase.values())
@@ -54,12 +54,12 @@ final class RandomDirectoryCommands {
   private final AccountDirectoryView view;
   private final Random random;
 
-  RandomDirectoryCommands(AccountDirectoryView view, Random random) {
+  public RandomDirectoryCommands(AccountDirectoryView view, Random random) {
     this.view = view;
     this.random = random;
   }
 
-  DirectoryCommand.Builder next() {
+  public DirectoryCommand.Builder next() {
     var known = view.usersAndGuestsAfter("", 100).stream().map(User::userId).toList();
     var userId = existing(known, "u");
     var account = view.user(userId);

@@ -6,11 +6,13 @@ import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.Story;
+import dev.usher.raft.LogEntry;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +23,12 @@ import java.util.regex.Pattern;
  *
  * @param fingerprint is the same whenever the seed is played with the same code
  */
-public record HouseRun(long seed, Story story, long fingerprint, Optional<AssertionError> failure) {
+public record HouseRun(
+    long seed,
+    Story story,
+    long fingerprint,
+    Map<String, List<LogEntry>> logs,
+    Optional<AssertionError> failure) {
   private static final int LAST_LINES = 15;
   private static final int MAX_LINES = 120;
 
@@ -51,7 +58,12 @@ public record HouseRun(long seed, Story story, long fingerprint, Optional<Assert
       failure = Optional.of(e);
     }
     Optional.ofNullable(cluster.get()).ifPresent(SimulatedCluster::close);
-    return new HouseRun(seed, loop.story(), loop.fingerprint(), failure);
+    return new HouseRun(
+        seed,
+        loop.story(),
+        loop.fingerprint(),
+        Optional.ofNullable(cluster.get()).map(SimulatedCluster::logs).orElse(Map.of()),
+        failure);
   }
 
   /** Of a failed run: the failure, and the part of the story that leads to it. */

@@ -3,7 +3,9 @@ package dev.usher.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
+import dev.usher.raft.LogEntry;
 import dev.usher.raft.RecoveredState;
 import dev.usher.raft.log.ReadOnlyDisk;
 import dev.usher.raft.log.SnapshotStore;
@@ -16,6 +18,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -80,20 +83,30 @@ public record ReleaseSample(String release) {
   /** As {@link #open}, up to an entry. */
   static <V> StateMachineHost<V> replay(
       Path unpacked, String group, StateMachine<V> empty, long lastIndex) throws IOException {
+    var stored = read(unpacked, group);
+    var host = new StateMachineHost<>(empty);
+    host.restore(stored.snapshot().iterator());
+    var entries = stored.entries().stream().filter(entry -> entry.index() <= lastIndex).toList();
+    assertThat(entries).as("entries follow the snapshot").isNotEmpty();
+    entries.forEach(host::apply);
+    return host;
+  }
+
+  /** A group's snapshot, and the entries after it. */
+  record StoredGroup(List<Bytes> snapshot, List<LogEntry> entries) {}
+
+  static StoredGroup read(Path unpacked, String group) throws IOException {
     Path directory = unpacked.resolve("data/node-1/log");
     var disk = new ReadOnlyDisk();
     RecoveredState log =
         Objects.requireNonNull(WriteAheadLog.read(disk, directory).get(new GroupId(group)));
     var name = SnapshotStore.SnapshotName.of(log.snapshot().orElseThrow());
-    var host = new StateMachineHost<>(empty);
+    var pieces = new ArrayList<Bytes>();
     try (var snapshot = SnapshotStore.open(disk, directory).read(name)) {
-      host.restore(SnapshotContent.readPieces(snapshot.content()));
+      SnapshotContent.readPieces(snapshot.content()).forEachRemaining(pieces::add);
     }
-    log.entries().stream()
-        .filter(entry -> entry.index() > name.index() && entry.index() <= lastIndex)
-        .forEach(host::apply);
-    assertThat(host.appliedIndex()).as("entries follow the snapshot").isGreaterThan(name.index());
-    return host;
+    return new StoredGroup(
+        pieces, log.entries().stream().filter(entry -> entry.index() > name.index()).toList());
   }
 
   /** Every value of {@code expected} is in {@code actual}, which may have more keys. */

@@ -11,6 +11,7 @@ import dev.usher.node.NodeSettings;
 import dev.usher.node.Surroundings;
 import dev.usher.payment.sandbox.SimulatedSandbox;
 import dev.usher.raft.GroupId;
+import dev.usher.raft.LogEntry;
 import dev.usher.raft.NodeId;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.state.SeatGroupState;
@@ -22,11 +23,13 @@ import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -162,6 +165,13 @@ public final class SimulatedCluster implements AutoCloseable {
 
   public int crashes() {
     return crashes;
+  }
+
+  /** By the name of their group. */
+  public Map<String, List<LogEntry>> logs() {
+    return groups().stream()
+        .map(SimulatedGroup::log)
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
   }
 
   private List<SimulatedGroup<?>> groups() {

@@ -80,6 +80,10 @@ public final class SimulatedGroup<V> {
     return Optional.ofNullable(leader).map(member -> member.node);
   }
 
+  Map.Entry<String, List<LogEntry>> log() {
+    return Map.entry(id.value(), List.copyOf(log));
+  }
+
   /** As a transfer of the leadership, or an election without a crash. */
   void deposeLeader() {
     leader = null;

@@ -34,6 +34,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -462,5 +463,15 @@ public final class SeatGroupStateFixture {
     var command = SeatCommand.newBuilder();
     command.getReleaseUnpaidBuilder().setEventId(EVENT).setBookingId(bookingId);
     return command;
+  }
+
+  /** One that nodes propose at this cluster version, for a group with {@link #EVENT}. */
+  public static SeatCommand.Builder randomCommand(
+      SeatGroupView view, int clusterVersion, Random random) {
+    var kinds =
+        clusterVersion < ClusterVersion.V5
+            ? RandomLogEntry.BEFORE_VERSION_5
+            : List.of(SeatCommand.CommandCase.values());
+    return new RandomCommands(view, random).next(kinds, List.of()).toBuilder();
   }
 }
