@@ -1,6 +1,8 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -99,10 +101,7 @@ public record JobMailer(
     var house = await(directory.replica().readStale(AccountDirectoryView::house));
     var booking =
         await(papers.complete(stored.get().readBy(to.userId()), house, to.language(), TIMEOUT));
-    var link =
-        await(links.get(TIMEOUT))
-            .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"))
-            .bookingLink(to, stored.get().booking());
+    var link = signer().bookingLink(to, stored.get().booking());
     return () ->
         new BookingLetters(booking, link, printer)
             .write(job, notice)
@@ -115,10 +114,25 @@ public record JobMailer(
     var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
     var house = await(directory.replica().readStale(AccountDirectoryView::house));
     var letterhead = await(papers.letterhead(house));
+    var link =
+        to.guest()
+            ? wishLink(job, to)
+            : "/events/" + job.getEventId() + "/holds/" + job.getBookingId();
     return () ->
         offer
-            .map(found -> found.write(letterhead, to.language(), papers.clusterZone()))
+            .map(found -> found.write(letterhead, to.language(), papers.clusterZone(), link))
             .map(letter -> letter.to(addressOf(to, job), id(job, series)));
+  }
+
+  /** Opens a wish without a login. Every mail about the wish of a guest needs it. */
+  private String wishLink(MailJob job, User owner) {
+    var wish = new WaitlistTokens.OwnedWish(owner, job.getEventId(), job.getBookingId());
+    return WaitlistTokens.link(job.getEventId(), new WaitlistTokens(signer()).of(wish));
+  }
+
+  private LinkSigner signer() {
+    return await(links.get(TIMEOUT))
+        .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"));
   }
 
   private static String addressOf(User user, MailJob job) {

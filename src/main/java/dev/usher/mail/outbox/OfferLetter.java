@@ -37,7 +37,7 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
   /**
    * @param language the reader's
    */
-  Letter write(Letterhead house, String language, ZoneId clusterZone) {
+  Letter write(Letterhead house, String language, ZoneId clusterZone, String link) {
     var words = house.wordsFor(language);
     var zone = event.zone(clusterZone);
     var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(zone);
@@ -55,8 +55,7 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
             words.count("offer.text", seats.size())
                 + " "
                 + words.say("offer.until", words.dayAndTime(end)))
-        .button(
-            words.say("offer.button"), "/events/" + event.eventId() + "/holds/" + hold.getHoldId())
+        .button(words.say("offer.button"), link)
         .facts(
             List.of(
                 new Fact(words.say("event.when"), words.dayAndTime(start)),
