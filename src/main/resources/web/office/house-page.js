@@ -27,6 +27,7 @@ const labels = ownWords({
     legalName: 'Legal name',
     postalAddress: 'Address',
     vatId: 'VAT ID',
+    taxExemption: 'Tax exemption',
     contactEmail: 'Email',
     telephone: 'Telephone',
     websiteUri: 'Website',
@@ -36,6 +37,7 @@ const labels = ownWords({
     terms: 'Terms',
     privacyPolicy: 'Privacy policy',
     legalNotice: 'Legal notice',
+    accessibilityStatement: 'Accessibility statement',
   },
   de: {
     displayName: 'Name des Hauses',
@@ -46,6 +48,7 @@ const labels = ownWords({
     legalName: 'Firma',
     postalAddress: 'Anschrift',
     vatId: 'USt-IdNr.',
+    taxExemption: 'Steuerbefreiung',
     contactEmail: 'E-Mail',
     telephone: 'Telefon',
     websiteUri: 'Website',
@@ -55,6 +58,7 @@ const labels = ownWords({
     terms: 'AGB',
     privacyPolicy: 'Datenschutzerklärung',
     legalNotice: 'Impressum',
+    accessibilityStatement: 'Erklärung zur Barrierefreiheit',
   },
 });
 
@@ -70,6 +74,7 @@ const t = ownWords({
     zoneHint: 'Of new venues, and of the days in reports.',
     seller: 'Seller',
     sellerText: 'Receipts name the seller of their time, so fill this in before the first sale.',
+    exemptionHint: 'Receipts print this sentence for amounts with a VAT rate of 0.',
     contact: 'Contact',
     contactText: 'How buyers reach you.',
     mail: 'Email',
@@ -88,6 +93,7 @@ const t = ownWords({
     zoneHint: 'Für neue Spielstätten und die Tage in Berichten.',
     seller: 'Verkäufer',
     sellerText: 'Belege nennen den Verkäufer ihrer Zeit. Bitte vor dem ersten Verkauf ausfüllen.',
+    exemptionHint: 'Dieser Satz steht auf Belegen bei Beträgen mit dem Steuersatz 0.',
     contact: 'Kontakt',
     contactText: 'Wie Ihr Publikum Sie erreicht.',
     mail: 'E-Mail',
@@ -200,6 +206,7 @@ function HouseForm({ house }) {
         <${FormSection} title=${t.seller} text=${t.sellerText}>
           <div class="pairs">${text('legalName')}${text('vatId')}</div>
           ${text('postalAddress', { rows: 3, maxlength: 500 })}
+          ${text('taxExemption', { hint: t.exemptionHint })}
         <//>
         <${FormSection} title=${t.contact} text=${t.contactText}>
           <div class="field-row">${text('contactEmail', { type: 'email' })}${text('telephone', { type: 'tel' })}${text('websiteUri')}</div>
@@ -208,7 +215,9 @@ function HouseForm({ house }) {
         <${FormSection} title=${t.mail} text=${t.mailText}>
           <div class="pairs">${text('shopUri', forOperator)}${text('mailSender', forOperator)}</div>
         <//>
-        <${FormSection} title=${t.texts} text=${t.textsText}>${text('terms', long)}${text('privacyPolicy', long)}${text('legalNotice', long)}<//>
+        <${FormSection} title=${t.texts} text=${t.textsText}>
+          ${text('terms', long)}${text('privacyPolicy', long)}${text('legalNotice', long)}${text('accessibilityStatement', long)}
+        <//>
         ${form.conflict}
       <//>
     </div>`;

@@ -24,7 +24,12 @@ export const houseWords = ownWords({
 });
 
 /** The address of each long text, by the name of its setting. */
-export const TEXT_PAGES = { terms: '/terms', privacy_policy: '/privacy', legal_notice: '/legal-notice' };
+export const TEXT_PAGES = {
+  terms: '/terms',
+  privacy_policy: '/privacy',
+  legal_notice: '/legal-notice',
+  accessibility_statement: '/accessibility',
+};
 
 /** @param {string} address of a page that has a title in pages.json */
 export function titleOf(address) {

@@ -1,4 +1,4 @@
-/** The house's contact, terms, privacy policy and legal notice, from its settings. */
+/** The house's contact and legal texts, from its settings. */
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
@@ -40,7 +40,9 @@ function paragraphs(text) {
   });
 }
 
-/** @param {{ address: string, field: 'terms' | 'privacyPolicy' | 'legalNotice', children?: unknown }} props */
+/** @typedef {'terms' | 'privacyPolicy' | 'legalNotice' | 'accessibilityStatement'} TextField */
+
+/** @param {{ address: string, field: TextField, children?: unknown }} props */
 function TextPage({ address, field, children }) {
   const {
     value: house,
@@ -59,6 +61,9 @@ function TextPage({ address, field, children }) {
 export const TermsPage = () => html`<${TextPage} address=${TEXT_PAGES.terms} field="terms" />`;
 
 export const PrivacyPage = () => html`<${TextPage} address=${TEXT_PAGES.privacy_policy} field="privacyPolicy" />`;
+
+export const AccessibilityPage = () =>
+  html`<${TextPage} address=${TEXT_PAGES.accessibility_statement} field="accessibilityStatement" />`;
 
 export function LegalNoticePage() {
   const { legalName, postalAddress, vatId } = site.house;

@@ -6,6 +6,7 @@ import dev.usher.directory.proto.HouseState;
 import dev.usher.directory.proto.SellerRecord;
 import java.time.ZoneId;
 import java.util.Optional;
+import java.util.Set;
 
 /** The settings of the house, with every earlier version of the seller's details. Immutable. */
 public record HouseSettings(HouseState state) {
@@ -15,13 +16,19 @@ public record HouseSettings(HouseState state) {
   /** Characters in a setting, apart from the long texts. */
   public static final int MAX_SETTING_LENGTH = 500;
 
-  /** Characters in each of terms, privacy policy and legal notice. */
+  /** Characters in each of the long texts. */
   public static final int MAX_TEXT_LENGTH = 50_000;
 
   public static final int MAX_LOGO_BYTES = 512 << 10;
 
   /** Changes of the seller's details. None is dropped, since a receipt may need it. */
   public static final int MAX_SELLER_VERSIONS = 1_000;
+
+  /** The settings that nodes and clients from before cluster version 6 do not know. */
+  public static final Set<String> SINCE_V6 = Set.of("accessibility_statement", "tax_exemption");
+
+  private static final Set<String> LONG_TEXTS =
+      Set.of("terms", "privacy_policy", "legal_notice", "accessibility_statement");
 
   /** A setting that was never made is empty. */
   public HouseRecord current() {
@@ -69,7 +76,7 @@ public record HouseSettings(HouseState state) {
 
   /** Whether a field of {@link HouseRecord} is one of the long texts. */
   public static boolean isLongText(String field) {
-    return field.equals("terms") || field.equals("privacy_policy") || field.equals("legal_notice");
+    return LONG_TEXTS.contains(field);
   }
 
   @Override

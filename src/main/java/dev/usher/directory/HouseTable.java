@@ -92,6 +92,7 @@ final class HouseTable {
         .setContactEmail(settings.getContactEmail())
         .setTelephone(settings.getTelephone())
         .setWebsiteUri(settings.getWebsiteUri())
+        .setTaxExemption(settings.getTaxExemption())
         .build();
   }
 

@@ -44,7 +44,7 @@ public final class HouseCommands {
 
   @Command(name = "show", header = "Show the settings that shop, mails and receipts use.")
   static final class ShowHouse extends ApiCommand {
-    @Option(names = "--texts", description = "Also print terms, privacy policy and legal notice.")
+    @Option(names = "--texts", description = "Also print the terms and the other long texts.")
     boolean texts;
 
     ShowHouse(CliContext cli) {
@@ -91,6 +91,12 @@ public final class HouseCommands {
 
     @Option(names = "--vat-id", paramLabel = "ID", description = "VAT identification number.")
     Optional<String> vatId = Optional.empty();
+
+    @Option(
+        names = "--tax-exemption",
+        paramLabel = "TEXT",
+        description = "What receipts say about amounts with a VAT rate of 0.")
+    Optional<String> taxExemption = Optional.empty();
 
     @Option(names = "--email", paramLabel = "ADDRESS", description = "Where buyers can write to.")
     Optional<String> email = Optional.empty();
@@ -150,6 +156,12 @@ public final class HouseCommands {
     Optional<String> legalNotice = Optional.empty();
 
     @Option(
+        names = "--accessibility",
+        paramLabel = "FILE",
+        description = "Accessibility statement, likewise.")
+    Optional<String> accessibility = Optional.empty();
+
+    @Option(
         names = "--logo",
         paramLabel = "FILE",
         description = "PNG, JPEG or WebP. A large one is made smaller.")
@@ -192,6 +204,7 @@ public final class HouseCommands {
       settings.put("legal_name", legalName);
       settings.put("postal_address", lines(address));
       settings.put("vat_id", vatId);
+      settings.put("tax_exemption", taxExemption);
       settings.put("contact_email", email);
       settings.put("telephone", telephone);
       settings.put("box_office_hours", lines(hours));
@@ -204,6 +217,7 @@ public final class HouseCommands {
       settings.put("terms", terms.map(UpdateHouse::readText));
       settings.put("privacy_policy", privacy.map(UpdateHouse::readText));
       settings.put("legal_notice", legalNotice.map(UpdateHouse::readText));
+      settings.put("accessibility_statement", accessibility.map(UpdateHouse::readText));
       return settings;
     }
 
@@ -251,6 +265,7 @@ public final class HouseCommands {
     rows.put("Legal name", house.getLegalName());
     rows.put("Address", house.getPostalAddress());
     rows.put("VAT ID", house.getVatId());
+    rows.put("Tax exemption", house.getTaxExemption());
     rows.put("Email", house.getContactEmail());
     rows.put("Telephone", house.getTelephone());
     rows.put("Hours", house.getBoxOfficeHours());
@@ -278,6 +293,7 @@ public final class HouseCommands {
     texts.put("Terms", house.getTerms());
     texts.put("Privacy policy", house.getPrivacyPolicy());
     texts.put("Legal notice", house.getLegalNotice());
+    texts.put("Accessibility", house.getAccessibilityStatement());
     return texts;
   }
 

@@ -85,9 +85,7 @@ final class HouseGrpcService implements HouseServicePowerApi {
             && in.getUpdateMask().getPathsCount() == 0
             && house.toBuilder().clearEtag().build().equals(House.getDefaultInstance());
     var paths =
-        isOnlyLogo
-            ? List.<String>of()
-            : UpdateMasks.paths(in.getUpdateMask(), house, HouseMapper::isEditable, violations);
+        isOnlyLogo ? List.<String>of() : HouseMapper.paths(in.getUpdateMask(), house, violations);
     var update =
         UpdateHouse.newBuilder()
             .addAllFields(paths)
@@ -168,7 +166,8 @@ final class HouseGrpcService implements HouseServicePowerApi {
 
   private CompletionStage<House> propose(
       String method, String requestId, UpdateHouse update, CallContext call) {
-    if (directory.replica().clusterVersion() < ClusterVersion.V5) {
+    boolean needsV6 = update.getFieldsList().stream().anyMatch(HouseSettings.SINCE_V6::contains);
+    if (directory.replica().clusterVersion() < (needsV6 ? ClusterVersion.V6 : ClusterVersion.V5)) {
       throw ApiErrors.of(
           ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
     }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import com.google.protobuf.FieldMask;
 import dev.usher.api.house.v1.House;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.HouseRecord;
@@ -29,7 +30,18 @@ final class HouseMapper {
 
   private HouseMapper() {}
 
-  static boolean isEditable(String path) {
+  /** The settings to change. A client that sends all that it knows does not remove newer ones. */
+  static List<String> paths(FieldMask mask, House house, Violations violations) {
+    return UpdateMasks.paths(mask, house, HouseMapper::isEditable, violations).stream()
+        .filter(
+            path ->
+                !HouseSettings.SINCE_V6.contains(path)
+                    || !UpdateMasks.isWhole(mask)
+                    || house.hasField(House.getDescriptor().findFieldByName(path)))
+        .toList();
+  }
+
+  private static boolean isEditable(String path) {
     return HouseRecord.getDescriptor().findFieldByName(path) != null;
   }
 

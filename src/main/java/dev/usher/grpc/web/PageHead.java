@@ -152,9 +152,11 @@ record PageHead(House house, String origin, Subject subject) {
     }
     var place =
         json.putObject("location").put("@type", "Place").put("name", event.getVenueDisplayName());
-    var address = place.putObject("address").put("@type", "PostalAddress");
-    putIfKnown(address, "streetAddress", listed.address());
-    putIfKnown(address, "addressLocality", event.getCity());
+    if (!listed.address().isEmpty() || !event.getCity().isEmpty()) {
+      var address = place.putObject("address").put("@type", "PostalAddress");
+      putIfKnown(address, "streetAddress", listed.address());
+      putIfKnown(address, "addressLocality", event.getCity());
+    }
     if (!house.getDisplayName().isEmpty()) {
       json.putObject("organizer")
           .put("@type", "Organization")

@@ -56,7 +56,15 @@ final class ShopPages {
 
   /** The setting that each of these pages shows. */
   private static final Map<String, String> TEXTS =
-      Map.of("/terms", "terms", "/privacy", "privacy_policy", "/legal-notice", "legal_notice");
+      Map.of(
+          "/terms",
+          "terms",
+          "/privacy",
+          "privacy_policy",
+          "/legal-notice",
+          "legal_notice",
+          "/accessibility",
+          "accessibility_statement");
 
   private record Rendering(String template, List<String> modules, PageHead head) {}
 

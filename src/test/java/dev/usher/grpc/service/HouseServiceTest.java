@@ -127,10 +127,27 @@ class HouseServiceTest {
     assertThat(call("UpdateHouse", set(field, own), ORGANIZER).getTelephone()).isEqualTo("112");
   }
 
+  @ParameterizedTest
+  @CsvSource({"accessibility_statement", "tax_exemption"})
+  void aClientThatDoesNotKnowASettingDoesNotRemoveIt(String name) {
+    var field = House.getDescriptor().findFieldByName(name);
+    var known = call("UpdateHouse", set(name, "A text."), ORGANIZER).toBuilder().clearField(field);
+    var whole = UpdateHouseRequest.newBuilder().setHouse(known);
+    whole.getUpdateMaskBuilder().addPaths("*");
+
+    assertThat(call("UpdateHouse", whole, ORGANIZER).getField(field)).isEqualTo("A text.");
+    assertThat(call("UpdateHouse", set(name, ""), ORGANIZER).getField(field)).isEqualTo("");
+  }
+
   @Test
   void theLongestTextsFitIntoOneUpdateAndCanBeLeftOut() {
     var text = "山".repeat(HouseSettings.MAX_TEXT_LENGTH);
-    var house = House.newBuilder().setTerms(text).setPrivacyPolicy(text).setLegalNotice(text);
+    var house =
+        House.newBuilder()
+            .setTerms(text)
+            .setPrivacyPolicy(text)
+            .setLegalNotice(text)
+            .setAccessibilityStatement(text);
 
     assertThat(
             call("UpdateHouse", UpdateHouseRequest.newBuilder().setHouse(house), ORGANIZER)
@@ -138,7 +155,8 @@ class HouseServiceTest {
         .isEqualTo(text);
     var brief = get(GetHouseRequest.newBuilder().setOmitTexts(true).setAllowStale(true));
     assertThat(brief.getTerms()).isEmpty();
-    assertThat(brief.getTextsList()).containsExactly("terms", "privacy_policy", "legal_notice");
+    assertThat(brief.getTextsList())
+        .containsExactly("terms", "privacy_policy", "legal_notice", "accessibility_statement");
     assertThat(refused("UpdateHouse", set("terms", text + "x"), ORGANIZER).fields())
         .containsExactly("house.terms");
   }

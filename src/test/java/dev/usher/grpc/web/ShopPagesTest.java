@@ -119,6 +119,7 @@ class ShopPagesTest {
         "/productions/hidden",
         "/productions/secret",
         "/privacy",
+        "/accessibility",
         "/no/such/page",
         "//example/"
       })
