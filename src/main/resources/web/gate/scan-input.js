@@ -1,6 +1,7 @@
 /** Scans without the camera: a hand scanner, which types, and the booking number. */
 import { html, useEffect, useRef } from '../shared/preact.js';
 import { Dialog } from '../staff/dialog.js';
+import { looksLikeCode } from './ticket-code.js';
 import { explain, placeOf, t } from './words.js';
 
 /** @import { GateBookingJson, GateTicketJson } from '@api/gate/v1/gate_service_pb.js' */
@@ -8,15 +9,20 @@ import { explain, placeOf, t } from './words.js';
 
 /** Longer than a booking number, and shorter than any code. */
 export const MIN_CODE_LENGTH = 20;
+const MAX_LENGTH = 2_000;
 
 /** @param {{ onText: (text: string) => void }} props */
 export function ScanInput({ onText }) {
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
+  // Most scanners press the keys of a US keyboard, whatever this device makes of them.
+  const onUsKeyboard = useRef('');
   useEffect(() => {
     /** @param {KeyboardEvent} event */
-    const catchTyping = ({ key, ctrlKey, metaKey, target }) => {
-      if (!/^\w$/.test(key) || ctrlKey || metaKey || (target instanceof HTMLInputElement && target.type !== 'checkbox'))
-        return;
+    const catchTyping = ({ key, code, ctrlKey, metaKey, target }) => {
+      const [, usKey = ''] = /^(?:Key|Digit|Numpad)(\w)$/.exec(code) ?? [];
+      if (!(usKey || /^\w$/.test(key)) || ctrlKey || metaKey) return;
+      onUsKeyboard.current = (input.current?.value ? onUsKeyboard.current.slice(-MAX_LENGTH) : '') + usKey;
+      if (target instanceof HTMLInputElement && target.type !== 'checkbox') return;
       // The scanner's Enter would press one of its buttons.
       /** @type {HTMLDialogElement | null} */ (document.querySelector('dialog[open]'))?.close();
       input.current?.focus();
@@ -28,11 +34,13 @@ export function ScanInput({ onText }) {
   const submit = (event) => {
     event.preventDefault();
     const field = /** @type {HTMLInputElement} */ (input.current);
-    const text = field.value.trim();
+    const typed = field.value.trim();
+    const text = [typed, onUsKeyboard.current].find(looksLikeCode) ?? typed;
+    onUsKeyboard.current = '';
     field.value = '';
     // A phone's keyboard would cover the answer.
     field.blur();
-    if (text) onText(text);
+    if (typed) onText(text);
   };
   /** @param {KeyboardEvent} event some scanners end a code with Tab */
   const submitOnTab = (event) => {
@@ -40,7 +48,7 @@ export function ScanInput({ onText }) {
   };
   return html`
     <form class="gate-input" onSubmit=${submit}>
-      <input ref=${input} aria-label=${t.codeOrNumber} placeholder=${t.codeOrNumber} maxlength="2000" autocomplete="off"
+      <input ref=${input} aria-label=${t.codeOrNumber} placeholder=${t.codeOrNumber} maxlength=${MAX_LENGTH} autocomplete="off"
         autocapitalize="characters" spellcheck=${false} enterkeyhint="go" onKeyDown=${submitOnTab} />
       <button class="quiet">${t.check}</button>
     </form>`;

@@ -1,8 +1,8 @@
 /** The screen at the door: one colour, the count, and the state of the network. */
 import { loadConfig } from '../shared/config.js';
 import { Title } from '../shared/parts.js';
-import { html, useEffect, useMemo, useState } from '../shared/preact.js';
-import { setNodes } from '../shared/rpc.js';
+import { html, useEffect, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
+import { isScriptError, setNodes } from '../shared/rpc.js';
 import { askForLogin } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
 import { clock, number, shortDate, w } from '../shared/words.js';
@@ -40,6 +40,12 @@ export function ScanScreen({ event, entrance }) {
       undefined
     ),
   );
+  // The gate is dark whatever the system says: it is used in a dark foyer, and only the verdict is bright.
+  useLayoutEffect(() => {
+    const { classList } = document.documentElement;
+    classList.add('at-gate', 'dark');
+    return () => classList.remove('at-gate', 'dark');
+  }, []);
   const onClose = () => setDialog(undefined);
   /** @param {Verdict} next */
   const show = (next) => {
@@ -153,7 +159,7 @@ function Network({ entrance, zone }) {
   const offline = renewMs ? t.offline(clock(renewMs, zone)) : t.offlineWithoutList;
   return html`
     <p class="gate-network" data-online=${isTried && !error}>
-      <span>${error ? offline : isTried ? t.online : t.connecting}</span>
+      <span>${isScriptError(error) ? w.pageFault.title : error ? offline : isTried ? t.online : t.connecting}</span>
       ${entrance.unsentCount > 0 && html`<b>${t.unsent(entrance.unsentCount)}</b>`}
     </p>
     ${renewMs && entrance.list.head.ticketKeys && !entrance.canDecideAlone && html`<p class="gate-warning">${t.needsNetwork}</p>`}`;

@@ -14,6 +14,9 @@ let audio;
 
 /** A browser allows sound only after a touch or a key. */
 export function allowSound() {
+  // An iPhone cannot vibrate for a page, and its silent switch mutes all sound but playback.
+  const session = Reflect.get(navigator, 'audioSession');
+  if (session) session.type = 'playback';
   audio ??= new AudioContext();
   audio.resume();
 }

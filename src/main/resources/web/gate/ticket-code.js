@@ -43,13 +43,29 @@ export async function readCode(text, keys) {
   return typeof swapped === 'string' ? asTyped : swapped;
 }
 
-/** @type {(text: string, keys: CryptoKey[]) => Promise<Shown | string>} */
-async function verify(text, keys) {
+/**
+ * Whether a text has the form of a code, genuine or not.
+ *
+ * @param {string} text
+ */
+export function looksLikeCode(text) {
+  if (!TEXT.test(text.toUpperCase())) return false;
+  const { bytes, offset } = decode(text);
+  return Boolean(offset) && /^[\w-]+\//.test(new TextDecoder().decode(bytes.slice(offset, -SIGNATURE_BYTES)));
+}
+
+/** @param {string} text */
+function decode(text) {
   const value = [...text].reduce((sum, digit) => sum * 36n + BigInt(Number.parseInt(digit, 36)), 0n);
   const digits = value.toString(16);
   const hex = digits.length % 2 ? `0${digits}` : digits;
   const bytes = Uint8Array.from(hex.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
-  const offset = SEAT_OFFSETS.get(bytes[0]);
+  return { hex, bytes, offset: SEAT_OFFSETS.get(bytes[0]) };
+}
+
+/** @type {(text: string, keys: CryptoKey[]) => Promise<Shown | string>} */
+async function verify(text, keys) {
+  const { hex, bytes, offset } = decode(text);
   const length = bytes.length - SIGNATURE_BYTES;
   if (!offset || length <= offset) return 'CODE_UNREADABLE';
   const checks = keys.map((key) => crypto.subtle.verify('Ed25519', key, bytes.slice(length), bytes.slice(0, length)));

@@ -33,7 +33,7 @@ export const t = ownWords({
     check: 'Check',
     camera: 'Camera',
     cameraRefused: 'The camera is not allowed. Allow it in the browser’s settings for this site.',
-    noCamera: 'The camera cannot be used. Close other apps that use it.',
+    noCamera: 'The camera cannot be used. Close other apps that use it. An iPhone needs iOS 16.',
     cameraNeedsHttps: 'The camera works only with HTTPS.',
     again: 'Try again',
     settings: 'Settings',
@@ -107,7 +107,8 @@ export const t = ownWords({
     check: 'Prüfen',
     camera: 'Kamera',
     cameraRefused: 'Die Kamera ist gesperrt. Erlauben Sie sie in den Browser-Einstellungen für diese Seite.',
-    noCamera: 'Die Kamera lässt sich nicht nutzen. Schließen Sie andere Apps, die sie verwenden.',
+    noCamera:
+      'Die Kamera lässt sich nicht nutzen. Schließen Sie andere Apps, die sie verwenden. Ein iPhone braucht iOS 16.',
     cameraNeedsHttps: 'Die Kamera funktioniert nur mit HTTPS.',
     again: 'Noch einmal',
     settings: 'Einstellungen',

@@ -39,7 +39,7 @@ export function Chart({ label, points, currency, isLine }) {
 }
 
 /**
- * @param {HTMLElement} element its style has the colours, since a canvas cannot read `light-dark()`
+ * @param {HTMLElement} element its style has the colours, since a canvas cannot read `var()`
  * @param {{ points: Point[], currency: string, isLine?: boolean }} chart
  * @param {(index: number | null) => void} onPoint
  */

@@ -64,12 +64,14 @@ export async function readPicture(file, { maxBytes, maxSide, type }) {
   const fits = () => picture.size <= maxBytes && API_TYPES.includes(picture.type);
   for (let side = file.type === 'image/svg+xml' ? maxSide : Math.min(longest, maxSide); !fits(); side *= 0.8) {
     const [width, height] = [image.width, image.height].map((length) => Math.ceil((length * side) / longest));
-    const canvas = new OffscreenCanvas(width, height);
-    const context = /** @type {OffscreenCanvasRenderingContext2D} */ (canvas.getContext('2d'));
+    const canvas = Object.assign(document.createElement('canvas'), { width, height });
+    const context = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
     context.fillStyle = type === 'image/jpeg' ? '#fff' : 'transparent';
     context.fillRect(0, 0, width, height);
     context.drawImage(image, 0, 0, width, height);
-    picture = await canvas.convertToBlob({ type, quality: 0.88 });
+    picture = await new Promise((resolve, reject) =>
+      canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error(t.noPicture(file.name)))), type, 0.88),
+    );
   }
   return toBase64(picture);
 }

@@ -97,7 +97,7 @@ function NewEventForm({ venues, like, ...first }) {
         <${PriceFields} form=${form} categories=${categories} currency=${currency}>
           <div class="amounts">
             <${SelectField} label=${t.currency} hint=${t.fixed} ...${fixed.field('currency')}
-              options=${Intl.supportedValuesOf('currency').map((code) => [code, code])} />
+              options=${(Intl.supportedValuesOf?.('currency') ?? [...new Set([currency, 'CHF', 'EUR', 'GBP', 'USD'])]).map((code) => [code, code])} />
           </div>
         <//>
         <${SaleFields} form=${form} zone=${zone} start=${startTime} />

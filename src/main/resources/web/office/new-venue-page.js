@@ -93,7 +93,7 @@ function usePreview(typed) {
  *
  * @param {string} finding
  */
-const withoutFlags = (finding) => finding.replace(/(?<=\.) [^.]* --[a-z][^.]*\.$/, '');
+const withoutFlags = (finding) => finding.replace(/\. [^.]* --[a-z][^.]*\.$/, '.');
 
 export function NewVenuePage() {
   const details = useValues({ displayName: '', city: '', timeZone: houseZone() });
@@ -102,11 +102,11 @@ export function NewVenuePage() {
   const { source, file } = form.values;
   const preview = usePreview(form.values);
   const choose = useAction(async (/** @type {File} */ chosen) => {
-    const needsPacking = chosen.size > MAX_SENT_BYTES && chosen.size <= MAX_FILE_BYTES;
-    const sent = needsPacking
-      ? await new Response(chosen.stream().pipeThrough(new CompressionStream('gzip'))).blob()
-      : chosen;
-    if (sent.size > MAX_SENT_BYTES) throw new Error(v.tooLarge);
+    // Without it, as before Safari 16.4, only a file that needs no packing can be sent.
+    const Packer = Reflect.get(window, 'CompressionStream');
+    const needsPacking = Packer && chosen.size > MAX_SENT_BYTES && chosen.size <= MAX_FILE_BYTES;
+    const sent = needsPacking ? await new Response(chosen.stream().pipeThrough(new Packer('gzip'))).blob() : chosen;
+    if (sent.size > MAX_SENT_BYTES) throw new Error(Packer ? v.tooLarge : v.cannotPack);
     const isOther = chosen.name !== file?.name;
     form.change({
       file: { name: chosen.name, content: await toBase64(sent) },

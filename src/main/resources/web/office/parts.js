@@ -26,7 +26,8 @@ export const RemoveButton = ({ label, onClick }) => html`
 
 /** @param {{ value: string }} props as those of `SelectField` */
 export function ZoneField(props) {
-  const zones = [...new Set([props.value, 'UTC', ...Intl.supportedValuesOf('timeZone')])].sort();
+  const known = Intl.supportedValuesOf?.('timeZone') ?? [Intl.DateTimeFormat().resolvedOptions().timeZone];
+  const zones = [...new Set([props.value, 'UTC', ...known])].sort();
   return html`<${SelectField} ...${props} options=${zones.map((zone) => [zone, zone.replaceAll('_', ' ')])} />`;
 }
 

@@ -316,7 +316,7 @@ function Cluster({ status: reported }) {
     <div class="table"><table>
       <thead><tr>
         <th scope="col">Node</th><th scope="col">State</th>
-        ${groups.map((group) => html`<th scope="col">${groupName(group.name)}
+        ${groups.map((group) => html`<th scope="col" class="of-group">${groupName(group.name)}
           <button class="link" onClick=${() => ask('transfer', group)} aria-label=${`Move the leader of ${groupName(group.name)}`}>move leader</button></th>`)}
         <th scope="col">Disk write</th><th scope="col"><span class="unseen">Actions</span></th>
       </tr></thead>

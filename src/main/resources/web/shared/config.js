@@ -1,11 +1,13 @@
 /** What the cluster tells its pages: the addresses of its nodes, and where cards are entered. */
+import { fromNetwork } from './rpc.js';
+
 let loaded;
 
 /** `{ cluster, nodes, cardForm }`; asked for once, and again after a failure. */
 export function loadConfig() {
-  loaded ??= fetch('/page/config.json').then((response) => {
+  loaded ??= fromNetwork(fetch('/page/config.json')).then((response) => {
     if (!response.ok) throw new Error(`config.json: ${response.status}`);
-    return response.json();
+    return fromNetwork(response.json());
   });
   loaded.catch(() => {
     loaded = undefined;

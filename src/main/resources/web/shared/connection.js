@@ -10,10 +10,12 @@ const MOVED_MS = 8_000;
 /** One quiet line while the page looks for a node that answers, and when it has moved to another; or its place in line. */
 export function Connection() {
   const [word, setWord] = useState(/** @type {'connectionLost' | 'connectionMoved' | ''} */ (''));
+  const [hasFault, setFault] = useState(false);
   useEffect(() => {
     let timer = 0;
     let lastNode = location.origin;
-    return onConnection(({ lost, node }) => {
+    return onConnection(({ lost, node, isBroken }) => {
+      if (isBroken) setFault(true);
       clearTimeout(timer);
       if (lost) {
         timer = setTimeout(() => setWord('connectionLost'), QUIET_MS);
@@ -26,5 +28,6 @@ export function Connection() {
   }, []);
   const [place, setPlace] = useState(0);
   useEffect(() => onPlace(setPlace), []);
-  return html`<p class="connection" role="status">${place ? w.inLine(place) : word && w[word]}</p>`;
+  const fault = hasFault && `${w.pageFault.title}. ${w.pageFault.text}`;
+  return html`<p class="connection" role="status">${place ? w.inLine(place) : fault || (word && w[word])}</p>`;
 }

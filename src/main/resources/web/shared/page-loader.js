@@ -3,7 +3,7 @@
  * component gets the `:parts` of its path as properties.
  */
 import { Note, Waiting } from './parts.js';
-import { html, useLayoutEffect, useState } from './preact.js';
+import { html, useErrorBoundary, useLayoutEffect, useState } from './preact.js';
 import { site } from './site.js';
 import { w } from './words.js';
 
@@ -38,12 +38,14 @@ export function Lazy({ module, component, props }) {
       () => setOutcome('failed'),
     );
   }, [module]);
+  // The rejection takes the error to the browser's console.
+  const [fault] = useErrorBoundary((error) => Promise.reject(error));
   const Component = loaded.get(module)?.[component];
-  if (Component) return html`<${Component} ...${props} />`;
+  if (Component && !fault) return html`<${Component} ...${props} />`;
   // A browser does not ask twice for a module that failed.
   const failure = html`
-    <${Note} title=${w.notLoaded}><button class="quiet" onClick=${() => location.reload()}>${w.tryAgain}</button><//>`;
-  return html`<div class="narrow">${outcome === 'failed' ? failure : html`<${Waiting} />`}</div>`;
+    <${Note} title=${fault ? w.pageFault.title : w.notLoaded}><button class="quiet" onClick=${() => location.reload()}>${w.tryAgain}</button><//>`;
+  return html`<div class="narrow">${fault || outcome === 'failed' ? failure : html`<${Waiting} />`}</div>`;
 }
 
 /** @param {string} address */

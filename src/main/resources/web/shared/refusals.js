@@ -4,10 +4,12 @@
  *
  *   const { title, text } = explain(error);
  */
+import { isScriptError } from './rpc.js';
 import { SessionDeclined } from './session.js';
 import { w } from './words.js';
 
 export function explain(error) {
+  if (isScriptError(error)) return w.pageFault;
   const { reason, code, metadata = {} } = error;
   if (reason === 'PAYMENT_DECLINED') {
     return { title: w.declined.title, text: [w.declined[metadata.declineCode], w.declined.next].filter(Boolean).join(' ') };

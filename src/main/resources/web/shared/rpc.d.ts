@@ -60,9 +60,15 @@ export class CallError extends Error {
   retryMs: number;
 }
 
+export function fromNetwork<Result>(promise: Promise<Result>): Promise<Result>;
+
+export function isScriptError(error: unknown): boolean;
+
 export function setNodes(addresses: string[]): void;
 
-export function onConnection(listener: (connection: { lost: boolean; node: string }) => void): () => void;
+export function onConnection(
+  listener: (connection: { lost: boolean; node: string; isBroken?: boolean }) => void,
+): () => void;
 
 export function serverNow(): number;
 

@@ -12,6 +12,7 @@
  * repeated there. Give every change a requestId, so that its repetition is not a second change.
  * In a rush a node answers with the call's place in its line. The call is repeated there, and line.js reports the place.
  * onConnection tells when the page is looking for a node and when it has moved to another.
+ * Only a failure of the network counts as a lost connection: an error of a script is thrown as it is, and not retried.
  * Fields with default values are missing in answers, and 64-bit numbers are strings (proto3 JSON).
  */
 import { readDetails } from './error-details.js';
@@ -38,6 +39,15 @@ export class CallError extends Error {
   }
 }
 
+const noAnswer = () => new CallError({ code: 'unavailable', message: 'No node answers.' });
+
+/** Marks the failure of a fetch, or of reading its body. A browser reports it as a TypeError, like a fault in a script. */
+export const fromNetwork = (promise) => promise.catch(() => Promise.reject(noAnswer()));
+
+/** An error that the browser raised in a script, unlike a refusal or a message for the reader. */
+export const isScriptError = (error) =>
+  [TypeError, ReferenceError, RangeError, SyntaxError].some((kind) => error instanceof kind);
+
 let nodes = [globalThis.location?.origin ?? ''];
 let current = 0;
 let lost = false;
@@ -51,7 +61,10 @@ export function setNodes(addresses) {
   current = 0;
 }
 
-/** Calls `listener({ lost, node })` when the connection is lost, and when a node answers again. */
+/**
+ * Calls `listener({ lost, node })` when the connection is lost, and when a node answers again; with `isBroken` when an
+ * error of a script has ended a stream.
+ */
 export function onConnection(listener) {
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -96,7 +109,7 @@ async function post(node, service, method, contentType, body, timeoutMs, signal,
   const headers = { 'content-type': contentType, ...(key ? { authorization: `Bearer ${key}` } : { 'usher-page': '1' }) };
   if (link) headers['usher-link'] = link;
   if (timeoutMs) headers['connect-timeout-ms'] = String(timeoutMs);
-  const response = await fetch(`${node}/usher.${service.replace('.', '.v1.')}/${method}`, {
+  const sent = fetch(`${node}/usher.${service.replace('.', '.v1.')}/${method}`, {
     method: 'POST',
     headers,
     body,
@@ -104,12 +117,23 @@ async function post(node, service, method, contentType, body, timeoutMs, signal,
     credentials: 'include',
     cache: 'no-store',
   });
+  const response = await fromNetwork(sent);
   readClock(response, sentMs);
   grace.reset();
   return response;
 }
 
-const isTemporary = (error) => !(error instanceof CallError) || error.code === 'unavailable';
+const isTemporary = (error) => error.code === 'unavailable';
+
+/** A controller that is also aborted by any of the signals. Abort it after use, so that they let go of it. */
+function endedBy(...signals) {
+  const end = new AbortController();
+  for (const signal of signals) {
+    if (signal?.aborted) end.abort();
+    signal?.addEventListener('abort', () => end.abort(), { signal: end.signal });
+  }
+  return end;
+}
 
 /**
  * Calls a method and returns its response.
@@ -137,6 +161,7 @@ async function callAnyNode(service, method, message, options) {
     const limitMs = Math.max(1, Math.min(attemptMs, endMs - Date.now()));
     const graceMs = options.graceMs ?? grace.ms;
     const timeout = AbortSignal.timeout(limitMs + graceMs);
+    const attempt = endedBy(signal, timeout);
     try {
       const response = await post(
         node,
@@ -145,10 +170,10 @@ async function callAnyNode(service, method, message, options) {
         'application/json',
         JSON.stringify(message),
         limitMs,
-        signal ? AbortSignal.any([signal, timeout]) : timeout,
+        attempt.signal,
         { link, key },
       );
-      const answer = await response.json();
+      const answer = await fromNetwork(response.json());
       if (!response.ok) throw new CallError(answer);
       report(false);
       return answer;
@@ -160,11 +185,11 @@ async function callAnyNode(service, method, message, options) {
       }
       if (timeout.aborted) grace.grow(graceMs);
       failed(node);
-      if (isOnce || Date.now() + pauseMs >= endMs) {
-        throw error instanceof CallError ? error : new CallError({ code: 'unavailable', message: 'No node answers.' });
-      }
+      if (isOnce || Date.now() + pauseMs >= endMs) throw error;
       onRetry?.(error);
       await pause(pauseMs, signal);
+    } finally {
+      attempt.abort();
     }
   }
 }
@@ -190,7 +215,7 @@ export async function callCached(service, method, message) {
 export async function callNode(node, service, method, message = {}) {
   const body = JSON.stringify(message);
   const response = await post(node, service, method, 'application/json', body, ATTEMPT_MS, AbortSignal.timeout(ATTEMPT_MS));
-  const answer = await response.json();
+  const answer = await fromNetwork(response.json());
   if (!response.ok) throw new CallError(answer);
   return answer;
 }
@@ -199,7 +224,8 @@ export async function callNode(node, service, method, message = {}) {
  * Opens a stream and keeps it open, at another node if need be, until the returned function is called.
  *
  * @param request makes the request, also after each interruption: resume there with what was received
- * @param handlers onMessage(message); onError(error) for a refusal, return true to open it again
+ * @param handlers onMessage(message); onError(error) for a refusal, return true to open it again.
+ *   An error of a script also goes to onError, and ends the stream
  */
 export function stream(service, method, request, { onMessage, onError = () => false }) {
   const closed = new AbortController();
@@ -214,6 +240,11 @@ export function stream(service, method, request, { onMessage, onError = () => fa
         });
       } catch (error) {
         if (closed.signal.aborted) return;
+        if (!(error instanceof CallError)) {
+          onError(error);
+          listeners.forEach((listener) => listener({ lost: false, node, isBroken: true }));
+          throw error;
+        }
         if (isTemporary(error)) failed(node);
         else if (!placeOf(error) && !onError(error)) return;
       }
@@ -225,7 +256,7 @@ export function stream(service, method, request, { onMessage, onError = () => fa
 }
 
 async function read(node, service, method, message, closed, onMessage) {
-  const silence = new AbortController();
+  const silence = endedBy(closed);
   let timer = setTimeout(() => silence.abort(), SILENCE_MS);
   try {
     const response = await post(
@@ -235,15 +266,15 @@ async function read(node, service, method, message, closed, onMessage) {
       'application/connect+json',
       envelope(message),
       0,
-      AbortSignal.any([closed, silence.signal]),
+      silence.signal,
     );
-    if (!response.ok) throw new CallError(await response.json());
+    if (!response.ok) throw new CallError(await fromNetwork(response.json()));
     report(false);
     const reader = response.body.getReader();
     let rest = new Uint8Array();
     for (;;) {
-      const { done, value } = await reader.read();
-      if (done) throw new Error('The stream was cut.');
+      const { done, value } = await fromNetwork(reader.read());
+      if (done) throw noAnswer();
       clearTimeout(timer);
       timer = setTimeout(() => silence.abort(), SILENCE_MS);
       rest = concat(rest, value);
@@ -273,7 +304,8 @@ function envelope(message) {
 
 function messageSize(bytes) {
   const size = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
-  if (size > MAX_MESSAGE_BYTES) throw new Error(`A message of ${size} bytes is too large.`);
+  // Not from a node: the login page of a Wi-Fi, for example.
+  if (size > MAX_MESSAGE_BYTES) throw noAnswer();
   return size;
 }
 

@@ -14,6 +14,7 @@ export const de = {
   notFound: 'Diese Seite gibt es nicht',
   notFoundText: 'Vielleicht ist der Link falsch geschrieben, oder sein Ziel steht nicht mehr im Programm.',
   notLoaded: 'Diese Seite konnte nicht geladen werden',
+  pageFault: { title: 'Diese Seite hat einen Fehler', text: 'Bitte laden Sie sie neu, oder nutzen Sie einen anderen Browser.' },
   inLine: (place) => `Gerade ist der Andrang groß. Sie sind Nummer ${place} in der Schlange; die Seite geht von selbst weiter.`,
   connectionLost: 'Die Verbindung ist unterbrochen. Wir suchen eine andere; Ihre Auswahl bleibt erhalten.',
   connectionMoved: 'Ein anderer Server hat übernommen.',

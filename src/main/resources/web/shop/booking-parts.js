@@ -4,7 +4,7 @@ import { savePdf } from '../shared/download.js';
 import { lastPart } from '../shared/ids.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
-import { call } from '../shared/rpc.js';
+import { call, isScriptError } from '../shared/rpc.js';
 import { askForLogin, sendsMail } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { clock, dateRange, isFree, language, money, shortDate, w } from '../shared/words.js';
@@ -113,7 +113,7 @@ export function NotLive({ copy, shown: { isKept, error }, source }) {
   const logIn = async () => (await askForLogin()) && source.refresh();
   return html`
     <p class="not-live no-print" role="status">
-      <b>${why}</b> ${(isKept ? t.kept : t.notLive)(readTime(copy))} ${t.mayBeOld}
+      <b>${isScriptError(error) ? `${w.pageFault.title}.` : why}</b> ${(isKept ? t.kept : t.notLive)(readTime(copy))} ${t.mayBeOld}
       ${isLoggedOut && html` <button class="link" onClick=${logIn}>${w.logIn}</button>`}
     </p>`;
 }

@@ -9,6 +9,7 @@ import { lastPart } from '../shared/ids.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { askForLogin, user } from '../shared/session.js';
+import { isScriptError } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isPast } from './ticket.js';
 import { t } from './ticket-words.js';
@@ -54,7 +55,7 @@ export function BookingsPage() {
   return html`
     <div class="narrow bookings">
       <${Title}>${w.myTickets}<//>
-      ${!value && rows.length > 0 && (error || !navigator.onLine) && html`<p class="not-live" role="status"><b>${t.offline}</b> ${t.onlyKept}</p>`}
+      ${!value && rows.length > 0 && (error || !navigator.onLine) && html`<p class="not-live" role="status"><b>${isScriptError(error) ? `${w.pageFault.title}.` : t.offline}</b> ${t.onlyKept}</p>`}
       ${error && rows.length === 0 && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !value && rows.length === 0 && html`<${Waiting} lines=${4} />`}
       ${isEmpty && html`<p class="empty">${rows.length > 0 ? t.noneUpcoming : w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}

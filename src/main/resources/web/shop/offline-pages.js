@@ -28,7 +28,7 @@ export function keepPages() {
 export async function keepFiles(pages) {
   await navigator.serviceWorker.register('/ticket-worker.js', { scope: pages.scope });
   // Tabs of two releases must not remove each other's files half way.
-  await navigator.locks.request(pages.cacheName, () => fillCache(pages));
+  await (navigator.locks?.request(pages.cacheName, () => fillCache(pages)) ?? fillCache(pages));
   if (pages === TICKETS) await navigator.serviceWorker.ready;
 }
 

@@ -3,7 +3,7 @@ import { useAction } from '../shared/action.js';
 import { loadConfig } from '../shared/config.js';
 import { Note, Refusal, Waiting } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
-import { CallError } from '../shared/rpc.js';
+import { CallError, isScriptError } from '../shared/rpc.js';
 import { isAccount } from '../shared/session.js';
 import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
@@ -98,7 +98,7 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
     ${!selected && !config.error && (isLoaded && provider ? newCard : html`<${Waiting} lines=${2} />`)}`;
   const isAboutEmail = pay.error instanceof CallError && pay.error.reason === 'EMAIL_MALFORMED';
   const problem =
-    pay.error instanceof CallError
+    pay.error instanceof CallError || isScriptError(pay.error)
       ? html`<${Refusal} error=${pay.error} />`
       : pay.error && html`<${Note}><p>${pay.error.message}</p><//>`;
   return html`

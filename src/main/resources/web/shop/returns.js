@@ -89,7 +89,7 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
       </p>
     <//>`;
   return html`
-    <div class="cancel no-print">
+    <div class="cancel no-print ${credit || error ? 'asking' : ''}">
       ${error && html`<${Refusal} error=${error} />`}
       ${credit ? question : html`<button class="link" disabled=${ask.isBusy} onClick=${ask.run}>${words.offer}</button>`}
     </div>`;

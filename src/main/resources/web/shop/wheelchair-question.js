@@ -14,11 +14,11 @@ export function WheelchairQuestion({ space, withCompanion, onAnswer }) {
   return html`
     <dialog ref=${dialog} aria-labelledby="wheelchair-question"
       onClose=${() => onAnswer(dialog.current?.returnValue === 'yes')}>
-      <form method="dialog">
+      <form>
         <h2 id="wheelchair-question">${t.wheelchairQuestion}</h2>
         <p>${withCompanion ? t.companionText(space) : t.wheelchairText(space)}</p>
-        <button class="primary" value="yes">${withCompanion ? t.takeBoth : t.takeSpace}</button>
-        <button class="quiet" value="no">${t.chooseOther}</button>
+        <button type="button" class="primary" onClick=${() => dialog.current?.close('yes')}>${withCompanion ? t.takeBoth : t.takeSpace}</button>
+        <button type="button" class="quiet" onClick=${() => dialog.current?.close('no')}>${t.chooseOther}</button>
       </form>
     </dialog>`;
 }

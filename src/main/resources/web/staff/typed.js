@@ -18,7 +18,7 @@ export function parseAmount(text, currencyCode, locale) {
   const bare = text
     .replace(new RegExp(`^\\s*(\\p{Sc}|${currencyCode})|(\\p{Sc}|${currencyCode})\\s*$`, 'giu'), '')
     .trim()
-    .replace(/(?<=\d)[.,][-–]*$/, '');
+    .replace(/(\d)[.,][-–]*$/, '$1');
   const plain = /^(\d{0,9})(?:[.,](\d+))?$/.exec(bare);
   const grouped = /^([1-9]\d{0,2}([.,'’\s])\d{3}(?:\2\d{3})?)(?:(?!\2)[.,](\d+))?$/.exec(bare);
   const fits = (/** @type {string} */ fraction = '') => fraction.length <= Math.max(2, digits);

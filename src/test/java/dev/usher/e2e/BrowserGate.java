@@ -85,6 +85,23 @@ final class BrowserGate {
     page.keyboard().press("Enter");
   }
 
+  /**
+   * Presses the keys of a US keyboard on a device with another layout.
+   *
+   * @param layout what that device makes of the keys 0 to 9 and A to Z
+   */
+  void type(String code, String layout) {
+    page.evaluate(
+        """
+        ([text, layout]) => [...text].forEach((sign) => {
+          const [key, code] = [layout[parseInt(sign, 36)], (sign < 'A' ? 'Digit' : 'Key') + sign];
+          document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, code, bubbles: true }));
+          document.activeElement.value += key;
+        })
+        """, List.of(code, layout));
+    page.keyboard().press("Enter");
+  }
+
   /** Waits for a verdict that has these texts in this order, and returns all of it. */
   String awaitVerdict(String... texts) {
     var verdict = page.locator(".verdict");

@@ -74,7 +74,7 @@ final class Chromium implements AutoCloseable {
     return new Chromium(chromium.orElseThrow(), node.orElseThrow(), List.of(moreFlags));
   }
 
-  private static Optional<Path> program(String name) {
+  static Optional<Path> program(String name) {
     return Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
         .map(directory -> Path.of(directory, name))
         .filter(Files::isExecutable)

@@ -35,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** An evening at the door: a phone that the office sets up loses its network, and gets it back. */
 @OnOneNode
 class GateIT {
+  private static final String FRENCH = "à&é\"'(-è_çQBCDEFGHIJKL?NOPARSTUVZXYW";
+  private static final String RUSSIAN = "0123456789ФИСВУАПРШОЛДЬТЩЗЙКЫЕГМЦЧНЯ";
+
   private final EndToEndFixture fixture;
   private final String site;
   private final String event;
@@ -148,7 +151,7 @@ class GateIT {
     gate.page.getByText("1 scan to upload").waitFor();
     gate.type(code(party, 1));
     gate.awaitVerdict("Already used", "North door", "seat 2");
-    gate.type(code(party, 3));
+    gate.type(code(party, 3), RUSSIAN);
     gate.awaitVerdict("Returned", "seat 4");
     gate.type(code(party, 2).replaceFirst(".{8}$", "00000000"));
     gate.awaitVerdict("Not genuine");
@@ -166,7 +169,7 @@ class GateIT {
     gate.button("Let in").waitFor();
     assertFits(gate.page);
     // The next visitor is scanned while the booking is open.
-    gate.type(code(party, 3));
+    gate.type(code(party, 3), FRENCH);
     gate.awaitVerdict("Returned", "seat 4");
     gate.type(party.getNumber());
     gate.button("Let in").click();

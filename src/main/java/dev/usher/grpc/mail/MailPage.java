@@ -51,10 +51,11 @@ public final class MailPage {
       <html lang="en"><head><meta charset="utf-8"><title>Mails</title>
       <meta name="viewport" content="width=device-width,initial-scale=1">
       <style>
-      :root { color-scheme: light dark; --line: light-dark(#e4e0d9, #3a3733);
-        --muted: light-dark(#5c5852, #b8b2a9); --accent: light-dark(#9c1c4a, #f792b4) }
+      :root { color-scheme: light dark; --line: #e4e0d9; --muted: #5c5852; --accent: #9c1c4a }
+      @media (prefers-color-scheme: dark) {
+        :root { --line: #3a3733; --muted: #b8b2a9; --accent: #f792b4 } }
       body { margin: 0; font: 15px/1.4 system-ui, sans-serif; overflow-wrap: anywhere;
-        display: grid; grid-template-columns: 22rem 1fr; height: 100dvh }
+        display: grid; grid-template-columns: 22rem 1fr; height: 100vh }
       nav { overflow: auto; border-right: 1px solid var(--line) }
       main { display: flex; flex-direction: column; min-width: 0 }
       header { padding: 16px }
@@ -67,7 +68,7 @@ public final class MailPage {
       nav > a[aria-current] { box-shadow: inset 4px 0 var(--accent); font-weight: 600 }
       iframe { flex: 1; min-height: 24rem; border: 0 }
       @media (max-width: 50rem) {
-        body { grid-template: auto 1fr / 1fr } nav { max-height: 40dvh; border-bottom: 1px solid var(--line) } }
+        body { grid-template: auto 1fr / 1fr } nav { max-height: 40vh; border-bottom: 1px solid var(--line) } }
       </style></head><body>
       <nav><header><h1>Mails</h1><p>This cluster keeps its mails here instead of sending them.
       <a href="/mails">Show the newest</a> · <a href="/">Shop</a></p></header>

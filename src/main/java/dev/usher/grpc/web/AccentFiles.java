@@ -44,10 +44,10 @@ final class AccentFiles {
     var dark = given.atMost(MAX_DARK_SATURATION).readableOn(LIGHTEST_DARK_GROUND, 0.01);
     return """
     :root {
-      --accent: light-dark(#%06x, #%06x);
-      --accent-strong: light-dark(#%06x, #%06x);
-      --accent-wash: light-dark(#%06x, #%06x);
-      --on-accent: light-dark(#ffffff, #141217);
+      --accent: var(--light, #%06x) var(--dark, #%06x);
+      --accent-strong: var(--light, #%06x) var(--dark, #%06x);
+      --accent-wash: var(--light, #%06x) var(--dark, #%06x);
+      --on-accent: var(--light, #ffffff) var(--dark, #141217);
       --action: var(--accent);
       --action-strong: var(--accent-strong);
       --on-action: var(--on-accent);

@@ -14,7 +14,8 @@ class AccentFilesTest {
 
   private static int color(String styles, String token, int scheme) {
     var colors =
-        Pattern.compile("--" + token + ": light-dark\\(#(\\w{6}), #(\\w{6})").matcher(styles);
+        Pattern.compile("--" + token + ": var\\(--light, #(\\w{6})\\) var\\(--dark, #(\\w{6})")
+            .matcher(styles);
     assertThat(colors.find()).as(token).isTrue();
     return Integer.parseInt(colors.group(scheme), 16);
   }

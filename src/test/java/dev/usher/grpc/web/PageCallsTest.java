@@ -134,6 +134,24 @@ class PageCallsTest {
     assertThat(waits).hasToString("[8500,17000,34000,68000,68000,8500]");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"call(service, 'ListSeats', { parent: 1n })",
+    "new Promise((_, onError) => stream(service, 'WatchSeats', () => ({ parent: 'events/hamlet' }), { onMessage: (it) => it.no.such, onError }))"})
+  void aFaultOfAScriptIsNeitherRetriedNorALostConnection(String faulty) throws Exception {
+    var seen = run("""
+            const { onConnection, stream } = await import('./rpc.js');
+            const service = 'booking.BookingService';
+            const seen = [];
+            globalThis.fetch = send;
+            process.on('unhandledRejection', () => {});
+            onConnection(({ lost }) => lost && seen.push('lost'));
+            await %s.catch((error) => seen.push(error.name));
+            console.log(JSON.stringify(seen));
+            """.formatted(faulty));
+
+    assertThat(seen).hasToString("[\"TypeError\"]");
+  }
+
   private JsonNode run(String script) throws Exception {
     return run(edge.server, script);
   }
