@@ -38,12 +38,13 @@ class BrowsersIT {
       firefox.leaveFrame();
 
       assertThat(firefox.read("body", "it.querySelectorAll('dialog').length")).isEqualTo("0");
-      assertThat(firefox.read(".contact input", "getComputedStyle(it).borderTopStyle")).isEqualTo("solid");
+      assertThat(firefox.read(".contact input", "getComputedStyle(it).borderTopStyle"))
+          .isEqualTo("solid");
       firefox.press(".payment > .primary");
 
       assertThat(firefox.read(".ticket", "it.innerText")).contains("Reihe");
     }
-    assertThat(fixture.mail().await(email, "Karten")).isNotNull();
+    assertThat(fixture.mail().await(email, "tickets")).isNotNull();
   }
 
   @Test
@@ -65,14 +66,18 @@ class BrowsersIT {
 
       tab.getByText("You paid €90").waitFor();
       assertThat(buyer.scriptErrors).isEmpty();
-      assertThat(tab.evaluate("[3, 1, 2].toSorted().toReversed().with(-1, 5).toSpliced(0, 1, 4).join()")).isEqualTo("4,2,5");
+      assertThat(
+              tab.evaluate(
+                  "[3, 1, 2].toSorted().toReversed().with(-1, 5).toSpliced(0, 1, 4).join()"))
+          .isEqualTo("4,2,5");
     }
   }
 
   @Test
   void anOlderBrowserIsToldSoInBothLanguages(EndToEndFixture fixture) throws IOException {
     try (var buyer = BrowserBuyer.guest(fixture)) {
-      buyer.window.addInitScript("Error = class extends Error { constructor(text) { super(text); } }");
+      buyer.window.addInitScript(
+          "Error = class extends Error { constructor(text) { super(text); } }");
       for (var page : List.of(event, "gate", "operator.html")) {
         assertThat(buyer.openTab(page).locator("body").innerText())
             .contains("This browser is too old", "Dieser Browser ist zu alt", "Safari 15");

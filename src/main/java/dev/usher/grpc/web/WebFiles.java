@@ -60,12 +60,13 @@ public final class WebFiles {
           List.of("staff/", "office/", "counter/", "gate/"));
   private static final Pattern IMPORT =
       Pattern.compile("(?m)^(?:import|export)\\b(?:[^;'\"]*?from)? ?['\"](\\.[^'\"]+)['\"]");
-  private static final Pattern JS_DOC = Pattern.compile("(?ms)^ */\\*\\*.*?\\*/");
+  private static final Pattern FOR_READERS =
+      Pattern.compile("(?ms)^ */\\*\\*.*?\\*/|^ *// [^\n]*|^ +");
   private static final int HASH_LENGTH = 16;
 
   /** Read and compressed once for the process. */
   private static final class Packaged {
-    static final Map<String, byte[]> FILES = withStyles(withLibraries(withoutJsDoc(read())));
+    static final Map<String, byte[]> FILES = withStyles(withLibraries(withoutComments(read())));
     static final String HASH = hash(FILES);
     static final Map<String, List<String>> IMPORTS = new ConcurrentHashMap<>();
     static final Map<String, WebFile> ASSETS =
@@ -223,12 +224,15 @@ public final class WebFiles {
     };
   }
 
-  /** Browsers need no types. The line breaks stay, so that line numbers are those of the source. */
-  private static Map<String, byte[]> withoutJsDoc(Map<String, byte[]> files) {
+  /**
+   * Browsers need no comments and no indentation. The line breaks stay, so that line numbers are
+   * those of the source.
+   */
+  private static Map<String, byte[]> withoutComments(Map<String, byte[]> files) {
     files.replaceAll(
         (name, content) ->
             name.endsWith(".js")
-                ? JS_DOC
+                ? FOR_READERS
                     .matcher(new String(content, StandardCharsets.UTF_8))
                     .replaceAll(comment -> comment.group().replaceAll("[^\n]", ""))
                     .getBytes(StandardCharsets.UTF_8)
