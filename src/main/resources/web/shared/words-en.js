@@ -194,7 +194,7 @@ export const en = {
   removeCard: 'Remove',
   saveCard: 'Save this card for my next purchase',
   saveCardTerms: 'Our payment provider keeps it. It is charged only when you buy, and you can remove it here.',
-  orWithCard: 'or pay by card',
+  orWithWallet: 'or pay with',
   getTickets: 'Get tickets',
   noCardNeeded: 'These seats cost nothing. You need no card.',
   noCardForm: 'The card form cannot be loaded. Please check your connection.',

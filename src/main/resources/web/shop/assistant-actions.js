@@ -1,5 +1,6 @@
 /** What the buyer can do after a reply of the assistant: links, suggestions, and the button that pays. */
 import { html } from '../shared/preact.js';
+import { OrderTerms } from './order-terms.js';
 
 /**
  * @typedef {object} Action
@@ -27,5 +28,9 @@ export function AssistantActions({ actions, onSend, onLeave }) {
     };
     return html`<button key=${confirmationToken} class="primary" onClick=${confirm}>${label}</button>`;
   };
-  return html`<p class="suggestions">${actions.map(control)}</p>`;
+  // Only the button that pays comes with a link to its checkout.
+  const isOrder = actions.some((action) => action.confirmationToken) && actions.some(({ page }) => page?.includes('/holds/'));
+  return html`
+    ${isOrder && html`<${OrderTerms} isPaid />`}
+    <p class="suggestions">${actions.map(control)}</p>`;
 }

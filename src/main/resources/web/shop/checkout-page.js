@@ -17,7 +17,7 @@ import { setPromoCode } from './kept-code.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { Purchase } from './purchase.js';
-import { HeldCode, HeldTickets, Included } from './ticket-kinds.js';
+import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -73,7 +73,6 @@ function Checkout({ sale, hold, purchase }) {
       <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
       <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
       <p class="total"><span>${w.total}</span><b>${price(hold.total)}</b></p>
-      <${Included} hold=${hold} />
     </section>
     <${Payment} event=${sale.event} purchase=${purchase} ...${purchase.value} />
     ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}

@@ -24,7 +24,7 @@ export function useContact() {
       setTyped(text);
     },
     /**
-     * Gives a guest its address. Call it before each order.
+     * Gives a guest its address, and returns the buyer's. Call it before each order.
      *
      * @param {string} [ofWallet] used if nothing was typed
      */
@@ -39,6 +39,7 @@ export function useContact() {
         });
       }
       sessionStorage.removeItem(KEY);
+      return user.value?.email;
     },
   };
 }

@@ -5,15 +5,15 @@ import { Note, Refusal, Waiting } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { CallError, isScriptError } from '../shared/rpc.js';
 import { isAccount } from '../shared/session.js';
-import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, money, w } from '../shared/words.js';
 import { SandboxForm } from './card-form.js';
-import { t } from './checkout-words.js';
 import { Contact, useContact } from './contact.js';
 import { returnRule } from './event-details.js';
+import { OrderTerms } from './order-terms.js';
 import { listCards, removeCard } from './saved-cards.js';
 import { StripeCard, StripeWallets } from './stripe-form.js';
+import { Included } from './ticket-kinds.js';
 
 /** @import { ComponentChildren } from '../shared/preact.js' */
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -25,8 +25,8 @@ import { StripeCard, StripeWallets } from './stripe-form.js';
  * What a provider's card form offers once it has loaded.
  *
  * @typedef {object} CardEntry
- * @property {() => Promise<string>} submit gives the card to the provider and returns its id, `pm_…`; fails with a
- *   message for the buyer
+ * @property {(email?: string) => Promise<string>} submit gives the card to the provider and returns its id, `pm_…`;
+ *   fails with a message for the buyer
  */
 
 /**
@@ -57,10 +57,10 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
   const isLoaded = Boolean(cards.value || cards.error || entry);
 
   const pay = useAction(async () => {
-    await contact.save();
+    const email = await contact.save();
     if (!needsCard) onPay({});
     else if (selected) onPay({ paymentMethod: selected });
-    else if (entry) onPay({ providerPaymentMethod: await entry.submit(), savePaymentMethod: mayKeepCards && isSaving });
+    else if (entry) onPay({ providerPaymentMethod: await entry.submit(email), savePaymentMethod: mayKeepCards && isSaving });
   });
   const isBusy = isOrdering || pay.isBusy;
   const canPay = !isBusy && Boolean(!needsCard || selected || entry);
@@ -85,17 +85,18 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
   const ways = html`
     <h2>${w.payment}</h2>
     ${
-      isStripe &&
-      html`<${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} needsEmail=${!mayKeepCards}
-        onEmail=${contact.save} onPay=${onPay} />`
-    }
-    ${
       saved.length > 0 &&
       html`<${SavedCards} cards=${saved} selected=${selected} isBusy=${isBusy} onSelect=${setPicked}
         onRemoved=${onRemoved} />`
     }
     ${!selected && config.error && html`<${Refusal} error=${config.error} retry=${config.reload} />`}
     ${!selected && !config.error && (isLoaded && provider ? newCard : html`<${Waiting} lines=${2} />`)}`;
+  const due = html`
+    <p class="due"><span>${w.total}</span><b>${money(hold.total)}</b></p>
+    <${Included} hold=${hold} />`;
+  const wallets = html`
+    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} needsEmail=${!mayKeepCards}
+      onEmail=${contact.save} onPay=${onPay} />`;
   const isAboutEmail = pay.error instanceof CallError && pay.error.reason === 'EMAIL_MALFORMED';
   const problem =
     pay.error instanceof CallError || isScriptError(pay.error)
@@ -109,29 +110,14 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
       ${needsCard && ways}
       ${children}
       ${!isAboutEmail && problem}
-      <${Conditions} event=${event} />
+      <${OrderTerms} isPaid=${needsCard} returns=${returnRule(event)} />
+      ${needsCard && due}
       <button class="primary" disabled=${!canPay}>
         ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : w.getTickets}
       </button>
+      ${needsCard && isStripe && wallets}
       <p class="hint assurance">${needsCard ? w.chargedOnce : w.noCardNeeded}</p>
     </form>`;
-}
-
-/**
- * The links open a new tab, because leaving the page would lose the typed card.
- *
- * @param {{ event: EventJson }} props
- */
-function Conditions({ event }) {
-  const { texts = [] } = site.house;
-  return html`
-    <div class="conditions hint">
-      <p>${returnRule(event)}</p>
-      <p>
-        ${texts.includes('terms') && html`${t.accept} <a href="/terms" target="_blank">${t.terms}</a>. `}
-        ${texts.includes('privacy_policy') && html`<a href="/privacy" target="_blank">${t.privacy}</a>`}
-      </p>
-    </div>`;
 }
 
 /**

@@ -12,8 +12,8 @@ import { language, nanos, w } from '../shared/words.js';
  * The part of Stripe.js that is used here (docs.stripe.com/js).
  *
  * @typedef {{ error?: { message?: string } }} Result
- * @typedef {Result & { availablePaymentMethods?: object, billingDetails?: { email?: string },
- *   paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
+ * @typedef {Result & { paymentMethods?: Record<string, { available: boolean }>,
+ *   billingDetails?: { email?: string }, paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
  * @typedef {object} StripeElement
  * @property {(place: HTMLElement) => void} mount
  * @property {() => void} destroy
@@ -69,7 +69,8 @@ export function StripeCard({ publishableKey, onEntry }) {
     const { color, fontFamily } = getComputedStyle(place.current);
     /** @type {StripeElement} */
     const card = stripe.elements().create('card', { style: { base: { color, fontFamily, fontSize: '17px' } } });
-    const submit = () => createPaymentMethod(stripe, { type: 'card', card }).finally(() => setProblem(''));
+    /** @param {string} [email] for Stripe's fraud checks */
+    const submit = (email) => createPaymentMethod(stripe, { type: 'card', card, billing_details: { email } }).finally(() => setProblem(''));
     card.on('change', (change) => setProblem(change.error?.message ?? ''));
     card.on('loaderror', () => setProblem(w.noCardForm));
     card.on('ready', () => onEntry({ submit }));
@@ -94,7 +95,7 @@ export function StripeCard({ publishableKey, onEntry }) {
  * @param {Money} props.total
  * @param {boolean} props.isBusy
  * @param {boolean} props.needsEmail the wallet then asks for an address too
- * @param {(email?: string) => Promise<void>} props.onEmail called with it before `onPay`
+ * @param {(email?: string) => Promise<string | undefined>} props.onEmail gets it before `onPay`; returns the buyer's
  * @param {(method: Method) => void} props.onPay
  */
 export function StripeWallets(props) {
@@ -116,19 +117,20 @@ export function StripeWallets(props) {
       currency: currencyCode.toLowerCase(),
       captureMethod: 'manual',
       paymentMethodCreation: 'manual',
-      paymentMethodTypes: ['card'],
+      allowedPaymentMethodTypes: ['card'],
     });
     const wallets = elements.create('expressCheckout', {
       paymentMethods: { link: 'never' },
+      buttonType: { applePay: 'buy', googlePay: 'buy' },
       emailRequired: needsEmail,
     });
-    wallets.on('ready', ({ availablePaymentMethods }) => setOffered(Boolean(availablePaymentMethods)));
+    wallets.on('availablepaymentmethodschange', ({ paymentMethods }) => setOffered(Object.values(paymentMethods ?? {}).some(({ available }) => available)));
     wallets.on('confirm', async (event) => {
       try {
         const { error } = await elements.submit();
         if (error) throw new Error(error.message);
-        await latest.current.onEmail(event.billingDetails?.email);
-        latest.current.onPay({ providerPaymentMethod: await createPaymentMethod(stripe, { elements }) });
+        const params = { billing_details: { email: await latest.current.onEmail(event.billingDetails?.email) } };
+        latest.current.onPay({ providerPaymentMethod: await createPaymentMethod(stripe, { elements, params }) });
         setProblem('');
       } catch (error) {
         event.paymentFailed({ reason: 'fail' });
@@ -140,8 +142,8 @@ export function StripeWallets(props) {
   }, [stripe, amount, currencyCode, needsEmail]);
   return html`
     <div class=${isOffered ? 'wallets' : 'wallets none'} inert=${isBusy}>
+      <p class="hint">${w.orWithWallet}</p>
       <div ref=${place}></div>
       ${problem && html`<p class="note" role="alert">${problem}</p>`}
-      <p class="hint">${w.orWithCard}</p>
     </div>`;
 }

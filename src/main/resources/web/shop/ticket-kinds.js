@@ -35,7 +35,7 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
     return html`<ul>${describeSeats(seats).map((text) => html`<li>${text}</li>`)}</ul>`;
   const lines = seats.map((seat, index) => {
     const name = seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0];
-    const { kindId = FULL, kindDisplayName, needsProof, price: amount, fee, discount } = tickets[index] ?? {};
+    const { kindId = FULL, kindDisplayName, needsProof, price: amount, discount } = tickets[index] ?? {};
     const offered = kinds.filter(({ prices = [] }) => prices.some(({ category }) => category === seat.category));
     const onPick = (/** @type {{ target: HTMLSelectElement }} */ { target }) => choose.run(index, target.value);
     const choice = html`
@@ -49,7 +49,6 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
     const notes = [
       offered.length === 0 && kindDisplayName,
       w.access[ACCESS.indexOf(seat.access ?? '')],
-      !isFree(fee) && t.withFee(money(fee)),
     ].filter(Boolean);
     return html`
       <li key=${index}>

@@ -50,6 +50,7 @@ class AssistantIT {
       say(tab, "yes");
       tab.getByText("please press the button").waitFor();
 
+      tab.locator(".assistant").getByText("no statutory right of withdrawal").waitFor();
       click(tab, "Pay €");
       tab.getByText("Go to the checkout").click();
       tab.frameLocator(".bank").getByText("Approve").click();

@@ -98,7 +98,8 @@ final class BrowserGate {
           document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, code, bubbles: true }));
           document.activeElement.value += key;
         })
-        """, List.of(code, layout));
+        """,
+        List.of(code, layout));
     page.keyboard().press("Enter");
   }
 

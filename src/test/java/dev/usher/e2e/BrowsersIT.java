@@ -40,6 +40,8 @@ class BrowsersIT {
       assertThat(firefox.read("body", "it.querySelectorAll('dialog').length")).isEqualTo("0");
       assertThat(firefox.read(".contact input", "getComputedStyle(it).borderTopStyle"))
           .isEqualTo("solid");
+      assertThat(firefox.read(".payment", "it.innerText")).containsSubsequence("kein gesetzliches Widerrufsrecht", "Summe", "90", "Zahlungspflichtig");
+      assertThat(firefox.read(".payment > .primary", "it.innerText")).isEqualTo("Zahlungspflichtig bestellen");
       firefox.press(".payment > .primary");
 
       assertThat(firefox.read(".ticket", "it.innerText")).contains("Reihe");
@@ -61,6 +63,7 @@ class BrowsersIT {
           delete CanvasRenderingContext2D.prototype.roundRect;
           """);
       var tab = buyer.reserve(event);
+      assertThat(tab.locator(".contact input").boundingBox().y).isLessThan(tab.viewportSize().height);
       BrowserBuyer.enterCard(tab, GOOD_CARD);
       tab.frameLocator(".card-form").locator("#cvc").press("Enter");
 

@@ -64,14 +64,21 @@ class CheckoutIT {
             return {
               input,
               on: (name, listener) => { listeners[name] = listener; },
-              mount: (place) => { place.append(input); listeners.ready({ availablePaymentMethods: { applePay: true } }); },
+              mount: (place) => {
+                place.append(input);
+                listeners.ready?.();
+                listeners.availablepaymentmethodschange?.({ paymentMethods: { applePay: { available: true } } });
+              },
               destroy: () => input.remove(),
             };
           },
         }),
-        createPaymentMethod: async ({ card, elements }) => card?.input.value || elements?.isSubmitted
-          ? { paymentMethod: { id: 'CARD_ID' } }
-          : { error: { message: 'Your card number is incomplete.' } },
+        async createPaymentMethod({ card, elements, params, billing_details = params.billing_details }) {
+          globalThis.billedEmail = billing_details.email;
+          return card?.input.value || elements?.isSubmitted
+            ? { paymentMethod: { id: 'CARD_ID' } }
+            : { error: { message: 'Your card number is incomplete.' } };
+        },
       });
       """;
 
@@ -356,6 +363,7 @@ class CheckoutIT {
 
     click(tab, "Pay €");
     tab.getByRole(AriaRole.ALERT).getByText("Your card number is incomplete.").waitFor();
+    assertThat((String) tab.evaluate("billedEmail")).endsWith("@example.org");
     tab.getByLabel("Card number").fill("4242");
     tab.getByLabel("Card number").press("Enter");
 
@@ -369,10 +377,12 @@ class CheckoutIT {
     tab.waitForCondition(() -> !scripts.isEmpty());
     serveStandIn(scripts.getFirst());
 
-    click(tab, "Wallet");
+    tab.locator(".conditions ~ .due ~ .wallets").getByText("Wallet").click();
 
     tab.getByText("You paid JP¥9,000.").waitFor();
+    assertThat((String) tab.evaluate("billedEmail")).endsWith("@example.org");
     assertThat((String) tab.evaluate("walletOptions"))
+.contains("\"allowedPaymentMethodTypes\":[\"card\"]")
         .contains("\"amount\":" + buyer.charges().getFirst().get("amount_received") + ",")
         .contains("\"currency\":\"jpy\"")
         .contains("\"captureMethod\":\"manual\"", "\"paymentMethodCreation\":\"manual\"");

@@ -34,7 +34,8 @@ final class Firefox implements AutoCloseable {
           "intl.accept_languages": "de-DE"}}}}}
       """;
 
-  private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final Process driver;
   private String session = "";
 
@@ -69,7 +70,8 @@ final class Firefox implements AutoCloseable {
   /** The value of a JavaScript expression, in which {@code it} is the element. */
   String read(String selector, String expression) throws Exception {
     var script = "const [it] = arguments; return " + expression;
-    return post("/execute/sync", Map.of("script", script, "args", List.of(find(selector)))).asText();
+    return post("/execute/sync", Map.of("script", script, "args", List.of(find(selector))))
+        .asText();
   }
 
   void enterFrame(String selector) throws Exception {

@@ -216,8 +216,8 @@ class GuestIT {
     tab.locator(".countdown").waitFor();
     click(tab, "Remove the code");
     tab.getByText("These seats come only with your code").waitFor();
-    assertThat(tab.locator(".order").innerText())
-        .contains("Stalls, row A", "saves you €4", "incl. €5 fee", "Includes €2.69 VAT at 7%");
+    assertThat(tab.locator(".checkout").innerText())
+        .contains("Stalls, row A", "saves you €4", "fees of €5", "Includes €2.69 VAT at 7%");
     tab.setViewportSize(1280, 800);
     BrowserBuyer.enterCard(tab, GOOD_CARD);
     assertFits(tab);

@@ -135,10 +135,16 @@ class PageCallsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"call(service, 'ListSeats', { parent: 1n })",
-    "new Promise((_, onError) => stream(service, 'WatchSeats', () => ({ parent: 'events/hamlet' }), { onMessage: (it) => it.no.such, onError }))"})
+  @ValueSource(
+      strings = {
+        "call(service, 'ListSeats', { parent: 1n })",
+        "new Promise((_, onError) => stream(service, 'WatchSeats', () => ({ parent: 'events/hamlet'"
+            + " }), { onMessage: (it) => it.no.such, onError }))"
+      })
   void aFaultOfAScriptIsNeitherRetriedNorALostConnection(String faulty) throws Exception {
-    var seen = run("""
+    var seen =
+        run(
+            """
             const { onConnection, stream } = await import('./rpc.js');
             const service = 'booking.BookingService';
             const seen = [];
@@ -147,7 +153,8 @@ class PageCallsTest {
             onConnection(({ lost }) => lost && seen.push('lost'));
             await %s.catch((error) => seen.push(error.name));
             console.log(JSON.stringify(seen));
-            """.formatted(faulty));
+            """
+                .formatted(faulty));
 
     assertThat(seen).hasToString("[\"TypeError\"]");
   }
