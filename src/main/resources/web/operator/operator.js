@@ -1,4 +1,5 @@
 /** The operator's page: how the cluster is doing, and what can be done about it. English only. */
+import '../shared/focus.js';
 import { html, render, useEffect, useRef, useState } from '../shared/preact.js';
 import { loadConfig } from '../shared/config.js';
 import { newRequestId } from '../shared/ids.js';

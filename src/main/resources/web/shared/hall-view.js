@@ -129,30 +129,36 @@ function viewFrom({ x, y, stage, bounds: { left, right, top, bottom }, pitch }, 
   return `${where}, ${aside < width / 6 ? w.inTheMiddle : w.atTheSide}`;
 }
 
+/** Two lists: the colours of ordinary seats with their prices, and the signs. */
 export function Legend({ sale, hasOwn }) {
-  const { access, price: prices } = sale.plan;
-  const sign = (kind) => html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${SIGNS[kind]} /></svg>`;
-  /** Whom all seats at a price are for; 0 also if they differ. */
-  const accessAt = useMemo(() => {
-    const found = [];
-    prices.forEach((i, seat) => {
-      found[i] = (found[i] ?? access[seat]) === access[seat] ? access[seat] : 0;
-    });
-    return found;
+  const { access, price: prices, seats } = sale.plan;
+  const { ordinary, pricesOf } = useMemo(() => {
+    const pricesOf = w.access.map(() => new Set());
+    prices.forEach((i, seat) => pricesOf[access[seat]].add(i));
+    return { ordinary: new Set(seats.filter((_, seat) => !access[seat]).map(({ category }) => category)), pricesOf };
   }, [sale]);
+  const colour = ({ amount, categories }, i) => {
+    const names = categories.filter((name) => ordinary.has(name));
+    if (names.length === 0) return null;
+    return html`
+      <li>
+        <i class="swatch seat-${(i % KINDS) + 1}"></i>
+        <b>${price(amount)}</b> <span>${names.slice(0, 3).join(', ')}${names.length > 3 && ', …'}</span>
+      </li>`;
+  };
+  const sign = (kind) => {
+    const amounts = sale.prices.filter((_, i) => pricesOf[kind].has(i)).map(({ amount }) => price(amount));
+    if (amounts.length === 0) return null;
+    return html`
+      <li>
+        <svg viewBox="0 0 24 24" aria-hidden="true"><path d=${SIGNS[kind]} /></svg>
+        <span>${w.access[kind]}:</span> <b>${amounts.join(' / ')}</b>
+      </li>`;
+  };
   return html`
-    <ul class="legend" aria-label=${t.prices}>
-      ${sale.prices.map(
-        ({ amount, categories }, i) => html`
-        <li>
-          ${accessAt[i] ? sign(accessAt[i]) : html`<i class="swatch seat-${(i % KINDS) + 1}"></i>`}
-          <b>${price(amount)}</b> <span>${categories.slice(0, 3).join(', ')}${categories.length > 3 && ', …'}</span>
-        </li>`,
-      )}
-      ${[WHEELCHAIR, COMPANION].map(
-        (kind) =>
-          access.includes(kind) && !accessAt.includes(kind) && html`<li>${sign(kind)}<span>${w.access[kind]}</span></li>`,
-      )}
+    <ul class="legend" aria-label=${t.prices}>${sale.prices.map(colour)}</ul>
+    <ul class="legend signs">
+      ${[WHEELCHAIR, COMPANION].map(sign)}
       <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
       ${hasOwn && html`<li><i class="swatch own" aria-hidden="true">✓</i><span>${w.ownSeats}</span></li>`}
     </ul>`;

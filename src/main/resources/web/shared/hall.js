@@ -56,6 +56,8 @@ export class HallMap {
   #em = 1;
   #colours = {};
   #signs;
+  /** The strips at the edges that show row names instead of seats. */
+  #margins = [];
   #bounds;
   /** By floor, for the current size of the canvas. */
   #sectionNames = new Map();
@@ -141,11 +143,10 @@ export class HallMap {
     // Towards the stage, as far as the seats stay well inside.
     const towards = (seat, stage, size) => size / 2 - seat * scale - Math.max(-size / 6, Math.min(size / 6, (stage - seat) * scale));
     this.#glideTo(
-      this.#bounded({
-        scale,
-        x: this.#width / 2 - middle(x) * scale,
-        y: towards(middle(y), this.plan.stage.y, this.#height),
-      }),
+      this.#bounded(
+        { scale, x: this.#width / 2 - middle(x) * scale, y: towards(middle(y), this.plan.stage.y, this.#height) },
+        0.04,
+      ),
     );
   }
 
@@ -240,12 +241,12 @@ export class HallMap {
     return this.#bounded({ scale, x: x - (x - view.x) * by, y: y - (y - view.y) * by });
   }
 
-  /** Keeps the canvas full: at most a quarter of it is beside the hall. */
-  #bounded({ scale, x, y }) {
+  /** Keeps the canvas full: at most the share `beside` of it is beside the hall. */
+  #bounded({ scale, x, y }, beside = 0.25) {
     if (scale <= this.#fit.scale) return this.#fit;
     const { left, right, top, bottom } = this.#bounds;
     const within = (value, size, from, to) => {
-      const [low, high] = [size * 0.75 - to * scale, size * 0.25 - from * scale];
+      const [low, high] = [size * (1 - beside) - to * scale, size * beside - from * scale];
       return low > high ? (low + high) / 2 : Math.max(low, Math.min(high, value));
     };
     return { scale, x: within(x, this.#width, left, right), y: within(y, this.#height, top, bottom) };
@@ -342,15 +343,19 @@ export class HallMap {
     const { prices, describeArea } = this.#options;
     const view = { ...this.#view, width: this.#width, height: this.#height, em: this.#em };
     const signs = new Signs(context, view, this.#colours);
+    this.#margins = this.#isFar() ? [] : signs.rows(this.#signsOfFloor('rows'), this.plan);
     signs.stage(stage.label || this.#options.stage, stage.box);
     for (const area of this.#floor === 0 ? areas : []) {
       signs.area(describeArea?.(area) ?? [area.displayName], boxOf(area.outline));
     }
-    if (!this.#isFar()) signs.rows(this.#signsOfFloor('rows'), this.plan);
     for (const { price, over, beside } of prices ? this.#signsOfFloor('prices') : []) {
       const place = this.#isFar() ? over : beside;
       if (place) signs.price(prices[price], place, this.#colours.categories[price % KINDS]);
     }
+  }
+
+  #isInMargin(x, y) {
+    return this.#margins.some(({ left, right, top, bottom }) => x >= left && x <= right && y >= top && y <= bottom);
   }
 
   #isFar() {
@@ -389,6 +394,7 @@ export class HallMap {
       if (this.plan.floor[seat] !== this.#floor) continue;
       const isChosen = this.#selected.has(seat);
       const { x, y, size } = this.place(seat);
+      if (this.#isInMargin(x, y)) continue;
       const radius = Math.max(6, size * 0.5) * (isChosen ? 1 : 0.85);
       context.beginPath();
       context.arc(x, y, radius, 0, 2 * Math.PI);
@@ -449,6 +455,7 @@ export class HallMap {
   }
 
   #seatAt(px, py) {
+    if (this.#isInMargin(px, py)) return -1;
     const { x, y, pitch, floor } = this.plan;
     const { scale, x: left, y: top } = this.#view;
     let found = -1;
@@ -516,7 +523,7 @@ export class HallMap {
     if (found < 0) return;
     const at = this.place(found);
     const isHidden = at.x < MARGIN || at.y < MARGIN || at.x > this.#width - MARGIN || at.y > this.#height - MARGIN;
-    if (isHidden || this.#isFar()) this.show([found]);
+    if (isHidden || this.#isInMargin(at.x, at.y) || this.#isFar()) this.show([found]);
     this.#point(found);
   }
 }

@@ -107,30 +107,59 @@ export class Signs {
   }
 
   /**
-   * Beside the rows; for a row that begins outside the canvas, at the edge where it comes in.
+   * Beside the rows. A row that begins outside the canvas has its name in a margin that is cleared of seats.
    *
    * @param {RowName[]} names
    * @param {{ x: Float64Array, y: Float64Array, pitch: number }} plan
+   * @returns {Box[]} the margins
    */
   rows(names, { x, y, pitch }) {
     const { context, view } = this;
     const size = clamp(pitch * view.scale * 0.6, 8, 14 * view.em);
-    /** @param {number | undefined} seat */
-    const placeOf = (seat = 0) => this.#onCanvas({ x: x[seat] ?? 0, y: y[seat] ?? 0 });
+    context.font = `500 ${Math.round(size)}px ${FONT}`;
+    const longest = names.reduce((most, { name }) => (name.length > most.length ? name : most), '');
+    const [wide, high] = [Math.min(context.measureText(longest).width + size, view.width / 5), size * 1.6];
+    const whole = { left: 0, top: 0, right: view.width, bottom: view.height };
+    const [left, right] = [
+      { ...whole, right: wide },
+      { ...whole, left: view.width - wide },
+    ];
+    const [top, bottom] = [
+      { ...whole, bottom: high },
+      { ...whole, top: view.height - high },
+    ];
+
+    const cut = names.flatMap((row) => {
+      if (this.#isInView(this.#onCanvas(row), size / 2)) return [];
+      const places = [row, ...row.seats.map((seat) => ({ x: x[seat], y: y[seat] }))].map((at) => this.#onCanvas(at));
+      const first = places.findIndex((at) => this.#isInView(at, high));
+      if (first < 1) return [];
+      const [from, to] = [places[first - 1], places[first]];
+      const isLevel = Math.abs(to.x - from.x) >= Math.abs(to.y - from.y);
+      const margin = isLevel
+        ? (from.x < high && left) || (from.x > view.width - high && right)
+        : (from.y < high && top) || (from.y > view.height - high && bottom);
+      if (!margin) return [];
+      const at = isLevel
+        ? { x: margin.left + wide / 2, y: (from.y + to.y) / 2 }
+        : { x: to.x, y: margin.top + high / 2 };
+      return [{ name: row.name, margin, at }];
+    });
+    const margins = [...new Set(cut.map(({ margin }) => margin))];
+    for (const box of margins) context.clearRect(box.left, box.top, box.right - box.left, box.bottom - box.top);
+
+    context.fillStyle = this.colours.soft;
     for (const row of names) {
       const at = this.#onCanvas(row);
-      if (!this.#isInView(at, size / 2)) {
-        const first = row.seats.findIndex((seat) => this.#isInView(placeOf(seat), EDGE + size));
-        if (first >= 0) this.#pill(row.name, first > 0 ? placeOf(row.seats[first - 1]) : at, { size: size * 0.9 });
-      } else if (row.isPlaced) {
-        context.font = `500 ${Math.round(size)}px ${FONT}`;
-        context.fillStyle = this.colours.soft;
-        // A long name grows away from its row.
-        const half = context.measureText(row.name).width / 2;
-        const middle = at.x + row.side * Math.max(0, half - size * 0.6);
-        context.fillText(row.name, clamp(middle, half, view.width - half), at.y);
-      }
+      if (!row.isPlaced || !this.#isInView(at, size / 2)) continue;
+      // A long name grows away from its row.
+      const half = context.measureText(row.name).width / 2;
+      const middle = at.x + row.side * Math.max(0, half - size * 0.6);
+      context.fillText(row.name, clamp(middle, half, view.width - half), at.y);
     }
+    for (const { name, at } of cut)
+      this.#pill(name, at, { size: size * 0.9, ground: 'transparent', border: 'transparent' });
+    return margins;
   }
 
   /**

@@ -37,7 +37,7 @@ export const de = {
   eventCancelled: 'Diese Veranstaltung ist abgesagt',
   eventCancelledText: 'Die Karten gelten nicht mehr. Was dafür bezahlt wurde, wird erstattet; Sie müssen nichts tun.',
   eventMoved: 'Diese Veranstaltung wurde verlegt',
-  eventMovedText: (time) => `Sie war zuerst für ${time} geplant. Ihre Karten gelten für den neuen Termin.`,
+  eventMovedText: (time, before) => `Der neue Termin ist ${time}, statt ${before}. Ihre Karten bleiben gültig.`,
   eventMovedReturn: (time) => `Vor der Verlegung gekaufte Karten nehmen wir bis ${time} samt Gebühren zurück.`,
 
   fullPrice: 'Normalpreis',
@@ -436,7 +436,7 @@ export const de = {
       text: 'Melden Sie sich an oder legen Sie ein Konto an.',
     },
     EMAIL_REQUIRED: {
-      title: 'Wohin sollen die Tickets gehen?',
+      title: 'Wohin sollen die Karten gehen?',
       text: 'Geben Sie Ihre E-Mail-Adresse ein.',
     },
     GUEST_HOLD_LIMIT: {

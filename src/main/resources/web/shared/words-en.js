@@ -37,7 +37,7 @@ export const en = {
   eventCancelled: 'This event is cancelled',
   eventCancelledText: 'Its tickets are no longer valid. What was paid for them goes back; you need not do anything.',
   eventMoved: 'This event has moved',
-  eventMovedText: (time) => `It was first planned for ${time}. Your tickets are valid for the new date.`,
+  eventMovedText: (time, before) => `It now takes place on ${time}, instead of ${before}. Your tickets are valid for the new date.`,
   eventMovedReturn: (time) => `Tickets bought before the move can be returned, fees included, until ${time}.`,
 
   fullPrice: 'Full price',

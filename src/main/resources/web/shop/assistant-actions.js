@@ -29,7 +29,8 @@ export function AssistantActions({ actions, onSend, onLeave }) {
     return html`<button key=${confirmationToken} class="primary" onClick=${confirm}>${label}</button>`;
   };
   // Only the button that pays comes with a link to its checkout.
-  const isOrder = actions.some((action) => action.confirmationToken) && actions.some(({ page }) => page?.includes('/holds/'));
+  const isOrder =
+    actions.some((action) => action.confirmationToken) && actions.some(({ page }) => page?.includes('/holds/'));
   return html`
     ${isOrder && html`<${OrderTerms} isPaid />`}
     <p class="suggestions">${actions.map(control)}</p>`;

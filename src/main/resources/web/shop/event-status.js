@@ -76,12 +76,12 @@ export function ClosedSale({ event, onChange }) {
  *
  * @param {{ event: EventJson }} props
  */
-export function MovedNote({ event: { movedFromTime, moveReturnEndTime = '', timeZone } }) {
+export function MovedNote({ event: { startTime = '', movedFromTime, moveReturnEndTime = '', timeZone } }) {
   if (!movedFromTime) return null;
   const canReturn = Date.parse(moveReturnEndTime) > serverNow();
   return html`
     <${Note} title=${w.eventMoved}>
-      <p>${w.eventMovedText(dateAndTime(movedFromTime, timeZone))}</p>
+      <p>${w.eventMovedText(dateAndTime(startTime, timeZone), dateAndTime(movedFromTime, timeZone))}</p>
       ${canReturn && html`<p class="no-print">${w.eventMovedReturn(dateAndTime(moveReturnEndTime, timeZone))}</p>`}
     <//>`;
 }

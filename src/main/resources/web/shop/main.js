@@ -1,4 +1,5 @@
 /** The frame around the buyer's pages. Start here, and with `pages.json`, which says which address shows what. */
+import '../shared/focus.js';
 import { html, render, useState } from '../shared/preact.js';
 import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';

@@ -60,7 +60,8 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
     const email = await contact.save();
     if (!needsCard) onPay({});
     else if (selected) onPay({ paymentMethod: selected });
-    else if (entry) onPay({ providerPaymentMethod: await entry.submit(email), savePaymentMethod: mayKeepCards && isSaving });
+    else if (entry)
+      onPay({ providerPaymentMethod: await entry.submit(email), savePaymentMethod: mayKeepCards && isSaving });
   });
   const isBusy = isOrdering || pay.isBusy;
   const canPay = !isBusy && Boolean(!needsCard || selected || entry);

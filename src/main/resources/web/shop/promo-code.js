@@ -91,7 +91,7 @@ export const priceWith = (sale, seat, offer) =>
 export function CodeNote({ sale, promo: { code, offer, error } }) {
   if (!offer && !error) return null;
   if (Object(error).reason === 'PROMO_CODE_UNKNOWN')
-    return html`<div class="wide"><${WhereCodeWorks} isElsewhere /></div>`;
+    return html`<div class="wide code-note"><${WhereCodeWorks} isElsewhere /></div>`;
   const { discount: { percent, amount } = {}, opensPresale, openedSeats = [] } = offer ?? {};
   const off = percent ? t.percentOff(number(percent)) : amount && t.amountOff(money(amount));
   const effects = [

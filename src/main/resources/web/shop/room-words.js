@@ -66,11 +66,11 @@ export const t = ownWords({
   },
   de: {
     room: 'Warteraum',
-    soldThroughRoom: 'Die Tickets werden über einen Warteraum verkauft',
+    soldThroughRoom: 'Die Karten werden über einen Warteraum verkauft',
     enterUntil: (time) =>
       `Treten Sie bis ${time} ein. Danach wird die Reihenfolge ausgelost; früh zu kommen bringt also nichts.`,
     enterLate: 'Die Teilnahme an der Auslosung ist vorbei. Sie können sich noch hinten anstellen.',
-    enterForList: 'Über den Warteraum kommen Sie auf die Warteliste für zurückgegebene Tickets.',
+    enterForList: 'Über den Warteraum kommen Sie auf die Warteliste für zurückgegebene Karten.',
     enter: 'Warteraum betreten',
     addressUsed: 'Mit Ihrer E-Mail-Adresse hat schon ein anderes Konto teilgenommen. Jede Adresse nimmt einmal teil.',
     needsAccount: 'Sie brauchen ein Konto mit bestätigter E-Mail-Adresse. Jedes Konto nimmt einmal teil.',
@@ -108,7 +108,7 @@ export const t = ownWords({
     turnOverText:
       'Reservierte Plätze können Sie noch bezahlen. Wenn der Warteraum endet, gehen die übrigen Plätze in den freien Verkauf.',
     soldOut: 'Ausverkauft',
-    waitlistText: 'Zurückgegebene Tickets werden denen angeboten, die auf der Warteliste stehen.',
+    waitlistText: 'Zurückgegebene Karten werden denen angeboten, die auf der Warteliste stehen.',
     toWaitlist: 'Auf die Warteliste',
     fair: 'So entsteht die Reihenfolge',
     byBeacon: (round) =>

@@ -70,7 +70,8 @@ export function StripeCard({ publishableKey, onEntry }) {
     /** @type {StripeElement} */
     const card = stripe.elements().create('card', { style: { base: { color, fontFamily, fontSize: '17px' } } });
     /** @param {string} [email] for Stripe's fraud checks */
-    const submit = (email) => createPaymentMethod(stripe, { type: 'card', card, billing_details: { email } }).finally(() => setProblem(''));
+    const submit = (email) =>
+      createPaymentMethod(stripe, { type: 'card', card, billing_details: { email } }).finally(() => setProblem(''));
     card.on('change', (change) => setProblem(change.error?.message ?? ''));
     card.on('loaderror', () => setProblem(w.noCardForm));
     card.on('ready', () => onEntry({ submit }));
@@ -124,7 +125,9 @@ export function StripeWallets(props) {
       buttonType: { applePay: 'buy', googlePay: 'buy' },
       emailRequired: needsEmail,
     });
-    wallets.on('availablepaymentmethodschange', ({ paymentMethods }) => setOffered(Object.values(paymentMethods ?? {}).some(({ available }) => available)));
+    wallets.on('availablepaymentmethodschange', ({ paymentMethods }) =>
+      setOffered(Object.values(paymentMethods ?? {}).some(({ available }) => available)),
+    );
     wallets.on('confirm', async (event) => {
       try {
         const { error } = await elements.submit();

@@ -46,10 +46,9 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
           ${offered.map((kind) => html`<option value=${kind.kindId}>${kind.displayName}</option>`)}
         </select>
       </label>`;
-    const notes = [
-      offered.length === 0 && kindDisplayName,
-      w.access[ACCESS.indexOf(seat.access ?? '')],
-    ].filter(Boolean);
+    const notes = [offered.length === 0 && kindDisplayName, w.access[ACCESS.indexOf(seat.access ?? '')]].filter(
+      Boolean,
+    );
     return html`
       <li key=${index}>
         <span>${name}</span>

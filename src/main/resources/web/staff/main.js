@@ -1,4 +1,5 @@
 /** The frame around the staff pages. Start here, and with `pages.json`, which says who sees what at which address. */
+import '../shared/focus.js';
 import './unsaved.js';
 import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';

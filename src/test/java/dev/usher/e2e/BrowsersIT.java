@@ -40,8 +40,11 @@ class BrowsersIT {
       assertThat(firefox.read("body", "it.querySelectorAll('dialog').length")).isEqualTo("0");
       assertThat(firefox.read(".contact input", "getComputedStyle(it).borderTopStyle"))
           .isEqualTo("solid");
-      assertThat(firefox.read(".payment", "it.innerText")).containsSubsequence("kein gesetzliches Widerrufsrecht", "Summe", "90", "Zahlungspflichtig");
-      assertThat(firefox.read(".payment > .primary", "it.innerText")).isEqualTo("Zahlungspflichtig bestellen");
+      assertThat(firefox.read(".payment", "it.innerText"))
+          .containsSubsequence(
+              "kein gesetzliches Widerrufsrecht", "Summe", "90", "Zahlungspflichtig");
+      assertThat(firefox.read(".payment > .primary", "it.innerText"))
+          .isEqualTo("Zahlungspflichtig bestellen");
       firefox.press(".payment > .primary");
 
       assertThat(firefox.read(".ticket", "it.innerText")).contains("Reihe");
@@ -63,7 +66,8 @@ class BrowsersIT {
           delete CanvasRenderingContext2D.prototype.roundRect;
           """);
       var tab = buyer.reserve(event);
-      assertThat(tab.locator(".contact input").boundingBox().y).isLessThan(tab.viewportSize().height);
+      assertThat(tab.locator(".contact input").boundingBox().y)
+          .isLessThan(tab.viewportSize().height);
       BrowserBuyer.enterCard(tab, GOOD_CARD);
       tab.frameLocator(".card-form").locator("#cvc").press("Enter");
 

@@ -200,6 +200,7 @@ class CheckoutIT {
     var tab = buyer.reserve(event);
     pay(tab, CARD_WITH_3D_SECURE);
     var bankAddress = tab.locator(".bank").getAttribute("src");
+    tab.locator("h2:focus + .bank").waitFor();
     assertThat(Chromium.barriers(tab)).isEmpty();
     var list = buyer.openTab("bookings");
     list.locator(".programme").getByText("Payment not finished").waitFor();
@@ -382,7 +383,7 @@ class CheckoutIT {
     tab.getByText("You paid JP¥9,000.").waitFor();
     assertThat((String) tab.evaluate("billedEmail")).endsWith("@example.org");
     assertThat((String) tab.evaluate("walletOptions"))
-.contains("\"allowedPaymentMethodTypes\":[\"card\"]")
+        .contains("\"allowedPaymentMethodTypes\":[\"card\"]")
         .contains("\"amount\":" + buyer.charges().getFirst().get("amount_received") + ",")
         .contains("\"currency\":\"jpy\"")
         .contains("\"captureMethod\":\"manual\"", "\"paymentMethodCreation\":\"manual\"");

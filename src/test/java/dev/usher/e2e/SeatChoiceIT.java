@@ -65,6 +65,14 @@ class SeatChoiceIT {
       tab.locator("canvas").waitFor();
       awaitOnMap(tab, "€60", "€45", "€30");
       assertThat(bottom(tab, ".legend li:has-text('€30')")).isLessThan(tab.viewportSize().height);
+      assertThat(tab.locator(".legend li").allTextContents())
+          .containsExactly(
+              "€60 Stalls",
+              "€45 Circle",
+              "€30 Balcony",
+              "wheelchair space: €25",
+              "companion seat: Free",
+              "taken");
       assertThat(tab.locator(".wish option").allInnerTexts())
           .containsExactly("at any price", "up to €45", "up to €30");
       assertThat(tab.locator(".wish select").boundingBox().height)

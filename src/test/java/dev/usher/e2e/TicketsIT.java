@@ -120,7 +120,9 @@ class TicketsIT {
     assertThat(TestPdfs.qrCodes(ByteString.copyFrom(Files.readAllBytes(pdf.path())))).hasSize(4);
 
     click(tab, "Return this ticket");
-    tab.getByText("You get €90 back. A wheelchair space and its companion").waitFor();
+    tab.locator(".note:focus")
+        .getByText("You get €90 back. A wheelchair space and its companion")
+        .waitFor();
     click(tab, "Return the ticket");
     tab.getByText("We have refunded €90").waitFor();
     assertThat(tab.locator(".receipts").innerText()).contains("Receipt", "Credit note", "−€90");

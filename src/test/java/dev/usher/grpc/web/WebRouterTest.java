@@ -34,7 +34,7 @@ class WebRouterTest {
   private static final Pattern ASSETS = Pattern.compile("/assets/[0-9a-f]{16}/");
   private static final Pattern PRELOAD = Pattern.compile("rel=\"modulepreload\" href=\"(.+?)\"");
   private static final Pattern IMPORT =
-      Pattern.compile("(?m)^(?:import|export|})[^;\\n]*(?:from|import) ?['\"](.+?)['\"];");
+      Pattern.compile("(?m)^(?:import|export|})(?:[^;\\n]*from)? ?['\"](.+?)['\"];");
 
   private static EdgeFixture edge;
   private static Browser browser;
