@@ -280,6 +280,11 @@
       <version>2.0.5</version>
     </dependency>
     <dependency>
+      <groupId>com.ibm.icu</groupId>
+      <artifactId>icu4j</artifactId>
+      <version>77.1</version>
+    </dependency>
+    <dependency>
       <groupId>org.apache.pdfbox</groupId>
       <artifactId>pdfbox</artifactId>
       <version>3.0.8</version>
@@ -841,6 +846,14 @@
                     <exclude>META-INF/NOTICE*</exclude>
                     <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>**/*.proto</exclude>
+                  </excludes>
+                </filter>
+                <!-- IDNA needs none of the data for locales -->
+                <filter>
+                  <artifact>com.ibm.icu:icu4j</artifact>
+                  <excludes>
+                    <exclude>**/*.res</exclude>
+                    <exclude>**/brkitr/**</exclude>
                   </excludes>
                 </filter>
                 <!-- our own generated classes of the two vendored Google definitions are used -->

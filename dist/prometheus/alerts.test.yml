@@ -29,6 +29,7 @@ tests:
       - { series: 'usher_pending_settlement_age_seconds{job="usher", kind="refund"}', values: '0+10x10 0x110' }
       - { series: 'usher_mail_stopped{job="usher", instance="n1"}', values: '1x10 0x110' }
       - { series: 'usher_mail_delay_seconds{job="usher", instance="n1"}', values: '0+5x120' }
+      - { series: 'usher_mail_failed{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_webhook_delay_seconds{job="usher", instance="n1"}', values: '0+5x120' }
     promql_expr_test:
       - expr: ALERTS
@@ -67,6 +68,7 @@ tests:
       - { series: 'usher_pending_settlement_age_seconds{job="usher", kind="refund"}', values: '0+15x120' }
       - { series: 'usher_mail_stopped{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_mail_delay_seconds{job="usher", instance="n1"}', values: '1800+15x120' }
+      - { series: 'usher_mail_failed{job="usher", instance="n1"}', values: '5x120' }
       - { series: 'usher_mail_quarantined{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_webhook_switched_off{job="usher", instance="n1"}', values: '1x120' }
     promql_expr_test:
@@ -90,5 +92,6 @@ tests:
           - { labels: '{alertname="UsherSettlementsPending"}', value: 1 }
           - { labels: '{alertname="UsherMailStopped"}', value: 1 }
           - { labels: '{alertname="UsherMailDelayed"}', value: 1 }
+          - { labels: '{alertname="UsherMailFailing"}', value: 1 }
           - { labels: '{alertname="UsherMailQuarantined"}', value: 1 }
           - { labels: '{alertname="UsherWebhookFails"}', value: 1 }

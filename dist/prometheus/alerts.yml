@@ -136,6 +136,14 @@ groups:
           summary: "Mail is more than half an hour behind, or more than 100 mails are set aside."
           runbook_url: docs/runbook.md#ushermaildelayed
 
+      - alert: UsherMailFailing
+        expr: max by (job) (usher_mail_failed) >= 5
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The mails of {{ $value }} bookings were given up within an hour."
+          runbook_url: docs/runbook.md#ushermailfailing
+
       - alert: UsherMailQuarantined
         expr: max by (job) (usher_mail_quarantined) > 0
         for: 5m

@@ -183,6 +183,7 @@ class ArchitectureTest {
         "seats.mail");
     allow(
         "grpc.mail",
+        "ticket",
         "seats.holder",
         "directory",
         "grpc",

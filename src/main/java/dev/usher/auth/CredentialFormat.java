@@ -48,7 +48,9 @@ public final class CredentialFormat {
   /** The forms in which the address may be stored. */
   static List<String> spellings(String typed) {
     var clean = normalize(typed);
-    return Stream.of(asReleasesStored(typed), clean, Characters.normalize(clean, Form.NFD))
+    // The email fields of some browsers have sent an international domain in its ASCII form.
+    var ascii = EmailAddresses.forSmtp(clean).orElse(clean);
+    return Stream.of(asReleasesStored(typed), clean, Characters.normalize(clean, Form.NFD), ascii)
         .distinct()
         .toList();
   }

@@ -16,11 +16,13 @@ import dev.usher.mail.outbox.JobMailer;
 import dev.usher.mail.outbox.MailProgress;
 import dev.usher.mail.outbox.OutboxSender;
 import dev.usher.mail.transport.MailDirectory;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The parts of a node that send mail and print documents. */
 final class NodeMail implements AutoCloseable {
@@ -51,7 +53,9 @@ final class NodeMail implements AutoCloseable {
     var printer = outside.printer();
     var mailer =
         new JobMailer(directory, new LinkSigners(directory, random), papers, printer, environment);
-    this.sender = transport.map(to -> new OutboxSender(seats, to, mailer, environment));
+    this.sender =
+        transport.map(
+            to -> new OutboxSender(seats, to, mailer, settings.mail().maxPerMinute(), environment));
     var accounts =
         new AccountMails(
             transport,
@@ -105,14 +109,22 @@ final class NodeMail implements AutoCloseable {
         .description("Age of the oldest mail that has not been tried yet; 0 if mail is off.")
         .baseUnit("seconds")
         .register(metrics);
-    Gauge.builder("usher.mail.quarantined", this::quarantined)
+    Gauge.builder("usher.mail.failed", this::failedInLastHour)
+        .description("Bookings with a mail that was given up in the last hour.")
+        .register(metrics);
+    Gauge.builder("usher.mail.quarantined", () -> sum(view -> view.mail().quarantinedCount()))
         .description("Mails that are not tried again, since nodes died while sending them.")
         .register(metrics);
   }
 
-  private int quarantined() {
+  private int failedInLastHour() {
+    long sinceMs = environment.millis() - Duration.ofHours(1).toMillis();
+    return sum(view -> view.mail().failureCountSince(sinceMs));
+  }
+
+  private int sum(Function<SeatGroupView, Integer> query) {
     return seats.all().stream()
-        .map(group -> group.readStale(view -> view.mail().quarantinedCount()))
+        .map(group -> group.readStale(query::apply))
         .mapToInt(count -> environment.await(count, SAMPLE_TIMEOUT))
         .sum();
   }

@@ -1,5 +1,6 @@
 package dev.usher.text;
 
+import com.ibm.icu.text.IDNA;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer.Form;
@@ -24,7 +25,9 @@ public final class EmailAddresses {
   /** A plausibility check: only the mail server knows whether an address exists. */
   private static final Pattern ADDRESS =
       Pattern.compile(
-          "(?=[^@]{1,64}@)" + ATOM + "(\\.+" + ATOM + ")*\\.*@" + LABEL + "(\\." + LABEL + ")+");
+          "(?=[^@]{1,64}@)" + ATOM + "(\\.+" + ATOM + ")*\\.*@" + LABEL + "(\\." + LABEL + ")*");
+
+  private static final Pattern ASCII_DOMAIN = Pattern.compile("[\\w-]{1,63}(\\.[\\w-]{1,63})*");
 
   private EmailAddresses() {}
 
@@ -53,7 +56,38 @@ public final class EmailAddresses {
       address = unwrap(decode(address.substring(MAILTO.length()).split("\\?", 2)[0]));
     }
     return Optional.of(Characters.normalize(address.toLowerCase(Locale.ROOT), Form.NFC))
-        .filter(found -> found.length() <= MAX_LENGTH && ADDRESS.matcher(found).matches());
+        // A house may send from a host without a dot, but a person who types one has left out a
+        // part.
+        .filter(found -> found.lastIndexOf('.') > found.indexOf('@'))
+        .filter(found -> forSmtp(found).isPresent());
+  }
+
+  /**
+   * A bare address as SMTP takes it; empty if it cannot be sent to. Every address that {@link
+   * #find} accepts has this form. Only the part before the {@code @} may have other than ASCII
+   * characters.
+   */
+  public static Optional<String> forSmtp(String address) {
+    if (address.length() > MAX_LENGTH || !ADDRESS.matcher(address).matches()) {
+      return Optional.empty();
+    }
+    int at = address.indexOf('@');
+    var name = address.substring(0, at);
+    // Some providers have given out such names. RFC 5321 allows them only in quotes.
+    var local = name.contains("..") || name.endsWith(".") ? '"' + name + '"' : name;
+    var domain = address.substring(at + 1);
+    return (ASCII_DOMAIN.matcher(domain).matches() ? Optional.of(domain) : toAscii(domain))
+        .filter(ASCII_DOMAIN.asMatchPredicate())
+        .map(ascii -> local + "@" + ascii);
+  }
+
+  /** IDNA2008. The JDK has only IDNA2003, which turns ß into ss, and so names another domain. */
+  private static Optional<String> toAscii(String domain) {
+    var info = new IDNA.Info();
+    var ascii =
+        IDNA.getUTS46Instance(IDNA.NONTRANSITIONAL_TO_ASCII | IDNA.CHECK_BIDI)
+            .nameToASCII(domain, new StringBuilder(), info);
+    return info.hasErrors() ? Optional.empty() : Optional.of(ascii.toString());
   }
 
   /** Removes the punctuation of a list or sentence, and pairs of brackets and quotes. */

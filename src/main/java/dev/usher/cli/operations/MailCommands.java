@@ -5,6 +5,7 @@ import dev.usher.api.mail.v1.GroupMailStatus;
 import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.mail.v1.MailStatus;
 import dev.usher.api.mail.v1.ReleaseQuarantinedMailRequest;
+import dev.usher.api.mail.v1.ResendFailedMailRequest;
 import dev.usher.api.mail.v1.SendTestMailRequest;
 import dev.usher.api.mail.v1.SkipMailBacklogRequest;
 import dev.usher.cli.client.UsherClient;
@@ -36,6 +37,7 @@ public final class MailCommands {
         new Status(cli),
         new SendTest(cli),
         resend,
+        new ResendFailed(cli),
         new Release(cli),
         new Skip(cli));
   }
@@ -72,6 +74,7 @@ public final class MailCommands {
                     Times.text(failure.getFailTime()), failure.getBooking(), failure.getStatus()));
       }
       lines.add("→ Correct the address, then: usher mail resend BOOKING");
+      lines.add("→ If the mail server was the cause: usher mail resend-failed");
     }
     if (status.getGroupsList().stream().anyMatch(GroupMailStatus::hasBacklogTime)) {
       lines.add("\n→ If the backlog does not shrink, find the cause with: usher mail test ADDRESS");
@@ -151,6 +154,26 @@ public final class MailCommands {
                   : "%s could not send it: %s"
                       .formatted(result.getNode(), Characters.printable(result.getProblem())));
       return isSent ? ExitCode.OK : ExitCode.FAILED;
+    }
+  }
+
+  @Command(
+      name = "resend-failed",
+      header = "Send all mails again that were given up.",
+      description = {"", "Requires the role operator or box-office."},
+      footer = {"", "Example:", "  usher mail resend-failed"})
+  static final class ResendFailed extends ApiCommand {
+    ResendFailed(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var status =
+          client.call(
+              MailServiceGrpc.getResendFailedMailMethod(),
+              ResendFailedMailRequest.newBuilder().setRequestId(newRequestId()).build());
+      return print(status, () -> text(status));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.usher.api.mail.v1.MailStatus;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ReleaseQuarantinedMailRequest;
+import dev.usher.api.mail.v1.ResendFailedMailRequest;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.api.mail.v1.SendTestMailRequest;
@@ -36,9 +37,11 @@ import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.ReleaseMail;
+import dev.usher.seats.proto.RetryFailedMail;
 import dev.usher.seats.proto.SkipMail;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
+import dev.usher.ticket.BookingNumber;
 import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -116,6 +119,12 @@ public final class MailGrpcService implements MailServicePowerApi {
     return authorizer.unary(in, metadata, call -> skip(in, call));
   }
 
+  @Override
+  public CompletionStage<MailStatus> resendFailedMail(
+      ResendFailedMailRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> whileOn(() -> resendFailed(in, call)));
+  }
+
   private <T> CompletionStage<T> whileOn(Supplier<CompletionStage<T>> call) {
     if (!atOnce.isOn()) {
       throw ApiErrors.of(
@@ -157,11 +166,22 @@ public final class MailGrpcService implements MailServicePowerApi {
                     .build());
   }
 
-  private CompletionStage<MailStatus> release(ReleaseQuarantinedMailRequest in, CallContext call) {
+  private void requireVersion6() {
     if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V6)) {
       throw ApiErrors.of(
           ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
     }
+  }
+
+  private CompletionStage<MailStatus> resendFailed(ResendFailedMailRequest in, CallContext call) {
+    requireVersion6();
+    var retry =
+        MailCommand.newBuilder().setRetryFailed(RetryFailedMail.getDefaultInstance()).build();
+    return inAllGroups("ResendFailedMail", in.getRequestId(), retry, call);
+  }
+
+  private CompletionStage<MailStatus> release(ReleaseQuarantinedMailRequest in, CallContext call) {
+    requireVersion6();
     var release = MailCommand.newBuilder().setRelease(ReleaseMail.getDefaultInstance()).build();
     return inAllGroups("ReleaseQuarantinedMail", in.getRequestId(), release, call);
   }
@@ -218,6 +238,10 @@ public final class MailGrpcService implements MailServicePowerApi {
             job.getKind() == MailJob.Kind.KIND_OFFER
                 ? ResourceNames.hold(job.getEventId(), job.getBookingId())
                 : ResourceNames.booking(job.getEventId(), job.getBookingId()))
+        .setBookingNumber(
+            job.getKind() == MailJob.Kind.KIND_OFFER
+                ? ""
+                : BookingNumber.of(job.getEventId(), job.getBookingId()))
         .setStatus(mail.getStatus())
         .setFailTime(Timestamps.fromMillis(mail.getTimeMillis()))
         .build();

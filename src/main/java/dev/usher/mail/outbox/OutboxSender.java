@@ -5,6 +5,7 @@ import dev.usher.environment.Environment;
 import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.mail.transport.MailTransport.RelayException;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.Replica;
 import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroupView;
@@ -15,6 +16,7 @@ import dev.usher.seats.proto.MailOutcome.Result;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -24,7 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Sends the mail of the seat groups that this node leads. It has one thread, which rests so that it
- * takes at most a quarter of a processor. While the relay takes no mail, nothing advances.
+ * takes at most a quarter of a processor. While the relay is down, nothing advances. During a
+ * {@link RelayPause}, each queue tries one mail in a turn, and another one in the next.
  */
 public final class OutboxSender implements AutoCloseable {
   /** Mails that are sent before they are recorded, and so may be repeated. */
@@ -37,6 +40,12 @@ public final class OutboxSender implements AutoCloseable {
   private static final Duration IDLE_PAUSE = Duration.ofMillis(500);
   private static final Backoff RELAY_PAUSE =
       new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(15));
+  private static final Backoff PROBE_PAUSE =
+      new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+
+  /** A low rate makes batches smaller, so that the queues still take turns. */
+  private static final Duration MAX_BATCH_TIME = Duration.ofSeconds(10);
+
   private static final int REST_PER_WORK = 3;
 
   /** The first mail loads many classes; that is no reason to hold the second back for long. */
@@ -46,17 +55,30 @@ public final class OutboxSender implements AutoCloseable {
   private final MailTransport transport;
   private final JobMailer mailer;
   private final BackgroundLoop loop;
+  private final SeatGroups seats;
+  private final int maxPerMinute;
+  private final RelayPause pause;
   private volatile String problem = "";
   private MailTransport.@Nullable Connection connection;
 
-  /** Whether the relay has failed in this turn. */
-  private boolean isRelayDown;
+  /** Why the relay has failed in this turn; else empty. */
+  private String outage = "";
 
   private int relayFailures;
   private long restedAtCpuNanos;
 
+  /**
+   * @param maxPerMinute of the whole cluster; 0 for no limit
+   */
   public OutboxSender(
-      SeatGroups seats, MailTransport transport, JobMailer mailer, Environment environment) {
+      SeatGroups seats,
+      MailTransport transport,
+      JobMailer mailer,
+      int maxPerMinute,
+      Environment environment) {
+    this.seats = seats;
+    this.maxPerMinute = maxPerMinute;
+    this.pause = new RelayPause(environment);
     this.loop = new BackgroundLoop(environment, "mail");
     this.transport = transport;
     this.mailer = mailer;
@@ -70,7 +92,7 @@ public final class OutboxSender implements AutoCloseable {
     loop.start(this::work);
   }
 
-  /** Why the relay did not take the mail that this node tried in its last turn; else empty. */
+  /** Why the relay takes no mail from this node; else empty. */
   public String problem() {
     return problem;
   }
@@ -79,16 +101,19 @@ public final class OutboxSender implements AutoCloseable {
   private Duration work() {
     restedAtCpuNanos = cpuNanos();
     boolean hasWorked = takeTurn();
-    relayFailures = isRelayDown ? relayFailures + 1 : 0;
-    if (isRelayDown) {
-      return RELAY_PAUSE.after(relayFailures);
+    if (problem.isEmpty()) {
+      relayFailures = 0;
+    } else if (!outage.isEmpty()) {
+      return RELAY_PAUSE.after(++relayFailures);
+    } else if (hasWorked) {
+      return PROBE_PAUSE.after(++relayFailures);
     }
     return hasWorked ? earnedRest() : IDLE_PAUSE;
   }
 
   /** One batch from each queue of each group. False if nothing was done. */
   boolean takeTurn() {
-    isRelayDown = false;
+    outage = "";
     boolean hasWorked = false;
     for (var group : groups) {
       try {
@@ -99,11 +124,38 @@ public final class OutboxSender implements AutoCloseable {
         }
       }
     }
-    if (!isRelayDown && !problem.isEmpty()) {
-      log.info("mail no longer waits for the relay");
-      problem = "";
-    }
+    report(outage.isEmpty() ? pause.problem() : outage);
     return hasWorked;
+  }
+
+  private void report(String current) {
+    if (current.isEmpty() && !problem.isEmpty()) {
+      log.info("mail no longer waits for the relay");
+    } else if (!current.equals(problem)) {
+      log.warn("mail has stopped: {}", current);
+    }
+    problem = current;
+  }
+
+  /**
+   * The least time between two mails. A node has the share of the rate that it has of the groups.
+   */
+  Duration spacing() {
+    if (maxPerMinute == 0) {
+      return Duration.ZERO;
+    }
+    long led = Math.max(1, seats.all().stream().filter(Replica::isLeader).count());
+    return Duration.ofMinutes(groups.size()).dividedBy(led * maxPerMinute);
+  }
+
+  private boolean maySend(int sentInBatch) {
+    return outage.isEmpty()
+        && !loop.isClosed()
+        && spacing().multipliedBy(sentInBatch).compareTo(MAX_BATCH_TIME) < 0;
+  }
+
+  private void rest() {
+    loop.pause(Collections.max(List.of(earnedRest(), spacing())));
   }
 
   private List<MailOutcome> send(
@@ -116,24 +168,22 @@ public final class OutboxSender implements AutoCloseable {
         var to = recipients.get(outcomes.size());
         if (to.isEmpty()) {
           outcomes.add(outcome(job, Result.RESULT_NO_RECIPIENT, ""));
-        } else if (sent++ >= guard.batchSize()
-            || isRelayDown
-            || loop.isClosed()
-            || !group.isLeader()) {
+        } else if (sent >= guard.batchSize() || !maySend(sent) || !group.isLeader()) {
           break;
         } else {
           var relay = connect();
-          outcomes.add(
-              guard.run(job, () -> deliver(job, mailer.prepare(group, job, to.get()), relay)));
-          loop.pause(earnedRest());
+          var outcome =
+              guard.run(job, () -> deliver(job, mailer.prepare(group, job, to.get()), relay));
+          outcomes.add(knownTo(group, outcome));
+          sent++;
+          rest();
+          if (outcome.getResult() == Result.RESULT_POSTPONED) {
+            break;
+          }
         }
       }
     } catch (RelayException e) {
-      if (!e.reason().equals(problem)) {
-        log.warn("mail has stopped: {}", e.reason());
-      }
-      problem = e.reason();
-      isRelayDown = true;
+      outage = e.reason();
     } catch (RuntimeException e) {
       // Those that were sent are still recorded.
       log.info("mail waits: cause={}", e.toString());
@@ -143,6 +193,13 @@ public final class OutboxSender implements AutoCloseable {
     return outcomes;
   }
 
+  private static MailOutcome knownTo(Replica<SeatGroupView> group, MailOutcome outcome) {
+    return outcome.getResult() == Result.RESULT_POSTPONED
+            && group.clusterVersion() < ClusterVersion.V6
+        ? outcome.toBuilder().setResult(Result.RESULT_DEFERRED).build()
+        : outcome;
+  }
+
   private MailTransport.Connection connect() throws RelayException {
     if (connection == null) {
       connection = transport.open();
@@ -150,7 +207,7 @@ public final class OutboxSender implements AutoCloseable {
     return connection;
   }
 
-  private static MailOutcome deliver(
+  private MailOutcome deliver(
       MailJob job, Supplier<Optional<Mail>> writer, MailTransport.Connection relay)
       throws RelayException {
     try {
@@ -159,11 +216,11 @@ public final class OutboxSender implements AutoCloseable {
         return outcome(job, Result.RESULT_NO_RECIPIENT, "");
       }
       var delivery = relay.send(mail.get());
-      return switch (delivery.verdict()) {
-        case ACCEPTED -> outcome(job, Result.RESULT_ACCEPTED, "");
-        case DEFERRED -> outcome(job, Result.RESULT_DEFERRED, delivery.status());
-        case REFUSED -> outcome(job, Result.RESULT_FAILED, delivery.status());
-      };
+      if (delivery.verdict() != MailTransport.Verdict.ACCEPTED) {
+        // The relay may have hung up, or may still owe an answer.
+        disconnect();
+      }
+      return outcome(job, pause.resultOf(mail.get().to(), delivery), delivery.status());
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       // One mail must not hold up all that follow.
       log.error("mail={} booking={} not written", job.getKind(), job.getBookingId(), e);

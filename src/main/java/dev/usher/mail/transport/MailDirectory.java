@@ -1,7 +1,6 @@
 package dev.usher.mail.transport;
 
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
 import java.io.BufferedOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -11,7 +10,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Properties;
 
 /**
  * Writes each mail as {@code ID.eml} instead of sending it, and keeps only the newest. The nodes of
@@ -22,7 +20,6 @@ public final class MailDirectory implements MailTransport {
   public static final long MAX_BYTES = 64 << 20;
 
   private final Path directory;
-  private final Session session = Session.getInstance(new Properties());
 
   public MailDirectory(Path directory) {
     this.directory = directory;
@@ -45,7 +42,7 @@ public final class MailDirectory implements MailTransport {
 
   private Delivery write(Mail mail) throws RelayException {
     try {
-      var message = MimeWriter.write(mail, session);
+      var message = MimeWriter.write(mail);
       if (message.isEmpty()) {
         return new Delivery(Verdict.REFUSED, "553 5.1.3");
       }

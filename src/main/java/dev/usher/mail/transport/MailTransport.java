@@ -25,8 +25,12 @@ public interface MailTransport {
 
   enum Verdict {
     ACCEPTED,
-    /** It may be accepted later. */
+    /** Not now, for a reason that lies in this mail or its recipient. */
     DEFERRED,
+    /** The answer names a quota, or the account that sends. */
+    LIMITED,
+    /** Not accepted, and only the answers to other mails can show whether this one is the cause. */
+    UNEXPLAINED,
     /** The address takes no mail. */
     REFUSED
   }

@@ -13,11 +13,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Properties;
 
 /** Reads what {@link MimeWriter} wrote. */
 public final class MimeReader {
-  private static final Session SESSION = Session.getInstance(new Properties());
+  private static final Session SESSION = MimeWriter.session(true);
 
   private final List<Mail.Attachment> attachments = new ArrayList<>();
   private String text = "";

@@ -1,20 +1,20 @@
 package dev.usher.mail.transport;
 
+import dev.usher.text.EmailAddresses;
 import jakarta.activation.DataHandler;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Part;
 import jakarta.mail.Session;
-import jakarta.mail.internet.AddressException;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
 import jakarta.mail.util.ByteArrayDataSource;
 import java.io.UnsupportedEncodingException;
-import java.net.IDN;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.regex.Pattern;
 
 /** Turns a {@link Mail} into MIME. No text can add a header or a recipient. */
@@ -23,30 +23,41 @@ public final class MimeWriter {
   private static final int MAX_HEADER_CHARACTERS = 200;
   private static final Pattern BREAKS = Pattern.compile("[\\p{Cc}\\u2028\\u2029]+");
 
-  /** RFC 5321's Dot-string and Domain. */
-  private static final Pattern ADDRESS =
-      Pattern.compile("[\\w!#$%&'*+/=?^`{|}~.-]{1,64}@[A-Za-z0-9.-]{1,253}");
+  private static final Session ASCII = session(false);
+  private static final Session UTF8 = session(true);
 
   private MimeWriter() {}
 
-  /**
-   * The address as SMTP takes it, with an international domain in its ASCII form. Empty if it is
-   * not exactly one address, or has other than ASCII characters before the {@code @}.
-   */
-  public static Optional<InternetAddress> address(String text) {
-    int at = text.lastIndexOf('@');
-    try {
-      var ascii = text.substring(0, at + 1) + IDN.toASCII(text.substring(at + 1));
-      return ADDRESS.matcher(ascii).matches()
-          ? Optional.of(new InternetAddress(ascii, true))
-          : Optional.empty();
-    } catch (AddressException | IllegalArgumentException e) {
-      return Optional.empty();
-    }
+  /** Not parsed by the library, whose rule is narrower. */
+  static Optional<InternetAddress> address(String text) {
+    return EmailAddresses.forSmtp(text)
+        .map(
+            checked -> {
+              var address = new InternetAddress();
+              address.setAddress(checked);
+              return address;
+            });
   }
 
-  /** Empty if the recipient is no {@link #address}. */
-  static Optional<MimeMessage> write(Mail mail, Session session)
+  /** Whether only a relay with SMTPUTF8 (RFC 6531) can take the mail. */
+  static boolean needsUtf8(Mail mail) {
+    return !isAscii(mail.to()) || !isAscii(mail.from().address());
+  }
+
+  static boolean isAscii(String address) {
+    return EmailAddresses.forSmtp(address).orElse("").chars().allMatch(c -> c < 128);
+  }
+
+  /** For messages whose headers are in UTF-8 (RFC 6532), or in ASCII. */
+  static Session session(boolean isUtf8) {
+    var properties = new Properties();
+    properties.setProperty("mail.mime.allowutf8", Boolean.toString(isUtf8));
+    properties.setProperty("mail.mime.address.strict", "false");
+    return Session.getInstance(properties);
+  }
+
+  /** Empty unless the recipient is exactly one address. */
+  static Optional<MimeMessage> write(Mail mail)
       throws MessagingException, MailTransport.RelayException {
     var to = address(mail.to());
     if (to.isEmpty()) {
@@ -55,7 +66,7 @@ public final class MimeWriter {
     var from = sender(mail.from());
     var id = "<" + mail.id() + from.getAddress().substring(from.getAddress().indexOf('@')) + ">";
     var message =
-        new MimeMessage(session) {
+        new MimeMessage(needsUtf8(mail) ? UTF8 : ASCII) {
           @Override
           protected void updateMessageID() throws MessagingException {
             setHeader("Message-ID", id);
@@ -63,7 +74,7 @@ public final class MimeWriter {
         };
     message.setFrom(from);
     var replyTo = address(mail.from().replyTo());
-    if (replyTo.isPresent()) {
+    if (replyTo.isPresent() && isAscii(mail.from().replyTo())) {
       message.setReplyTo(new InternetAddress[] {replyTo.get()});
     }
     message.setRecipient(Message.RecipientType.TO, to.get());

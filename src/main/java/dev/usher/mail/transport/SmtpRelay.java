@@ -3,15 +3,10 @@ package dev.usher.mail.transport;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
-import jakarta.mail.Transport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
-import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 
 /** One SMTP relay. With TLS, its certificate must be trusted by the JVM and name the host. */
 public final class SmtpRelay implements MailTransport {
@@ -28,36 +23,30 @@ public final class SmtpRelay implements MailTransport {
    */
   public record Server(String host, int port, Tls tls, String user, Duration timeout) {}
 
-  private static final int SHUTTING_DOWN = 421;
-  private static final int LOGIN_REQUIRED = 530;
-  private static final Pattern ENHANCED_STATUS =
-      Pattern.compile("^\\d{3}[ -]([45](\\.\\d{1,3}){2})");
-
-  /** Servers report these in their answer to the recipient, though they are not about it. */
-  private static final Pattern ABOUT_THE_SENDER =
-      Pattern.compile("(?i)\\s(relay(ing)?|authenticat\\w+|sender|client host)\\b");
-
-  private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
+  /** Asked at each login, so that a new secret needs no restart. */
+  public interface Credentials {
+    /** A password, or a token if these are {@link OAuthTokens}. */
+    String secret() throws RelayException;
+  }
 
   private final Server server;
-  private final Supplier<String> password;
+  private final Credentials credentials;
   private final Session session;
 
   /**
-   * @param password asked for at each login, so that a changed one needs no restart
    * @param ownHost the name by which this node greets the relay
    */
-  public SmtpRelay(Server server, Supplier<String> password, String ownHost) {
-    this(server, password, ownHost, Optional.empty());
+  public SmtpRelay(Server server, Credentials credentials, String ownHost) {
+    this(server, credentials, ownHost, Optional.empty());
   }
 
   /**
    * @param trust decides on certificates in place of the JVM's trust store
    */
   public SmtpRelay(
-      Server server, Supplier<String> password, String ownHost, Optional<SSLContext> trust) {
+      Server server, Credentials credentials, String ownHost, Optional<SSLContext> trust) {
     this.server = server;
-    this.password = password;
+    this.credentials = credentials;
     var timeout = Long.toString(server.timeout().toMillis());
     var properties = new Properties();
     properties.setProperty("mail.smtp.localhost", greeting(ownHost));
@@ -70,6 +59,10 @@ public final class SmtpRelay implements MailTransport {
     var startTls = Boolean.toString(server.tls() == Tls.STARTTLS);
     properties.setProperty("mail.smtp.starttls.enable", startTls);
     properties.setProperty("mail.smtp.starttls.required", startTls);
+    properties.setProperty("mail.mime.allowutf8", "true");
+    if (credentials instanceof OAuthTokens) {
+      properties.setProperty("mail.smtp.auth.mechanisms", "XOAUTH2");
+    }
     trust.ifPresent(own -> properties.put("mail.smtp.ssl.socketFactory", own.getSocketFactory()));
     this.session = Session.getInstance(properties);
   }
@@ -85,18 +78,36 @@ public final class SmtpRelay implements MailTransport {
   @Override
   public Connection open() throws RelayException {
     try {
-      var transport = session.getTransport("smtp");
-      if (server.user().isEmpty()) {
-        transport.connect(server.host(), server.port(), null, null);
-      } else {
-        transport.connect(server.host(), server.port(), server.user(), password.get());
-      }
-      return new SmtpConnection(transport);
+      return connectWithValidSecret();
     } catch (AuthenticationFailedException e) {
-      throw failure("refused the login; check usher.mail.smtp.user and password-file", e);
+      var secret = credentials instanceof OAuthTokens ? "oauth" : "password-file";
+      throw failure("refused the login; check usher.mail.smtp.user and " + secret, e);
     } catch (MessagingException | RuntimeException e) {
       throw failure("cannot be used", e);
     }
+  }
+
+  private Connection connectWithValidSecret() throws MessagingException, RelayException {
+    try {
+      return connect();
+    } catch (AuthenticationFailedException e) {
+      // A token can be revoked before its time.
+      if (credentials instanceof OAuthTokens tokens) {
+        tokens.forget();
+        return connect();
+      }
+      throw e;
+    }
+  }
+
+  private Connection connect() throws MessagingException, RelayException {
+    var transport = new SmtpDialogue(session, server.timeout());
+    if (server.user().isEmpty()) {
+      transport.connect(server.host(), server.port(), null, null);
+    } else {
+      transport.connect(server.host(), server.port(), server.user(), credentials.secret());
+    }
+    return new SmtpConnection(transport);
   }
 
   private RelayException failure(String what, Throwable failure) {
@@ -104,7 +115,7 @@ public final class SmtpRelay implements MailTransport {
     while (cause.getCause() != null) {
       cause = cause.getCause();
     }
-    var text = ADDRESS.matcher(String.valueOf(cause.getMessage())).replaceAll("(address)");
+    var text = SmtpRefusals.withoutAddresses(String.valueOf(cause.getMessage()));
     text = text.replaceAll("\\p{Cc}+", " ").strip();
     return new RelayException(
         "the mail server %s:%d %s (%s)"
@@ -116,50 +127,21 @@ public final class SmtpRelay implements MailTransport {
   }
 
   private final class SmtpConnection implements Connection {
-    private final Transport transport;
+    private final SmtpDialogue transport;
 
-    SmtpConnection(Transport transport) {
+    SmtpConnection(SmtpDialogue transport) {
       this.transport = transport;
     }
 
     @Override
     public Delivery send(Mail mail) throws RelayException {
       try {
-        var message = MimeWriter.write(mail, session);
-        if (message.isEmpty()) {
-          return new Delivery(Verdict.REFUSED, "553 5.1.3");
-        }
-        transport.sendMessage(message.get(), message.get().getAllRecipients());
-        return Delivery.ACCEPTED;
+        return transport.deliver(mail);
       } catch (MessagingException e) {
-        return delivery(e);
+        throw failure("takes no mail", e);
       } catch (IllegalStateException e) {
         throw failure("closed the connection", e);
       }
-    }
-
-    /**
-     * Only a 5xx about the recipient is final. One about the content is often about the sender's
-     * account, which an operator can repair.
-     */
-    private Delivery delivery(MessagingException failure) throws RelayException {
-      for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-        var answer = String.valueOf(cause.getMessage());
-        if (cause instanceof SMTPAddressFailedException refusal
-            && isAboutOneMail(refusal.getReturnCode())) {
-          boolean isFinal =
-              refusal.getReturnCode() >= 500 && !ABOUT_THE_SENDER.matcher(answer).find();
-          return new Delivery(
-              isFinal ? Verdict.REFUSED : Verdict.DEFERRED,
-              status(refusal.getReturnCode(), answer));
-        }
-        if (cause instanceof SMTPSendFailedException refusal
-            && isAboutOneMail(refusal.getReturnCode())
-            && !refusal.getCommand().startsWith("MAIL")) {
-          return new Delivery(Verdict.DEFERRED, status(refusal.getReturnCode(), answer));
-        }
-      }
-      throw failure("takes no mail", failure);
     }
 
     @Override
@@ -170,14 +152,5 @@ public final class SmtpRelay implements MailTransport {
         // Every mail has its answer already.
       }
     }
-  }
-
-  private static boolean isAboutOneMail(int code) {
-    return code >= 400 && code != SHUTTING_DOWN && code != LOGIN_REQUIRED;
-  }
-
-  private static String status(int code, String answer) {
-    var enhanced = ENHANCED_STATUS.matcher(answer);
-    return code + (enhanced.find() ? " " + enhanced.group(1) : "");
   }
 }

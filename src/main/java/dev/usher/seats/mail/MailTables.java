@@ -30,6 +30,9 @@ public final class MailTables implements MailView {
   /** While this many wait, the cursor stands still. */
   public static final int MAX_WAITING = 10_000;
 
+  /** Mails that are queued in bulk leave room for those that the relay defers. */
+  static final int MAX_QUEUED = MAX_WAITING - 1_000;
+
   /** The oldest is forgotten first. */
   public static final int MAX_FAILURES = 10_000;
 
@@ -68,8 +71,8 @@ public final class MailTables implements MailView {
   private final RowTable<String, WaitingMail>.Deadlines nextTries;
   private final RowTable<String, BegunMail> begun;
   private final RowTable<String, BegunMail>.Deadlines begunByRevision;
-  private final RowTable<String, FailedMail> failures;
-  private final RowTable<String, FailedMail>.Deadlines failuresByAge;
+  private final MailFailures failures;
+  private boolean isVersion6;
 
   public MailTables(Tables tables, LedgerView ledger) {
     this.ledger = ledger;
@@ -97,20 +100,19 @@ public final class MailTables implements MailView {
             row -> keyOf(row.getJob()),
             Tables.Limit.ofRows(MAX_BEGUN));
     begunByRevision = begun.deadlines(row -> row.getJob().getRevision());
-    failures =
-        tables.declare(
-            "mail_failures",
-            FailedMail.parser(),
-            row -> bookingOf(row.getJob()),
-            Tables.Limit.ofRows(MAX_FAILURES));
-    failuresByAge = failures.deadlines(FailedMail::getTimeMillis);
+    failures = new MailFailures(tables);
+  }
+
+  /** From now on a booking keeps several failures, and other commands can queue mails. */
+  public void enableVersion6() {
+    isVersion6 = true;
   }
 
   private static String keyOf(MailJob job) {
     return bookingOf(job) + "/" + job.getRevision() + "/" + job.getKindValue();
   }
 
-  private static String bookingOf(MailJob job) {
+  static String bookingOf(MailJob job) {
     // A mail that does not reach a friend is no problem of the buyer's address.
     var booking = bookingKey(job.getEventId(), job.getBookingId());
     return job.getIssue() == 0 ? booking : booking + "/" + job.getIssue();
@@ -135,6 +137,7 @@ public final class MailTables implements MailView {
       case ADVANCE -> advance(timeMs, command.getAdvance());
       case BEGIN -> begin(command.getBegin());
       case RELEASE -> release(timeMs);
+      case RETRY_FAILED -> retryFailed(timeMs);
       case SKIP -> skip();
       case QUEUE_TICKETS -> {
         return queue(index, timeMs, command.getQueueTickets());
@@ -195,11 +198,22 @@ public final class MailTables implements MailView {
     for (var mail : waitingByQuarantine.find(true).toList()) {
       waiting.put(
           mail.toBuilder().clearQuarantined().clearNextTryMillis().setSinceMillis(timeMs).build());
-      failures
-          .find(bookingOf(mail.getJob()))
-          .filter(failure -> failure.getJob().equals(mail.getJob()))
-          .ifPresent(failure -> failures.remove(bookingOf(mail.getJob())));
+      failures.remove(mail.getJob());
     }
+  }
+
+  /** Those that find no room stay failed. A quarantined mail waits already. */
+  private void retryFailed(long timeMs) {
+    for (var job : failures.newestFirst().flatMap(MailFailures::jobs).toList()) {
+      if (waiting.size() < MAX_QUEUED && waiting.find(keyOf(job)).isEmpty()) {
+        failures.remove(job);
+        putDue(timeMs, job);
+      }
+    }
+  }
+
+  private void putDue(long timeMs, MailJob job) {
+    waiting.put(WaitingMail.newBuilder().setJob(job).setSinceMillis(timeMs).build());
   }
 
   private void skip() {
@@ -225,8 +239,8 @@ public final class MailTables implements MailView {
     if (waiting.size() >= MAX_WAITING) {
       return refusal(ErrorReason.OVERLOADED, "Too many mails wait; see usher mail status.");
     }
-    failures.remove(bookingOf(job));
-    waiting.put(WaitingMail.newBuilder().setJob(job).setSinceMillis(timeMs).build());
+    failures.removeAll(bookingOf(job));
+    putDue(timeMs, job);
     return Optional.empty();
   }
 
@@ -317,6 +331,7 @@ public final class MailTables implements MailView {
           update(row -> row.setNoRecipientCount(row.getNoRecipientCount() + 1));
       case RESULT_FAILED -> fail(timeMs, outcome);
       case RESULT_DEFERRED -> defer(timeMs, outcome, sinceMs);
+      case RESULT_POSTPONED -> defer(timeMs, outcome, timeMs);
       case RESULT_QUARANTINED -> quarantine(timeMs, outcome);
     }
   }
@@ -339,26 +354,33 @@ public final class MailTables implements MailView {
       fail(timeMs, outcome);
       return;
     }
-    long pauseMs = FIRST_PAUSE.toMillis() << Math.clamp(outcome.getTries(), 0, MAX_DOUBLINGS);
+    boolean isPostponed = outcome.getResult() == MailOutcome.Result.RESULT_POSTPONED;
+    int doublings = isPostponed ? 0 : Math.clamp(outcome.getTries(), 0, MAX_DOUBLINGS);
+    long pauseMs = FIRST_PAUSE.toMillis() << doublings;
     waiting.put(
         WaitingMail.newBuilder()
             .setJob(outcome.getJob())
             .setSinceMillis(sinceMs)
             .setNextTryMillis(timeMs + pauseMs)
             .setTries(outcome.getTries() + 1)
+            .setPostponed(isPostponed)
             .setStatus(outcome.getStatus())
             .build());
   }
 
   private void fail(long timeMs, MailOutcome outcome) {
     update(row -> row.setFailedCount(row.getFailedCount() + 1));
-    failures.put(
+    var failure =
         FailedMail.newBuilder()
             .setJob(outcome.getJob())
             .setTimeMillis(timeMs)
             .setStatus(outcome.getStatus())
-            .build());
-    failuresByAge.removeExcess();
+            .build();
+    if (isVersion6) {
+      failures.add(failure, notices.find(outcome.getJob().getRevision()));
+    } else {
+      failures.replace(failure);
+    }
   }
 
   @Override
@@ -373,7 +395,7 @@ public final class MailTables implements MailView {
 
   @Override
   public Optional<MailNotice> notice(long revision) {
-    return notices.find(revision);
+    return notices.find(revision).or(() -> failures.message(revision));
   }
 
   @Override
@@ -416,6 +438,11 @@ public final class MailTables implements MailView {
 
   @Override
   public List<FailedMail> failures(int limit) {
-    return failuresByAge.inOrder().reversed().stream().limit(limit).toList();
+    return failures.newestFirst().limit(limit).toList();
+  }
+
+  @Override
+  public int failureCountSince(long timeMs) {
+    return (int) failures.newestFirst().takeWhile(row -> row.getTimeMillis() >= timeMs).count();
   }
 }

@@ -36,4 +36,6 @@ public interface MailView {
 
   /** Newest first. */
   List<FailedMail> failures(int limit);
+
+  int failureCountSince(long timeMs);
 }

@@ -245,4 +245,16 @@ class MailedLinksTest {
         .isEqualTo("RATE_LIMITED");
     assertThat(owner.reason("auth/SendPasswordLink", Map.of("email", email))).isEmpty();
   }
+
+  @Test
+  void anAddressThatABrowserSentInItsAsciiFormLogsInAsItIsWritten() {
+    shop.edge.accounts.create("ascii", "", "z@xn--bhne-0ra.example", Role.CUSTOMER);
+    var visitor = shop.visitor();
+
+    visitor.ok("auth/SendPasswordLink", Map.of("email", "z@bühne.example"));
+
+    var token = shop.mailedToken("z@xn--bhne-0ra.example", RESET);
+    visitor.ok("auth/RecoverAccount", recovery(token, NEW_PASSWORD, ""));
+    visitor.ok("auth/CreateSession", Map.of("email", "z@bühne.example", "password", NEW_PASSWORD));
+  }
 }

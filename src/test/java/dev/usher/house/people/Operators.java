@@ -37,6 +37,7 @@ import dev.usher.api.ledger.v1.LedgerRecord;
 import dev.usher.api.mail.v1.GetMailStatusRequest;
 import dev.usher.api.mail.v1.MailStatus;
 import dev.usher.api.mail.v1.ReleaseQuarantinedMailRequest;
+import dev.usher.api.mail.v1.ResendFailedMailRequest;
 import dev.usher.api.mail.v1.SendTestMailRequest;
 import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
 import dev.usher.api.webhook.v1.CreateWebhookEndpointRequest;
@@ -239,6 +240,7 @@ final class Operators {
   /** Codes that people already have must go on admitting. */
   void maintain() {
     operator.call(RotateTicketKeyRequest.newBuilder());
+    operator.call(ResendFailedMailRequest.newBuilder());
     operator.call(SendTestMailRequest.newBuilder().setEmail("operator@example.org"));
     operator.call(
         ImportCustomersRequest.newBuilder()

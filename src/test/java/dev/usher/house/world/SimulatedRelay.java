@@ -19,6 +19,7 @@ public final class SimulatedRelay {
   public enum Trouble {
     DOWN,
     DEFERS,
+    AT_QUOTA,
     /** It takes the mail, and the connection ends before its answer. */
     HANGS_UP
   }
@@ -61,6 +62,7 @@ public final class SimulatedRelay {
     return switch (trouble) {
       case DOWN -> Optional.empty();
       case DEFERS -> Optional.of(new Delivery(Verdict.DEFERRED, "451 4.3.0"));
+      case AT_QUOTA -> Optional.of(new Delivery(Verdict.LIMITED, "550 5.4.5"));
       case HANGS_UP -> Optional.of(deliver(mail)).filter(unheard -> false);
     };
   }

@@ -14,6 +14,8 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.document.TestPdfs;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.transport.Mail;
+import dev.usher.mail.transport.MailTransport;
+import dev.usher.seats.state.SeatGroupState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -94,5 +96,26 @@ class MailCommandsTest {
     ok(ALICE, line + home);
     assertThat(home.resolve("tickets-" + box.booking(1).getNumber() + ".pdf")).isNotEmptyFile();
     assertThat(run(ALICE, "", line + home.resolve("no/such.pdf")).err()).contains("cannot write");
+  }
+
+  @Test
+  void everyFailedMailOfABookingIsSentAgainOnceAndWithItsText() throws IOException {
+    box.sell(BOB, 3);
+    ok(ORGANIZER, "event message hamlet --subject Entrance --text Left --yes");
+    drain(
+        box.sender(
+            () -> mail -> new MailTransport.Delivery(MailTransport.Verdict.REFUSED, "550 5.1.1")));
+    box.group.reinstall(new SeatGroupState());
+    assertThat(ok(OPERATOR, "mail status")).contains("usher mail resend-failed");
+
+    for (int i = 0; i < 2; i++) {
+      assertThat(ok(BOX_OFFICE, "mail resend-failed")).doesNotContain("Not delivered");
+      drain(sender);
+    }
+
+    assertThat(inbox.to(TO)).singleElement().matches(mail -> mail.text().contains("Left"));
+    assertThat(inbox.to("bob@example.org"))
+        .map(Mail::subject)
+        .containsExactlyInAnyOrder("Your tickets: Hamlet, 5 March 2027", "Entrance");
   }
 }

@@ -131,11 +131,16 @@ final class OutboxFixture implements AutoCloseable {
 
   /** As on a node that starts now. */
   OutboxSender sender(MailTransport transport) {
+    return sender(transport, 0);
+  }
+
+  OutboxSender sender(MailTransport transport, int maxPerMinute) {
     var links = new LinkSigners(directory, new SecureRandom());
     return new OutboxSender(
         edge.seats,
         transport,
         new JobMailer(directory, links, edge.papers(), PRINTER, Environment.system()),
+        maxPerMinute,
         Environment.system(() -> Instant.ofEpochMilli(group.time())));
   }
 

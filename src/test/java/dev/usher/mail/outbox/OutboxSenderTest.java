@@ -30,6 +30,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutboxSenderTest {
   private static final String TO_ALICE = "alice@example.org";
@@ -247,5 +249,57 @@ class OutboxSenderTest {
     drain(sender);
 
     assertThat(server.mails()).extracting(Mail::to).containsExactly(TO_BOB);
+  }
+
+  @Test
+  void aQuotaPausesTheOutboxAndDropsNothingHoweverLongItLasts() {
+    var sender = box.sender(proxy.relay());
+    drain(sender);
+    proxy.refuse(TO_ALICE, "554 5.7.1 Recipient address rejected: daily quota used up");
+    IntStream.rangeClosed(3, 5).forEach(seat -> box.sell(ALICE, seat));
+
+    sender.takeTurn();
+    assertThat(box.progress().backlog()).as("one mail was tried").isEqualTo(2);
+    for (int i = 0; i < 2; i++) {
+      box.group.advanceTime(Duration.ofDays(4));
+      drain(sender);
+    }
+    assertThat(sender.problem()).contains("554 5.7.1", "quota");
+    assertThat(box.status().getFailuresList()).isEmpty();
+
+    proxy.answers.clear();
+    box.group.advanceTime(Duration.ofMinutes(1));
+    drain(sender);
+    assertThat(server.to(TO_ALICE)).hasSize(3);
+    assertThat(sender.problem()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"550 this user is over quota", "554 5.7.1 no", "421 4.7.0 closing"})
+  void aMailThatIsAlwaysRefusedHoldsUpNoOtherAndFailsInTheEnd(String answer) {
+    var sender = box.sender(proxy.relay());
+    proxy.refuse(TO_ALICE, answer);
+    box.sell(ALICE, 1);
+    box.sell(BOB, 3);
+
+    drain(sender);
+    assertThat(server.to(TO_BOB)).hasSize(1);
+    box.group.advanceTime(Duration.ofDays(3));
+    drain(sender);
+
+    assertThat(sender.problem()).isEmpty();
+    assertThat(box.booking(1).getMailProblem().getFailed()).isTrue();
+  }
+
+  @Test
+  void aRateSpacesTheMailsAndShortensTheBatches() {
+    var sender = box.sender(server.relay(), 12);
+    drain(sender);
+    IntStream.rangeClosed(3, 5).forEach(seat -> box.sell(ALICE, seat));
+
+    sender.takeTurn();
+
+    assertThat(sender.spacing()).hasSeconds(5);
+    assertThat(server.messages()).hasSize(2);
   }
 }

@@ -20,6 +20,7 @@ public final class TestOutbox {
             edge.inbox,
             new JobMailer(
                 directory, links, edge.papers(), OutboxFixture.PRINTER, Environment.system()),
+            0,
             Environment.system(() -> Instant.ofEpochMilli(edge.first.time())));
     send();
   }

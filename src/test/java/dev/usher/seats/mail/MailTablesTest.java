@@ -10,6 +10,7 @@ import dev.usher.seats.proto.MailOutcome;
 import dev.usher.seats.proto.QueueMessage;
 import dev.usher.seats.proto.QueueTickets;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.RetryFailedMail;
 import dev.usher.seats.proto.StartMail;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
@@ -93,5 +94,18 @@ class MailTablesTest {
     report(job, MailOutcome.Result.RESULT_DEFERRED);
 
     assertThat(mail.deferred("e", "b1").orElseThrow().getTries()).isEqualTo(1);
+  }
+
+  @Test
+  void failuresThatFindNoRoomStayFailed() {
+    for (int i = 0; i <= MailTables.MAX_QUEUED; i++) {
+      resend(i);
+      report(mail.due(index, 1).getFirst().getJob(), MailOutcome.Result.RESULT_FAILED);
+    }
+
+    apply(MailCommand.newBuilder().setRetryFailed(RetryFailedMail.getDefaultInstance()));
+
+    assertThat(mail.waitingCount()).isEqualTo(MailTables.MAX_QUEUED);
+    assertThat(mail.failureCountSince(0)).isEqualTo(1);
   }
 }

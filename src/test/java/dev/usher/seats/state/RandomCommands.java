@@ -718,6 +718,10 @@ final class RandomCommands {
       mail.getReleaseBuilder();
       return command;
     }
+    if (view.mail().failureCountSince(0) > 0 && choose.oneIn(3)) {
+      mail.getRetryFailedBuilder();
+      return command;
+    }
     switch (cursor.isEmpty() && !choose.oneIn(4) ? 0 : random.nextInt(10)) {
       case 0 -> mail.getStartBuilder();
       case 1 -> mail.getSkipBuilder();
@@ -729,7 +733,9 @@ final class RandomCommands {
         advance
             .addOutcomesBuilder()
             .setResultValue(
-                Math.min(1 + random.nextInt(7), MailOutcome.Result.RESULT_QUARANTINED_VALUE))
+                choose.oneIn(8)
+                    ? MailOutcome.Result.RESULT_POSTPONED_VALUE
+                    : Math.min(1 + random.nextInt(7), MailOutcome.Result.RESULT_QUARANTINED_VALUE))
             .setStatus("450")
             .setJob(job);
         if (!choose.oneIn(4)) {
