@@ -56,6 +56,10 @@ public record HouseSettings(HouseState state) {
     return current().getTimeZone().isEmpty() ? clusterZone : ZoneId.of(current().getTimeZone());
   }
 
+  public HouseTranslations translations() {
+    return new HouseTranslations(state.getTranslationsList());
+  }
+
   public Optional<HouseLogo> logo() {
     return state.hasLogo() ? Optional.of(state.getLogo()) : Optional.empty();
   }

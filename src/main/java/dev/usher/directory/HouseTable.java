@@ -52,7 +52,18 @@ final class HouseTable {
     } else if (command.hasLogo()) {
       next.clearLogo();
     }
-    house = new HouseSettings(next.build());
+    var translations = house.translations().with(command.getTranslationsList());
+    if (!translations.isWithinLimits()) {
+      return DirectoryResults.refused(
+          ErrorReason.DIRECTORY_FULL,
+          "The house can have "
+              + HouseTranslations.MAX_COUNT
+              + " translations, of "
+              + (HouseTranslations.MAX_BYTES >> 20)
+              + " MiB in all. Remove those that are no longer used.");
+    }
+    house =
+        new HouseSettings(next.clearTranslations().addAllTranslations(translations.all()).build());
     return DirectoryResults.done();
   }
 

@@ -23,6 +23,7 @@ import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryCommand.CommandCase;
 import dev.usher.directory.proto.RoomCommand;
+import dev.usher.directory.proto.TranslationRecord;
 import dev.usher.directory.proto.WebhookCommand;
 import dev.usher.directory.proto.WebhookTarget;
 import java.util.Collections;
@@ -176,6 +177,11 @@ public final class RandomDirectoryCommands {
           command(
               c ->
                   c.getUpdateHouseBuilder()
+                      .addTranslations(
+                          TranslationRecord.newBuilder()
+                              .setLanguage("de")
+                              .setOriginal("Row " + number % 3)
+                              .setText("Reihe".repeat(number % 2)))
                       .addFields("legal_name")
                       .getValuesBuilder()
                       .setLegalName("House " + number));

@@ -39,7 +39,8 @@ public final class HouseCommands {
         "house",
         "Show and change the house's name, address, logo and terms.",
         new ShowHouse(cli),
-        new UpdateHouse(cli));
+        new UpdateHouse(cli),
+        new TranslateCommand(cli));
   }
 
   @Command(name = "show", header = "Show the settings that shop, mails and receipts use.")
@@ -228,7 +229,7 @@ public final class HouseCommands {
           : Optional.of(String.join("\n", lines).replace("\\n", "\n"));
     }
 
-    private static String readText(String file) {
+    static String readText(String file) {
       if (file.isEmpty() || file.equals(NONE)) {
         return "";
       }

@@ -4,7 +4,11 @@ import com.google.protobuf.ByteString;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.HouseServicePowerApi;
+import dev.usher.api.house.v1.ListHouseTextsRequest;
+import dev.usher.api.house.v1.ListTranslationsRequest;
 import dev.usher.api.house.v1.SetHouseLogoRequest;
+import dev.usher.api.house.v1.SetTranslationsRequest;
+import dev.usher.api.house.v1.Translations;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryClient;
@@ -44,18 +48,21 @@ final class HouseGrpcService implements HouseServicePowerApi {
   private final RequestIds requestIds;
   private final ZoneId clusterZone;
   private final UploadCalls uploads;
+  private final TranslationRpcHandler translations;
 
   HouseGrpcService(
       CallAuthorizer authorizer,
       AccountDirectoryClient directory,
       RequestIds requestIds,
       ZoneId clusterZone,
-      UploadCalls uploads) {
+      UploadCalls uploads,
+      TranslationRpcHandler translations) {
     this.authorizer = authorizer;
     this.directory = directory;
     this.requestIds = requestIds;
     this.clusterZone = clusterZone;
     this.uploads = uploads;
+    this.translations = translations;
   }
 
   @Override
@@ -162,6 +169,30 @@ final class HouseGrpcService implements HouseServicePowerApi {
                   .setContent(logo.getContent());
               return update.build();
             });
+  }
+
+  @Override
+  public CompletionStage<Translations> listTranslations(
+      ListTranslationsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> translations.listPublic(in));
+  }
+
+  @Override
+  public CompletionStage<Translations> listHouseTexts(ListHouseTextsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> translations.listAll(in, call));
+  }
+
+  @Override
+  public CompletionStage<House> setTranslations(SetTranslationsRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> translate(in, call));
+  }
+
+  private CompletionStage<House> translate(SetTranslationsRequest in, CallContext call) {
+    var violations = new Violations();
+    var update = translations.parse(in, violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return propose("SetTranslations", requestId, update, call);
   }
 
   private CompletionStage<House> propose(

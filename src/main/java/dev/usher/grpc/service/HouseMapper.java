@@ -142,6 +142,7 @@ final class HouseMapper {
     return house
         .setTimeZone(settings.zone(clusterZone).getId())
         .setEtag(Etags.of(settings.version()))
+        .addAllTranslatedLanguages(settings.translations().languages())
         .build();
   }
 }

@@ -313,7 +313,9 @@ final class ServiceHandlers {
         deps.payments().directory(),
         requestIds,
         deps.runtime().clock().getZone(),
-        new UploadCalls(deps.uploads()));
+        new UploadCalls(deps.uploads()),
+        new TranslationRpcHandler(
+            deps.seats(), deps.payments().directory(), deps.runtime().clock()));
   }
 
   private AuthGrpcService accounts(PaymentMethodRpcHandler cards) {

@@ -26,6 +26,7 @@ import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.SetHouseLogoRequest;
+import dev.usher.api.house.v1.SetTranslationsRequest;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
@@ -75,11 +76,7 @@ public final class DemoProgramme {
 
   public DemoProgramme(UsherClient organizer, Instant now) {
     this.organizer = organizer;
-    try {
-      data = new ObjectMapper().readTree(resource(FOLDER + "programme.json").toByteArray());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    data = json("programme.json");
     house = merge(data.path("house"), House.newBuilder()).build();
     zone = ZoneId.of(house.getTimeZone());
     monday =
@@ -161,6 +158,13 @@ public final class DemoProgramme {
       organizer.call(
           HouseServiceGrpc.getUpdateHouseMethod(),
           UpdateHouseRequest.newBuilder().setHouse(house).setRequestId(newRequestId()).build());
+    }
+    if (before.getTranslatedLanguagesCount() == 0) {
+      organizer.call(
+          HouseServiceGrpc.getSetTranslationsMethod(),
+          merge(json("german.json"), SetTranslationsRequest.newBuilder())
+              .setRequestId(newRequestId())
+              .build());
     }
     if (before.getLogoUri().isEmpty()) {
       organizer
@@ -313,6 +317,14 @@ public final class DemoProgramme {
       JsonFormat.parser().merge(json.toString(), message);
       return message;
     } catch (InvalidProtocolBufferException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static JsonNode json(String file) {
+    try {
+      return new ObjectMapper().readTree(resource(FOLDER + file).toByteArray());
+    } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }

@@ -36,6 +36,11 @@ import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.api.house.v1.ListHouseTextsRequest;
+import dev.usher.api.house.v1.ListTranslationsRequest;
+import dev.usher.api.house.v1.SetTranslationsRequest;
+import dev.usher.api.house.v1.Translation;
+import dev.usher.api.house.v1.Translations;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.report.v1.GetSeatReportRequest;
 import dev.usher.api.room.v1.CreateRoomRequest;
@@ -334,6 +339,19 @@ final class Organizers {
             UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("later"));
   }
 
+  private void translate() {
+    var stalls = Translation.newBuilder().setOriginal("Stalls").setText("Parkett");
+    organizer.call(
+        SetTranslationsRequest.newBuilder().setLanguageCode("de").addTranslations(stalls));
+    Translations all = organizer.call(ListHouseTextsRequest.newBuilder().setLanguageCode("de"));
+    Expect.that(
+        all.getTranslationsList()
+            .contains(stalls.setSubject(Translation.Subject.SUBJECT_SEATS).build()),
+        "the house's texts lack %s",
+        stalls.getText());
+    organizer.call(ListTranslationsRequest.newBuilder().setLanguageCode("de"));
+  }
+
   /** Drafts that never go on sale, and that buyers do not see. */
   void planAhead() {
     var id = "plan" + house.nextNumber();
@@ -344,6 +362,7 @@ final class Organizers {
             .setVenue(Venue.newBuilder().setName(venue).setCity("Delft"))
             .setUpdateMask(FieldMask.newBuilder().addPaths("city")));
     organizer.call(ListVenuesRequest.newBuilder());
+    translate();
     organizer.call(GetVenuePlanRequest.newBuilder().setName(venue));
     CreateRunResponse run =
         organizer.call(
