@@ -247,6 +247,10 @@ final class Clerks {
                   .map(Seat::getName)
                   .toList();
           var moved = tickets.subList(0, seats.size());
+          if (seats.equals(seatNames(booking, moved))) {
+            // Its own seats are free, so the show was cancelled meanwhile.
+            return;
+          }
           readCodes(booking);
           clerk.call(
               MoveTicketRequest.newBuilder()
