@@ -27,7 +27,10 @@ const t = ownWords({
       SUBJECT_VENUE: ['Venues', ''],
       SUBJECT_HOUSE: ['Box office', ''],
       SUBJECT_LEGAL: ['Legal texts', ''],
-      SUBJECT_UNSPECIFIED: ['No longer used', 'The original has changed, or its event is long over. Empty a field to remove it.'],
+      SUBJECT_UNSPECIFIED: [
+        'No longer used',
+        'The original has changed, or its event is long over. Empty a field to remove it.',
+      ],
     },
   },
   de: {
@@ -42,7 +45,10 @@ const t = ownWords({
       SUBJECT_VENUE: ['Spielstätten', ''],
       SUBJECT_HOUSE: ['Kasse', ''],
       SUBJECT_LEGAL: ['Rechtstexte', ''],
-      SUBJECT_UNSPECIFIED: ['Nicht mehr verwendet', 'Das Original ist geändert oder die Veranstaltung lange vorbei. Zum Entfernen das Feld leeren.'],
+      SUBJECT_UNSPECIFIED: [
+        'Nicht mehr verwendet',
+        'Das Original ist geändert oder die Veranstaltung lange vorbei. Zum Entfernen das Feld leeren.',
+      ],
     },
   },
 });
@@ -72,7 +78,10 @@ export function TranslationsPage() {
     const sections = Object.entries(t.subjects).map(([key, [title, text]]) => {
       const own = translations.filter(({ subject = 'SUBJECT_UNSPECIFIED' }) => subject === key);
       const layout = key === 'SUBJECT_SEATS' ? 'pairs' : 'stack';
-      return own.length > 0 && html`<${FormSection} title=${title} text=${text}><div class=${layout}>${own.map(field)}</div><//>`;
+      return (
+        own.length > 0 &&
+        html`<${FormSection} title=${title} text=${text}><div class=${layout}>${own.map(field)}</div><//>`
+      );
     });
     return html`<div class="long-form"><${Form} action=${save} label=${s.save} disabled=${typed.size === 0}>${sections}<//></div>`;
   };

@@ -5,7 +5,7 @@ import { t } from './map-words.js';
 import { announce } from './parts.js';
 import { COMPANION, KINDS, WHEELCHAIR } from './plan.js';
 import { SIGNS } from './seat-layer.js';
-import { describeSeats, price, w } from './words.js';
+import { describeSeats, price, translated, w } from './words.js';
 
 export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, onToggle, onAddPlace }) {
   const canvas = useRef(null);
@@ -22,7 +22,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
       label: w.mapLabel,
       stage: w.stage,
       describeArea: ({ areaId, displayName, seats }) => [
-        latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${displayName}` : displayName,
+        latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${translated(displayName)}` : translated(displayName),
         `${price(sale.price(seats[0]))} · ${t.placesLeft(sale.freeCount(seats))}`,
       ],
       onChoose: (seat) => latest.current.onToggle(seat),
@@ -85,7 +85,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
 }
 
 /** "Ground floor" for the sections "Ground floor, block 1" and "Ground floor, block 2". */
-const nameOfFloor = (sections) => [...new Set(sections.map((name) => name.split(', ')[0]))].join(', ');
+const nameOfFloor = (sections) => [...new Set(sections.map((name) => translated(name).split(', ')[0]))].join(', ');
 
 /** Width of the hall with its stage, divided by the height. */
 function shapeOf(plan) {
@@ -143,7 +143,7 @@ export function Legend({ sale, hasOwn }) {
     return html`
       <li>
         <i class="swatch seat-${(i % KINDS) + 1}"></i>
-        <b>${price(amount)}</b> <span>${names.slice(0, 3).join(', ')}${names.length > 3 && ', …'}</span>
+        <b>${price(amount)}</b> <span>${names.slice(0, 3).map(translated).join(', ')}${names.length > 3 && ', …'}</span>
       </li>`;
   };
   const sign = (kind) => {

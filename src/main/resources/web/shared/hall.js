@@ -29,6 +29,7 @@ import { placeSectionNames, placeSigns } from './names.js';
 import { KINDS, Plan, changeStates, seatStates } from './plan.js';
 import { LETTERS_FROM, NUMBERS_FROM, SeatLayer } from './seat-layer.js';
 import { FONT, boxOf, contains } from './shapes.js';
+import { translated } from './translated.js';
 
 const FRAME_BUDGET_MS = 8;
 const GLIDE_MS = 180;
@@ -344,7 +345,7 @@ export class HallMap {
     const view = { ...this.#view, width: this.#width, height: this.#height, em: this.#em };
     const signs = new Signs(context, view, this.#colours);
     this.#margins = this.#isFar() ? [] : signs.rows(this.#signsOfFloor('rows'), this.plan);
-    signs.stage(stage.label || this.#options.stage, stage.box);
+    signs.stage(translated(stage.label) || this.#options.stage, stage.box);
     for (const area of this.#floor === 0 ? areas : []) {
       signs.area(describeArea?.(area) ?? [area.displayName], boxOf(area.outline));
     }

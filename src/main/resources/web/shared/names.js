@@ -1,6 +1,7 @@
 /** Where the names of sections and rows, and the prices, stand on the map, so that they hide no seat. */
 import { Places } from './plan.js';
 import { boxOf } from './shapes.js';
+import { translated } from './translated.js';
 
 /** How far beyond the ends of a row a section's name may stand, in distances between seats. */
 const MOST_ASIDE = 6;
@@ -36,7 +37,8 @@ export function placeSectionNames(plan, shown, { left, right, rowNames, sizeOf }
     box.x + box.width / 2 < right &&
     !taken.some((other) => touches(box, other)) &&
     !here.some((section) => hidesSeatOf(box, section));
-  return here.map(({ name, rows, x: middle, y: level }) => {
+  return here.map(({ name: original, rows, x: middle, y: level }) => {
+    const name = translated(original);
     const size = sizeOf(name);
     const away = size.height / 2 + pitch * 0.6;
     const beside = (row, by) => {

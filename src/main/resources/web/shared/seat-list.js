@@ -4,7 +4,7 @@
 import { html, useEffect, useState } from './preact.js';
 import { t } from './map-words.js';
 import { WHEELCHAIR } from './plan.js';
-import { price, w } from './words.js';
+import { price, translated, w } from './words.js';
 
 /** With more sections, or more rows in one, the list gets a search field. */
 const SEARCH_FROM = 20;
@@ -37,7 +37,7 @@ export function SeatList({ sale, chosen, own, onlyAccessible, onToggle }) {
       ${sections.map(
         ({ name, rows }) => html`
         <li key=${name}>
-          <${Opener} name=${name} sale=${sale} own=${own} seats=${rows.flatMap(({ seats }) => seats)}
+          <${Opener} name=${translated(name)} sale=${sale} own=${own} seats=${rows.flatMap(({ seats }) => seats)}
             isOpen=${name === section} onOpen=${() => {
               setSection(name === section ? null : name);
               setRow(null);
@@ -70,7 +70,7 @@ function matching(sections, search) {
   const words = (text) => text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const wanted = words(search);
   const isWanted = (row) => {
-    const known = words(`${row.section} ${nameOf(row)}`);
+    const known = words(`${translated(row.section)} ${nameOf(row)}`);
     return wanted.every((word) => known.some((each) => (word.length > 2 ? each.startsWith(word) : each === word)));
   };
   return sections.map(({ name, rows }) => ({ name, rows: rows.filter(isWanted) })).filter(({ rows }) => rows.length > 0);

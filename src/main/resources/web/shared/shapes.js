@@ -1,4 +1,5 @@
 /** What a plan has besides its seats: the stage, walls, tables, texts and standing areas. */
+import { translated } from './translated.js';
 
 /** @import { SeatingPlanJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @typedef {NonNullable<SeatingPlanJson['shapes']>[number]} Shape */
@@ -98,7 +99,7 @@ export function paintShapes(context, shapes, { scale, line, soft, isDark }) {
     context.scale(1 / scale, 1 / scale);
     context.font = `500 ${size}px ${FONT}`;
     context.fillStyle = soft;
-    context.fillText(text, 0, 0);
+    context.fillText(translated(text), 0, 0);
     context.restore();
   }
 }

@@ -1,6 +1,6 @@
 /** What a wish of the waiting list asks for, in the shop and in the office. */
 import { ownWords } from './own-words.js';
-import { w } from './words.js';
+import { translated, w } from './words.js';
 
 /** @import { WishJson } from '@api/waitlist/v1/waitlist_service_pb.js' */
 
@@ -24,7 +24,7 @@ const t = ownWords({
  */
 export function describeWish({ count = 0, category, standingAreaDisplayName: area, allowSplit, accessible }) {
   const parts = area
-    ? [t.places(count), area]
-    : [w.seatCount(count), category, accessible ? t.wheelchair : count > 1 && !allowSplit && t.together];
+    ? [t.places(count), translated(area)]
+    : [w.seatCount(count), translated(category), accessible ? t.wheelchair : count > 1 && !allowSplit && t.together];
   return parts.filter(Boolean).join(' · ');
 }

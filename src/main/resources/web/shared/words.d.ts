@@ -35,3 +35,4 @@ export function list(items: string[]): string;
 export function timeSpan(ms: number): string;
 export function duration(ms: number): string;
 export function describeSeats(seats: { section?: string; row?: string; number?: string }[]): string[];
+export { translated } from './translated.js';

@@ -8,6 +8,9 @@
 import { de } from './words-de.js';
 import { en } from './words-en.js';
 import { Store } from './store.js';
+import { translated } from './translated.js';
+
+export { translated };
 
 export const LANGUAGES = { en, de };
 const KEY = 'usher.language';
@@ -139,8 +142,8 @@ export function describeSeats(seats) {
   });
   return [...rows.values()].map((row) => {
     const { section, row: name, rowLabel, seatLabel, standingArea } = row[0];
-    if (standingArea) return w.standingPlaces(section, row.length);
+    if (standingArea) return w.standingPlaces(translated(section), row.length);
     const named = seatLabel ? list(row.map((seat) => seat.seatLabel || seat.number)) : w.seatsOfRow(row.map((seat) => seat.number), list);
-    return [section, rowLabel || (name && w.inRow(name)), named].filter(Boolean).join(', ');
+    return [translated(section), rowLabel || (name && w.inRow(name)), named].filter(Boolean).join(', ');
   });
 }

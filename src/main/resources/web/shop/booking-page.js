@@ -15,7 +15,7 @@ import { hasSession } from '../shared/session.js';
 import { Ticket, isPast, seatOf } from './ticket.js';
 import { t } from './ticket-words.js';
 import { SendTicket } from './transfer.js';
-import { price, w } from '../shared/words.js';
+import { price, translated, w } from '../shared/words.js';
 
 export const BookingPage = ({ id, booking }) => html`<${Watched} name="events/${id}/bookings/${booking}" token="" />`;
 
@@ -66,7 +66,7 @@ function Booking(props) {
   if (checkout) return html`<${Waiting} lines=${5} />`;
   if (isUnfinished(booking)) {
     return html`
-      <${Title}>${event.displayName}<//>
+      <${Title}>${translated(event.displayName)}<//>
       <${EventFacts} event=${event}><b>${w.seatCount(booking.seats.length)} · ${price(booking.total)}</b><//>
       <${UnfinishedPayment} payment=${booking} cancelLabel=${w.cancelPayment}
         onCancel=${() => cancelPayment(booking).finally(source.refresh)} />`;
@@ -80,7 +80,7 @@ function Booking(props) {
   return html`
     <header class="confirmation no-print">
       <${Status} booking=${booking} />
-      <${Title}>${isConfirmed && !isPast(event) ? w.enjoy(event.displayName) : event.displayName}<//>
+      <${Title}>${isConfirmed && !isPast(event) ? w.enjoy(translated(event.displayName)) : translated(event.displayName)}<//>
       ${!isConfirmed && html`<${EventFacts} event=${event} />`}
       <${MoneyFacts} booking=${booking} />
       <${NewBookings} booking=${booking} />
@@ -127,7 +127,7 @@ function TicketActions({ copy: { booking, event }, source, ticket, hasMail }) {
 const Over = ({ event, booking, title }) => html`
   <${Title}>${title}<//>
   <div class="over-booking">
-    <h2><bdi>${event.displayName}</bdi></h2>
+    <h2><bdi>${translated(event.displayName)}</bdi></h2>
     <${EventFacts} event=${event} />
     ${booking.cancelReason && html`<p>${w.cancelReason(booking.cancelReason)}</p>`}
     <${NewBookings} booking=${booking} />
@@ -136,7 +136,7 @@ const Over = ({ event, booking, title }) => html`
   ${!booking.exchanged && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
 
 const CalledOff = ({ event, booking }) => html`
-  <${Title}>${event.displayName}<//>
+  <${Title}>${translated(event.displayName)}<//>
   <${EventFacts} event=${event} />
   <${CancelledNote} event=${event} />
   <${NewBookings} booking=${booking} />

@@ -14,7 +14,7 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { isPast } from './ticket.js';
 import { t } from './ticket-words.js';
 import { OwnWishes } from './wishes.js';
-import { dayOfMonth, monthName, price, w, weekday, zonedClock } from '../shared/words.js';
+import { dayOfMonth, monthName, price, translated, w, weekday, zonedClock } from '../shared/words.js';
 
 async function loadBookings() {
   let bookings;
@@ -108,8 +108,8 @@ function BookingLink(row) {
     <a href=${addressOf(row)} class=${isAhead(row) ? '' : 'over'}>
       <time datetime=${startTime}><b>${dayOfMonth(startTime, timeZone)}</b><span>${monthName(startTime, timeZone)}</span></time>
       <span class="what">
-        <strong><bdi>${event.displayName}</bdi></strong>
-        <span>${weekday(startTime, timeZone)} ${zonedClock(startTime, timeZone)} · <bdi>${event.venueDisplayName}</bdi></span>
+        <strong><bdi>${translated(event.displayName)}</bdi></strong>
+        <span>${weekday(startTime, timeZone)} ${zonedClock(startTime, timeZone)} · <bdi>${translated(event.venueDisplayName)}</bdi></span>
         <span>${[booking.number, isKept && isAhead(row) && t.onDevice].filter(Boolean).join(' · ')}</span>
       </span>
       <span class="price">

@@ -9,7 +9,7 @@ import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { askForLogin, isAccount, requireUser, user, withBuyer, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { duration, isFree, price, w } from '../shared/words.js';
+import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { EventFacts, useSale } from './event-facts.js';
 import { isUnfinished, timeLeftMs, useTimeLeft } from './holds.js';
@@ -68,7 +68,7 @@ function Checkout({ sale, hold, purchase }) {
     <${Title}>${hold.offer ? t.yourOffer : w.yourSeatsAreReserved}<//>
     <${Countdown} hold=${hold} onExtended=${() => purchase.refresh()} />
     <section class="order">
-      <h2>${sale.event.displayName}</h2>
+      <h2>${translated(sale.event.displayName)}</h2>
       <${EventFacts} event=${sale.event} />
       <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
       <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />

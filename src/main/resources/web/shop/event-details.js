@@ -2,7 +2,7 @@
 import { html } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, isFree, list, money, nanos, number, price, w } from '../shared/words.js';
+import { dateAndTime, isFree, list, money, nanos, number, price, translated, w } from '../shared/words.js';
 import { paidPrices } from './programme.js';
 import { t } from './programme-words.js';
 
@@ -31,14 +31,14 @@ function feeAndVat(event) {
 export function Prices({ event }) {
   const { prices = [], ticketKinds = [], saleEndTime = '', startTime, timeZone } = event;
   const kinds = ticketKinds.filter(({ staffOnly }) => !staffOnly);
-  const withProof = kinds.flatMap(({ needsProof, displayName = '' }) => (needsProof ? [displayName] : []));
+  const withProof = kinds.flatMap(({ needsProof, displayName = '' }) => (needsProof ? [translated(displayName)] : []));
   const rows = [...prices]
     .sort((a, b) => nanos(b.price) - nanos(a.price))
     .map(({ category, price: full }) => {
       const others = kinds.map((kind) => kind.prices?.find((each) => each.category === category)?.price);
       return html`
         <tr>
-          <th scope="row"><bdi>${category}</bdi></th>
+          <th scope="row"><bdi>${translated(category)}</bdi></th>
           ${[full, ...others].map((amount) => html`<td>${amount ? price(amount) : '–'}</td>`)}
         </tr>`;
     });
@@ -57,7 +57,7 @@ export function Prices({ event }) {
         <table>
           <thead>
             <tr>
-              ${[t.category, w.fullPrice, ...kinds.map(({ displayName }) => displayName)].map(
+              ${[t.category, w.fullPrice, ...kinds.map(({ displayName }) => translated(displayName))].map(
                 (name) => html`<th scope="col"><bdi>${name}</bdi></th>`,
               )}
             </tr>
@@ -105,11 +105,11 @@ export function Visit({ name }) {
     <section>
       <h2>${t.visit}</h2>
       <dl>
-        <dt><bdi>${displayName}</bdi></dt>
+        <dt><bdi>${translated(displayName)}</bdi></dt>
         <dd class="lines">
           <bdi>${place}</bdi>${address && html` · <a href=${map} target="_blank" rel="noopener noreferrer">${t.onMap}</a>`}
         </dd>
-        ${entry(t.gettingThere, parking)} ${entry(t.access, accessibility)}
+        ${entry(t.gettingThere, translated(parking))} ${entry(t.access, translated(accessibility))}
       </dl>
     </section>`;
 }

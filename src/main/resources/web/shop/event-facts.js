@@ -2,7 +2,7 @@
 import { html, useEffect, useRef } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime } from '../shared/words.js';
+import { dateAndTime, translated } from '../shared/words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -23,7 +23,7 @@ export function EventFacts({ event: { startTime = '', timeZone, venueDisplayName
   return html`
     <p class="facts">
       <time datetime=${startTime}>${dateAndTime(startTime, timeZone)}</time>
-      <span>${[venueDisplayName, city].filter(Boolean).join(', ')}</span>
+      <span>${[translated(venueDisplayName), city].filter(Boolean).join(', ')}</span>
       ${children}
     </p>`;
 }

@@ -1,7 +1,7 @@
 /** What stands around the choice of seats: above it what, when and where; below it all else that a buyer may ask. */
 import { Title } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
-import { clock, dateAndTime, money, shortDate, w, zonedClock } from '../shared/words.js';
+import { clock, dateAndTime, money, shortDate, translated, w, zonedClock } from '../shared/words.js';
 import { Description, Prices, Returns, Visit } from './event-details.js';
 import { isCancelled, isOnSale } from './event-status.js';
 import { addressOf, availabilityOf, byStart, canBook, offerOf, paidPrices, useProgramme } from './programme.js';
@@ -35,9 +35,9 @@ export function EventFrame({ event, children }) {
     </div>`;
   return html`
     <div class="event-intro">
-      <${Poster} uri=${event.pictureUri} name=${event.displayName} isEager />
+      <${Poster} uri=${event.pictureUri} name=${translated(event.displayName)} isEager />
       <div class="event-title">
-        <${Title}>${event.displayName}<//>
+        <${Title}>${translated(event.displayName)}<//>
         ${lead && html`<p class="lead" dir="auto">${lead}</p>`}
       </div>
       <${Facts} event=${event} isPainted=${isPainted} />

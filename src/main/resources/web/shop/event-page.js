@@ -23,7 +23,7 @@ import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { SeatList } from '../shared/seat-list.js';
 import { SessionDeclined, withBuyer } from '../shared/session.js';
-import { describeSeats, isFree, price, sum, w } from '../shared/words.js';
+import { describeSeats, isFree, price, sum, translated, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 
@@ -168,6 +168,8 @@ function Waitlist({ sale, unmet }) {
 function Hall(props) {
   const [isList, setIsList] = useState(false);
   const [onlyAccessible, setOnlyAccessible] = useState(false);
+  // The map places the names once.
+  const names = props.sale.plan.sections.map(({ name }) => translated(name)).join();
   return html`
     <section class="hall" aria-label=${w.hall}>
       <${Legend} sale=${props.sale} hasOwn=${props.own.size > 0} />
@@ -175,7 +177,7 @@ function Hall(props) {
         <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${w.map}</button>
         <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${w.list}</button>
       </div>
-      <${isList ? SeatList : HallView} ...${props} onlyAccessible=${onlyAccessible} />
+      <${isList ? SeatList : HallView} key=${names} ...${props} onlyAccessible=${onlyAccessible} />
       ${
         props.sale.plan.access.includes(WHEELCHAIR) &&
         html`

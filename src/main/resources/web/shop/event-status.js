@@ -2,7 +2,7 @@
 import { Note } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
-import { dateAndTime, shortDate, w } from '../shared/words.js';
+import { dateAndTime, shortDate, translated, w } from '../shared/words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -32,7 +32,7 @@ export function saleStatus(event) {
 /** @param {{ event: EventJson }} props */
 export function CancelledNote({ event }) {
   const reason = event.cancellation?.reason;
-  return html`<${Note} tone="over" title=${w.eventCancelled}>${reason && html`<p>${reason}</p>`}<p>${w.eventCancelledText}</p><//>`;
+  return html`<${Note} tone="over" title=${w.eventCancelled}>${reason && html`<p>${translated(reason)}</p>`}<p>${w.eventCancelledText}</p><//>`;
 }
 
 /**

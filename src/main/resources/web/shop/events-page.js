@@ -4,7 +4,7 @@ import { Lazy } from '../shared/page-loader.js';
 import { Refusal, Title } from '../shared/parts.js';
 import { path } from '../shared/router.js';
 import { useStore } from '../shared/store.js';
-import { dateRange, monthKey, monthName, shortDate, w, zonedClock } from '../shared/words.js';
+import { dateRange, monthKey, monthName, shortDate, translated, w, zonedClock } from '../shared/words.js';
 import { promoCode } from './kept-code.js';
 import { addressOf, byStart, canBook, groupBy, matching, useProgramme } from './programme.js';
 import { DateList, Offer, Poster, splitDescription, useFirst } from './programme-parts.js';
@@ -120,13 +120,13 @@ function Bill({ production, dates, isFeature, isEager }) {
   return html`
     <li class=${isFeature ? 'bill feature' : 'bill'}>
       <a href=${addressOf(production)}>
-        <${Poster} uri=${pictureUri} name=${name} isEager=${isEager} />
+        <${Poster} uri=${pictureUri} name=${translated(name)} isEager=${isEager} />
         <div class="bill-text">
           <p class="bill-when">${when}</p>
-          <h2><bdi>${name}</bdi></h2>
+          <h2><bdi>${translated(name)}</bdi></h2>
           ${teaser && html`<p class="bill-teaser" dir="auto">${teaser}</p>`}
           <p class="bill-foot">
-            <bdi>${[...new Set(dates.map(({ venueDisplayName }) => venueDisplayName))].join(', ')}</bdi>
+            <bdi>${[...new Set(dates.map(({ venueDisplayName }) => translated(venueDisplayName)))].join(', ')}</bdi>
             <${Offer} dates=${dates} />
           </p>
           ${isFeature && html`<span class="primary">${dates.length === 1 ? t.book : t.dates}</span>`}

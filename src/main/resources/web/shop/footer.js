@@ -2,7 +2,7 @@
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { site, siteName } from '../shared/site.js';
-import { LANGUAGES, language, setLanguage } from '../shared/words.js';
+import { LANGUAGES, language, setLanguage, translated } from '../shared/words.js';
 
 export const houseWords = ownWords({
   en: {
@@ -76,7 +76,7 @@ export function Footer() {
           <${WebsiteLink} />
         </div>
         ${canBeReached() && html`<div><b>${houseWords.boxOffice}</b><${ContactLinks} /></div>`}
-        ${boxOfficeHours && html`<div><b>${houseWords.hours}</b><p class="lines">${boxOfficeHours}</p></div>`}
+        ${boxOfficeHours && html`<div><b>${houseWords.hours}</b><p class="lines">${translated(boxOfficeHours)}</p></div>`}
       </div>
       <div class="foot-line">
         <nav aria-label=${houseWords.about}>${pages.map((page) => html`<a href=${page}>${titleOf(page)}</a>`)}</nav>

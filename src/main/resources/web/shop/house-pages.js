@@ -4,8 +4,10 @@ import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
+import { language, translated } from '../shared/words.js';
 import { ContactLinks, canBeReached, TEXT_PAGES, houseWords as t, titleOf, WebsiteLink } from './footer.js';
 import { NotFound } from './pages.js';
+import { loadTranslations } from './translations.js';
 
 const MAX_HEADING_LENGTH = 80;
 
@@ -22,7 +24,7 @@ export function ContactPage() {
       <${Title}>${titleOf('/contact')}<//>
       <div class="contact-cards">
         <section><h2>${t.boxOffice}</h2>${canBeReached() ? html`<${ContactLinks} />` : html`<p>${t.noContact}</p>`}</section>
-        ${boxOfficeHours && html`<section><h2>${t.hours}</h2><p class="lines">${boxOfficeHours}</p></section>`}
+        ${boxOfficeHours && html`<section><h2>${t.hours}</h2><p class="lines">${translated(boxOfficeHours)}</p></section>`}
         ${(postalAddress || websiteUri) && address}
       </div>
     </div>`;
@@ -48,13 +50,19 @@ function TextPage({ address, field, children }) {
     value: house,
     error,
     reload,
-  } = useLoaded(() => call('house.HouseService', 'GetHouse', { allowStale: true }), []);
+  } = useLoaded(
+    () =>
+      call('house.HouseService', 'GetHouse', { allowStale: true }).finally(() =>
+        loadTranslations(language.value, false),
+      ),
+    [language.value],
+  );
   if (house && !house[field]) return html`<${NotFound} />`;
   return html`
     <article class="narrow house-page">
       <${Title}>${titleOf(address)}<//>
       ${children}
-      ${error ? html`<${Refusal} error=${error} retry=${reload} />` : house ? paragraphs(house[field] ?? '') : html`<${Waiting} />`}
+      ${error ? html`<${Refusal} error=${error} retry=${reload} />` : house ? paragraphs(translated(house[field] ?? '')) : html`<${Waiting} />`}
     </article>`;
 }
 

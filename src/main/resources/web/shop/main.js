@@ -15,6 +15,7 @@ import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
+import { awaitTranslations } from './translations.js';
 import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
 
 /** The other pages load after the first one has had the network and the processor to itself. */
@@ -53,7 +54,7 @@ function Header({ onAssistant, isAssistantOpen }) {
             ? html`<a href="/account" aria-current=${current('/account')}>${w.account}</a>`
             : html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`
         }
-        <button class="link" lang=${other} aria-label=${LANGUAGES[other].languageName} onClick=${() => setLanguage(other)}>
+        <button class="link" lang=${other} aria-label=${LANGUAGES[other].languageName} onClick=${() => awaitTranslations(other).then(() => setLanguage(other))}>
           ${other.toUpperCase()}
         </button>
       </nav>
@@ -69,7 +70,7 @@ loadConfig().then(
 );
 takeCodeFromAddress();
 loadUser();
-loadPage(path.value).then(() => {
+Promise.all([loadPage(path.value), awaitTranslations()]).then(() => {
   const root = document.getElementById('app');
   root.replaceChildren();
   render(html`<${App} />`, root);

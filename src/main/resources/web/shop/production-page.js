@@ -3,7 +3,7 @@ import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { dateRange, w } from '../shared/words.js';
+import { dateRange, translated, w } from '../shared/words.js';
 import { Description, Visit } from './event-details.js';
 import { NotFound } from './pages.js';
 import { useProgramme } from './programme.js';
@@ -48,10 +48,10 @@ function ProductionView({ production: { name, pictureUri, description, dates } }
   return html`
     <div class="wide production">
       <div class="production-top">
-        <${Poster} uri=${pictureUri} name=${name} isEager />
+        <${Poster} uri=${pictureUri} name=${translated(name)} isEager />
         <div class="production-text">
           <a class="back" href="/">${w.onSale}</a>
-          <${Title}>${name}<//>
+          <${Title}>${translated(name)}<//>
           ${lead && html`<p class="lead" dir="auto">${lead}</p>`}
           <p class="bill-when">${dateRange(startTime, dates.at(-1)?.startTime ?? '', timeZone)}</p>
           <ul class="traits">

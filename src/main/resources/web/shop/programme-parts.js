@@ -1,6 +1,6 @@
 /** What the programme, a production's page and an event's page all show. */
 import { html, useState } from '../shared/preact.js';
-import { dayOfMonth, monthAndYear, w, weekday, zonedClock } from '../shared/words.js';
+import { dayOfMonth, monthAndYear, translated, w, weekday, zonedClock } from '../shared/words.js';
 import { isCancelled } from './event-status.js';
 import { useEventsOfCode } from './kept-code.js';
 import { canBook, groupBy, offerOf } from './programme.js';
@@ -39,13 +39,15 @@ export function Poster({ uri, name = '', isEager }) {
 
 /** A short first paragraph stands under the title. */
 export function splitDescription(description = '') {
-  const parts = description.split(/\n\s*\n/).filter((part) => part.trim());
+  const parts = translated(description)
+    .split(/\n\s*\n/)
+    .filter((part) => part.trim());
   const hasLead = parts.length > 0 && parts[0].length <= MAX_LEAD_LENGTH;
   return { lead: hasLead ? parts[0] : '', rest: parts.slice(hasLead ? 1 : 0) };
 }
 
 export const placeOf = (/** @type {EventJson} */ { venueDisplayName, city }) =>
-  [venueDisplayName, city].filter(Boolean).join(', ');
+  [translated(venueDisplayName), city].filter(Boolean).join(', ');
 
 /** Length and age. */
 export const traitsOf = (/** @type {EventJson} */ { duration, minimumAge }) => [
@@ -100,12 +102,13 @@ export function DateList({ events, production }) {
 function DateRow({ event, production }) {
   const { startTime = '', timeZone, displayName } = event;
   const time = zonedClock(startTime, timeZone);
-  const [title, ...facts] = displayName === production ? [time, placeOf(event)] : [displayName, time, placeOf(event)];
+  const [title, ...facts] =
+    displayName === production ? [time, placeOf(event)] : [translated(displayName), time, placeOf(event)];
   return html`
     <li>
       <a class="date-row ${isCancelled(event) ? 'called-off' : ''}" href="/${event.name}">
         <time datetime=${startTime}><span>${weekday(startTime, timeZone)}</span> <b>${dayOfMonth(startTime, timeZone)}</b></time>
-        ${!production && html`<${Poster} uri=${event.pictureUri} name=${displayName} />`}
+        ${!production && html`<${Poster} uri=${event.pictureUri} name=${translated(displayName)} />`}
         <span class="date-what">
           <strong><bdi>${title}</bdi></strong>
           <span>

@@ -2,7 +2,7 @@
 import { useMemo } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { isFree, money, nanos, w } from '../shared/words.js';
+import { isFree, money, nanos, translated, w } from '../shared/words.js';
 import { isCancelled, isOnSale, saleStatus } from './event-status.js';
 import { t } from './programme-words.js';
 
@@ -149,19 +149,19 @@ const fold = (/** @type {string} */ text) =>
     .toLowerCase()
     .replaceAll('ß', 'ss');
 
-/** @type {WeakMap<EventJson, string>} */
-const searchTexts = new WeakMap();
+/** @type {Map<string, string>} */
+const searchTexts = new Map();
+
+/** In the house's language and in the reader's. */
+function searchTextOf(/** @type {EventJson} */ { displayName, venueDisplayName, city, description }) {
+  const originals = [displayName, venueDisplayName, city, description];
+  const text = [...new Set([...originals, ...originals.map(translated)])].join(' ');
+  if (!searchTexts.has(text)) searchTexts.set(text, fold(`${text} ${text.replace(/[äöü]/gi, '$&e')}`));
+  return searchTexts.get(text) ?? '';
+}
 
 /** @type {(query: string) => (event: EventJson) => boolean} */
 export function matching(query) {
   const words = fold(query).split(/\s+/).filter(Boolean);
-  return (event) =>
-    words.every((word) => {
-      if (!searchTexts.has(event)) {
-        const text = [event.displayName, event.venueDisplayName, event.city, event.description].join(' ');
-        const spelledOut = text.replace(/[äöü]/gi, '$&e');
-        searchTexts.set(event, fold(spelledOut === text ? text : `${text} ${spelledOut}`));
-      }
-      return searchTexts.get(event)?.includes(word);
-    });
+  return (event) => words.every((word) => searchTextOf(event).includes(word));
 }

@@ -5,7 +5,7 @@ import { announce, Refusal } from '../shared/parts.js';
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, money, number, w } from '../shared/words.js';
+import { isFree, money, number, translated, w } from '../shared/words.js';
 import { eventsOfCode, promoCode, setPromoCode, useEventsOfCode } from './kept-code.js';
 import { addressOf, useProgramme } from './programme.js';
 
@@ -122,7 +122,7 @@ export function WhereCodeWorks({ isElsewhere }) {
   const links = (productions ?? [])
     .map((production) => ({ ...production, dates: production.dates.filter(({ name = '' }) => events?.has(name)) }))
     .filter(({ dates }) => dates.length > 0)
-    .map((each, i) => html`${i > 0 ? ', ' : ' '}<a href=${addressOf(each)}><bdi>${each.name}</bdi></a>`);
+    .map((each, i) => html`${i > 0 ? ', ' : ' '}<a href=${addressOf(each)}><bdi>${translated(each.name)}</bdi></a>`);
   const text = links.length === 0 ? t.worksNowhere : isElsewhere ? t.worksElsewhere : t.worksFor;
   return html`
     <div class="code-note">

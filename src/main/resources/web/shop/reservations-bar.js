@@ -6,7 +6,7 @@ import { navigate, path } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { duration, isFree, w } from '../shared/words.js';
+import { duration, isFree, translated, w } from '../shared/words.js';
 import { setChoice } from './choice.js';
 import { eventOf, refreshReservations, releaseHold, reservations, useTimeLeft } from './holds.js';
 
@@ -50,7 +50,7 @@ function Reservation({ hold }) {
   return html`
     <div class="reservation">
       <p>
-        <strong>${event.value?.displayName}</strong>
+        <strong>${translated(event.value?.displayName)}</strong>
         <span>${isPaying ? w.paymentUnfinished : w.seatsReserved(seats.length)}</span>
         <span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>
       </p>

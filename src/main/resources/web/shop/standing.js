@@ -1,7 +1,7 @@
 /** Standing areas, whose places are chosen by their number. */
 import { t } from '../shared/map-words.js';
 import { html, useEffect, useState } from '../shared/preact.js';
-import { price, w } from '../shared/words.js';
+import { price, translated, w } from '../shared/words.js';
 
 /** @import { Sale } from '../shared/sale.js' */
 /** @typedef {{ areaId: string, displayName: string, seats: number[] }} Area */
@@ -22,14 +22,14 @@ export function StandingAreas({ sale, standing, placesLeft, onCount }) {
     return html`
       <li key=${area.areaId}>
         <p>
-          <b>${area.displayName}</b>
+          <b>${translated(area.displayName)}</b>
           <small>${t.standing} · ${price(sale.price(area.seats[0] ?? 0))} · ${t.placesLeft(left)}</small>
         </p>
-        <div class="stepper" role="group" aria-label=${`${w.howMany}: ${area.displayName}`}>
-          <button aria-label=${t.onePlaceLess(area.displayName)} disabled=${count === 0}
+        <div class="stepper" role="group" aria-label=${`${w.howMany}: ${translated(area.displayName)}`}>
+          <button aria-label=${t.onePlaceLess(translated(area.displayName))} disabled=${count === 0}
             onClick=${() => onCount(area, count - 1)}>−</button>
           <output aria-live="polite">${count}</output>
-          <button aria-label=${t.onePlaceMore(area.displayName)} disabled=${count >= left}
+          <button aria-label=${t.onePlaceMore(translated(area.displayName))} disabled=${count >= left}
             onClick=${() => onCount(area, count + 1)}>+</button>
         </div>
       </li>`;

@@ -4,7 +4,7 @@ import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
-import { describeSeats, isFree, money, number, price, sum, w } from '../shared/words.js';
+import { describeSeats, isFree, money, number, price, sum, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { setPromoCode } from './kept-code.js';
 import { AppliedCode, CodeField } from './promo-code.js';
@@ -34,7 +34,7 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
   if (tickets.length !== seats.length)
     return html`<ul>${describeSeats(seats).map((text) => html`<li>${text}</li>`)}</ul>`;
   const lines = seats.map((seat, index) => {
-    const name = seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0];
+    const name = seat.standingArea ? `${translated(seat.section)}, ${t.standing}` : describeSeats([seat])[0];
     const { kindId = FULL, kindDisplayName, needsProof, price: amount, discount } = tickets[index] ?? {};
     const offered = kinds.filter(({ prices = [] }) => prices.some(({ category }) => category === seat.category));
     const onPick = (/** @type {{ target: HTMLSelectElement }} */ { target }) => choose.run(index, target.value);
@@ -43,12 +43,13 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
         <span class="unseen">${w.kindOf(name)}</span>
         <select value=${kindId} disabled=${isLocked || choose.isBusy} onChange=${onPick}>
           <option value=${FULL}>${w.fullPrice}</option>
-          ${offered.map((kind) => html`<option value=${kind.kindId}>${kind.displayName}</option>`)}
+          ${offered.map((kind) => html`<option value=${kind.kindId}>${translated(kind.displayName)}</option>`)}
         </select>
       </label>`;
-    const notes = [offered.length === 0 && kindDisplayName, w.access[ACCESS.indexOf(seat.access ?? '')]].filter(
-      Boolean,
-    );
+    const notes = [
+      offered.length === 0 && translated(kindDisplayName),
+      w.access[ACCESS.indexOf(seat.access ?? '')],
+    ].filter(Boolean);
     return html`
       <li key=${index}>
         <span>${name}</span>

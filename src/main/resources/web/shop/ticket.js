@@ -3,7 +3,19 @@ import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { serverNow } from '../shared/rpc.js';
 import { site, siteName } from '../shared/site.js';
-import { clock, dateAndTime, isFree, list, money, number, price, shortDate, sum, w } from '../shared/words.js';
+import {
+  clock,
+  dateAndTime,
+  isFree,
+  list,
+  money,
+  number,
+  price,
+  shortDate,
+  sum,
+  translated,
+  w,
+} from '../shared/words.js';
 import { t } from './ticket-words.js';
 
 /** @import { TicketJson, TicketPriceJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -61,7 +73,7 @@ function Place({ name = '', seat = { number: lastPart(name) } }) {
     value && html`<div><dt class=${hasLabel ? 'unseen' : undefined}>${term}</dt><dd><bdi>${value}</bdi></dd></div>`;
   return html`
     <dl>
-      ${part(w.section, section)} ${part(w.rowName, rowLabel || row, Boolean(rowLabel))}
+      ${part(w.section, translated(section))} ${part(w.rowName, rowLabel || row, Boolean(rowLabel))}
       ${standingArea ? part(t.place, t.standing) : part(w.seat, seatLabel || seatNumber, Boolean(seatLabel))}
     </dl>`;
 }
@@ -102,7 +114,10 @@ export function Ticket({ copy, ticket }) {
   const { tickets = [], lines = [], received } = booking;
   const { startTime = '', timeZone } = event;
   const sold = lines.find((line) => line.sold?.seat === seatOf(ticket))?.sold;
-  const kind = [sold?.kindDisplayName || (!isFree(sold?.price) && w.fullPrice), sold && !received && price(sold.price)];
+  const kind = [
+    translated(sold?.kindDisplayName) || (!isFree(sold?.price) && w.fullPrice),
+    sold && !received && price(sold.price),
+  ];
   const access = { ACCESS_WHEELCHAIR: t.wheelchair, ACCESS_COMPANION: t.companion, ACCESS_UNSPECIFIED: '' }[
     ticket.seat?.access ?? 'ACCESS_UNSPECIFIED'
   ];
@@ -121,10 +136,10 @@ export function Ticket({ copy, ticket }) {
         ${tickets.length > 1 && html`<span>${t.ticketOf(tickets.indexOf(ticket) + 1, tickets.length)}</span>`}
       </p>
       <div class="ticket-event">
-        <h2><bdi>${event.displayName}</bdi></h2>
+        <h2><bdi>${translated(event.displayName)}</bdi></h2>
         <p><time datetime=${startTime}>${dateAndTime(startTime, timeZone)}</time></p>
         <p class="hint">${timesOf(event)}</p>
-        <p class="hint"><bdi>${[event.venueDisplayName, streetOf(copy)].filter(Boolean).join(', ')}</bdi></p>
+        <p class="hint"><bdi>${[translated(event.venueDisplayName), streetOf(copy)].filter(Boolean).join(', ')}</bdi></p>
         <${Place} ...${ticket} />
         ${access && html`<p class="ticket-access">${access}</p>`}
       </div>

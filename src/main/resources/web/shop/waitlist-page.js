@@ -8,7 +8,7 @@ import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { sendsMail, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { language, list, price, w } from '../shared/words.js';
+import { language, list, price, translated, w } from '../shared/words.js';
 import { EmailTypo } from './email-typo.js';
 import { EventFacts, useSale } from './event-facts.js';
 import { ClosedSale, isOnSale } from './event-status.js';
@@ -50,7 +50,7 @@ export function WaitlistInvitation({ sale, soldOut, unmet }) {
   });
   return html`
     <div class="note" data-tone="offer">
-      <strong>${isFull ? t.allSoldOut : unmet ? t.notFound : t.soldOut(list(soldOut))}</strong>
+      <strong>${isFull ? t.allSoldOut : unmet ? t.notFound : t.soldOut(list(soldOut.map(translated)))}</strong>
       <p>${t.invitation}</p>
       <a class=${isFull ? 'button primary' : 'button quiet'} href="${address}${query.size > 0 ? `?${query}` : ''}">${t.join}</a>
     </div>`;
@@ -73,7 +73,7 @@ export function WaitlistPage({ id }) {
   return html`
     <div class="narrow waitlist">
       <${Title}>${t.title}<//>
-      <header><h2><bdi>${event.displayName}</bdi></h2><${EventFacts} event=${event} /></header>
+      <header><h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} /></header>
       ${token ? html`<${LinkedWish} key=${token} event=${event} token=${token}>${unlinked}<//>` : unlinked}
       <p class="aside"><a href="/${sale.name}">${t.back}</a></p>
     </div>`;
@@ -90,11 +90,11 @@ function placesOf(sale) {
   const categories = sale.prices.flatMap(({ amount, categories: names }) =>
     names
       .filter((name) => seats.some((seat, i) => i < numbered && !seat.access && seat.category === name))
-      .map((name) => ({ name, label: `${name} · ${price(amount)}`, terms: { category: name } })),
+      .map((name) => ({ name, label: `${translated(name)} · ${price(amount)}`, terms: { category: name } })),
   );
   const standing = areas.map(({ areaId, displayName, seats: [first = 0] }) => ({
     name: displayName,
-    label: `${displayName} (${t.standing}) · ${price(sale.price(first))}`,
+    label: `${translated(displayName)} (${t.standing}) · ${price(sale.price(first))}`,
     terms: { standingAreaId: areaId },
   }));
   return [...(categories.length > 1 ? [{ name: '', label: t.anySeat, terms: {} }] : []), ...categories, ...standing];

@@ -6,7 +6,7 @@ import { call } from '../shared/rpc.js';
 import { isAccount, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeWish } from '../shared/wish-words.js';
-import { dateAndTime, number } from '../shared/words.js';
+import { dateAndTime, number, translated } from '../shared/words.js';
 import { eventOf, refreshReservations, reservations } from './holds.js';
 import { t } from './waitlist-words.js';
 
@@ -69,7 +69,7 @@ function WishOfEvent({ wish, onChange }) {
   if (!event) return null;
   return html`
     <${WishCard} wish=${wish} event=${event} onChange=${onChange}>
-      <h3><a href="/${name}"><bdi>${event.displayName}</bdi></a></h3>
+      <h3><a href="/${name}"><bdi>${translated(event.displayName)}</bdi></a></h3>
       <p class="hint">${dateAndTime(event.startTime ?? '', event.timeZone)}</p>
     <//>`;
 }
