@@ -5,6 +5,7 @@ import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, list, money, nanos, number, price, translated, w } from '../shared/words.js';
 import { paidPrices } from './programme.js';
 import { t } from './programme-words.js';
+import { returnRule } from './return-rule.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -67,23 +68,6 @@ export function Prices({ event }) {
       </div>
       <p class="hint">${notes.filter(Boolean).join(' ')}</p>
     </section>`;
-}
-
-/**
- * Until when tickets can be returned, and what is refunded, as sentences.
- *
- * @param {EventJson} event
- */
-export function returnRule(event) {
-  const { startTime = '', refundEndTime = startTime, timeZone, keepFeeOnReturn, fee } = event;
-  const isOpen = Date.parse(refundEndTime) > serverNow();
-  const until = refundEndTime === startTime ? t.returnUntilStart : t.returnUntil(dateAndTime(refundEndTime, timeZone));
-  const rule = [
-    isOpen ? until : t.noReturns,
-    isOpen && keepFeeOnReturn && !isFree(fee) && t.feeStays,
-    paidPrices([event]).length > 0 && t.ifCancelled,
-  ];
-  return rule.filter(Boolean).join(' ');
 }
 
 /** @param {{ event: EventJson }} props */

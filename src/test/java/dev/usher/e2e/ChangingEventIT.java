@@ -85,7 +85,7 @@ class ChangingEventIT {
     click(tab, "Reserve 2 seats");
     tab.locator(".kinds select").first().selectOption("reduced");
     tab.locator(".total").getByText("€65").waitFor();
-    assertThat(tab.locator(".order").innerText()).contains("fees of €4", "bring your proof");
+    assertThat(tab.locator(".checkout").innerText()).contains("fees of €4", "bring your proof");
     assertThat(Chromium.barriers(tab)).isEmpty();
     BrowserBuyer.pay(tab, BrowserBuyer.GOOD_CARD);
     tab.locator(".ticket").getByText("Student <b> · €20").waitFor();
@@ -107,6 +107,7 @@ class ChangingEventIT {
 
     tab.reload();
     tab.getByText("This event has moved").waitFor();
+    assertThat(tab.getByText("It now takes place on").innerText()).contains("8 March 2040");
     assertThat(tab.locator(".ticket").innerText()).contains("8 March 2040, 20:00");
     click(tab, "Cancel this booking");
     tab.getByText("You get €45 back.").waitFor();
