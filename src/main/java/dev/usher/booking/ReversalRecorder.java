@@ -6,6 +6,7 @@ import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.Reversal;
 import dev.usher.payment.Reversal.Kind;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
@@ -205,9 +206,13 @@ public final class ReversalRecorder {
           && reversal.sequence() > 0
           && reversal.amountMinor() <= booking.getRefundedMinor();
     }
-    int state = toRecord(reversal).getStateValue();
+    var read = toRecord(reversal);
     return booking.getReversalsList().stream()
-        .anyMatch(known -> known.getId().equals(reversal.id()) && known.getStateValue() >= state);
+        .anyMatch(
+            known ->
+                known.getId().equals(read.getId())
+                    && known.getStateValue() >= read.getStateValue()
+                    && !BookingMoney.correctsLoss(known, read));
   }
 
   private static ReversalRecord toRecord(Reversal reversal) {

@@ -153,6 +153,22 @@ public final class BookingMoney {
         && !isOwn(booking, refund);
   }
 
+  /**
+   * Whether a read of a dispute says what it has cost: it is lost now, or a part has come back
+   * since. A loss only shrinks, so a stale read changes nothing.
+   */
+  public static boolean correctsLoss(ReversalRecord known, ReversalRecord read) {
+    return read.getState() == State.STATE_DISPUTE_LOST
+        && (known.getState() == State.STATE_DISPUTE_OPEN
+            || (known.getState() == State.STATE_DISPUTE_LOST
+                && read.getAmountMinor() < known.getAmountMinor()));
+  }
+
+  /** Whether money that was written off has also been refunded at the provider. */
+  public static boolean isPaidBackTwice(BookingRecordOrBuilder booking) {
+    return refundedOrPending(booking) + booking.getWrittenOffMinor() > booking.getCapturedMinor();
+  }
+
   /** Whether a refund at the provider is one of the booking's, by number and amount. */
   public static boolean isOwn(BookingRecordOrBuilder booking, ReversalRecord refund) {
     return booking.getRefundsList().stream()

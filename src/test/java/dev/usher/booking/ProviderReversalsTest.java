@@ -12,8 +12,10 @@ import dev.usher.cli.local.SandboxClient;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.sandbox.SandboxFixture;
+import dev.usher.receipt.LedgerSums;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.SeatCommand;
 import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
@@ -31,6 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Money that moves at the provider, here the sandbox, reaches the log. */
 class ProviderReversalsTest {
@@ -233,6 +237,43 @@ class ProviderReversalsTest {
     assertThat(reconcile(false)).singleElement().asString().contains("a dispute was lost");
     writeOff();
     assertThat(reconcile(false)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"partly-won, 0", "lost, -300"})
+  void aDisputeAfterARefundCostsWhatTheBankKeeps(String decision, long kept) throws Exception {
+    announced(dashboard.refund(payment, Optional.of(300L)));
+    announced(dashboard.dispute(payment, "open"));
+    node.cancel("ann", "r1");
+
+    announced(dashboard.dispute(payment, decision));
+
+    var id = booking().getBookingId();
+    var group = fixture.seats.groupOf(BookingFixture.EVENT);
+    var sums = new LedgerSums();
+    await(group.readStale(view -> view.ledger().ofBooking(BookingFixture.EVENT, id)))
+        .forEach(sums::add);
+    assertThat(sums.methods().get(MoneyMovement.Method.METHOD_CARD).keptMinor()).isEqualTo(kept);
+    assertThat(BookingMoney.due(booking())).isZero();
+    assertThat(reconcile(false))
+        .singleElement()
+        .asString()
+        .contains("a dispute was lost: " + (PRICE - 300 - kept));
+  }
+
+  @Test
+  void aBookingThatWasPaidBackTwiceIsReportedUntilFinanceHasSeenIt() throws Exception {
+    node.cancel("ann", "r1");
+    announced(dashboard.finishRefund(payment, "failed"));
+    writeOff();
+
+    for (int i = 0; i < 2; i++) {
+      announced(dashboard.refund(payment, Optional.of(100L)));
+      assertThat(reconcile(false)).singleElement().asString().contains("paid back twice");
+      writeOff();
+      assertThat(reconcile(false)).isEmpty();
+    }
+    assertThat(booking().getWrittenOffMinor()).isEqualTo(PRICE);
   }
 
   @Test

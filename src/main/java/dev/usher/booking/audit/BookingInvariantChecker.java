@@ -357,13 +357,18 @@ public final class BookingInvariantChecker {
               + BookingMoney.refundedOrPending(booking)
               + ", at the provider "
               + refunded);
-    } else if (refunded + booking.getWrittenOffMinor() > booking.getCapturedMinor()) {
+    } else if (BookingMoney.isPaidBackTwice(booking) && !isReviewed(booking)) {
       add(
           Promise.MONEY_ADDS_UP,
           name,
-          "paid back twice: captured %s, written off %s, and refunded at the provider %s"
+          "paid back twice: captured %s, written off %s, and refunded at the provider %s; close it with usher settlement write-off"
               .formatted(booking.getCapturedMinor(), booking.getWrittenOffMinor(), refunded));
     }
+  }
+
+  private static boolean isReviewed(BookingRecord booking) {
+    return booking.getReversalsCount() > 0
+        && booking.getReversalsList().stream().allMatch(ReversalRecord::getReviewed);
   }
 
   private void checkSeats() {

@@ -160,7 +160,9 @@ public final class SandboxCommands {
     @Parameters(
         index = "1",
         paramLabel = "STATUS",
-        description = "open, won (the seller keeps the money) or lost.")
+        description =
+            "open, won (the seller keeps the money), lost, or partly-won (lost, but what was"
+                + " refunded before comes back).")
     String status = "";
 
     Dispute(CliContext cli) {

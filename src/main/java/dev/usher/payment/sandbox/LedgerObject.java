@@ -213,17 +213,27 @@ sealed interface LedgerObject {
     }
   }
 
-  /** The buyer has asked their bank for the money. A payment has at most one. */
+  /**
+   * The buyer has asked their bank for the money. A payment has at most one.
+   *
+   * @param reinstatedMinor what has come back although it is lost
+   */
   record Dispute(
       String id,
       long createdMs,
       String intentId,
       long amountMinor,
       String currency,
-      DisputeStatus status)
+      DisputeStatus status,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) long reinstatedMinor)
       implements LedgerObject {
-    Dispute with(DisputeStatus newStatus) {
-      return new Dispute(id, createdMs, intentId, amountMinor, currency, newStatus);
+    Dispute with(DisputeStatus newStatus, long reinstated) {
+      return new Dispute(id, createdMs, intentId, amountMinor, currency, newStatus, reinstated);
+    }
+
+    /** What the bank has now. */
+    long takenMinor() {
+      return status == DisputeStatus.WON ? 0 : amountMinor - reinstatedMinor;
     }
   }
 

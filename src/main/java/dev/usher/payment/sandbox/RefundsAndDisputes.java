@@ -16,7 +16,7 @@ import java.util.function.Function;
  *
  * <pre>
  * refund:   pending → succeeded → failed, or pending → failed
- * dispute:  needs_response → under_review → won or lost
+ * dispute:  needs_response → under_review → won, or lost in whole or in part
  * </pre>
  */
 final class RefundsAndDisputes {
@@ -41,11 +41,13 @@ final class RefundsAndDisputes {
     if (intent.status() != PaymentIntentStatus.SUCCEEDED) {
       return Decision.refuse(PostRequestHandler.unexpectedState(intent, "refunded"));
     }
-    if (ledger.disputeOf(intent.id()).filter(d -> d.status() != DisputeStatus.WON).isPresent()) {
+    long taken = ledger.disputeOf(intent.id()).map(Dispute::takenMinor).orElse(0L);
+    long refundable = intent.capturedMinor() - intent.refundedMinor() - taken;
+    if (taken > 0 && refundable <= 0) {
       return Decision.refuse(
           StripeApiError.state("charge_disputed", "A disputed payment cannot be refunded."));
     }
-    long refundable = intent.capturedMinor() - intent.refundedMinor();
+
     long amount =
         params.find("amount").isPresent()
             ? StripeRules.requireAmount(params, "amount", intent.currency())
@@ -138,12 +140,13 @@ final class RefundsAndDisputes {
         intent.id(),
         intent.capturedMinor(),
         intent.currency(),
-        DisputeStatus.NEEDS_RESPONSE);
+        DisputeStatus.NEEDS_RESPONSE,
+        0);
   }
 
   /** {@code POST /usher/disputes}: the buyer's bank opens or decides the dispute of a payment. */
   Decision setDisputeStatus(LedgerState ledger, FormParams params, long nowMs) {
-    var status = params.requireOneOf("status", "open", "won", "lost");
+    var status = params.requireOneOf("status", "open", "won", "lost", "partly-won");
     var intent = requireIntent(ledger, params);
     var dispute = ledger.disputeOf(intent.id());
     if (intent.status() != PaymentIntentStatus.SUCCEEDED) {
@@ -155,8 +158,15 @@ final class RefundsAndDisputes {
           : Decision.refuse(
               StripeApiError.state("charge_disputed", "The payment has been disputed before."));
     }
+    // The bank accepts that a part was refunded before.
+    long reinstated = status.equals("partly-won") ? intent.refundedMinor() : 0;
     return dispute
-        .map(open -> advance(open, status.equals("won") ? DisputeStatus.WON : DisputeStatus.LOST))
+        .map(
+            open ->
+                advance(
+                    open,
+                    status.equals("won") ? DisputeStatus.WON : DisputeStatus.LOST,
+                    reinstated))
         .orElseGet(
             () ->
                 Decision.refuse(
@@ -175,18 +185,19 @@ final class RefundsAndDisputes {
           case "winning_evidence" -> DisputeStatus.WON;
           case "losing_evidence" -> DisputeStatus.LOST;
           default -> DisputeStatus.UNDER_REVIEW;
-        });
+        },
+        0);
   }
 
   /** {@code POST /v1/disputes/{id}/close}: the seller gives up. */
   Decision close(LedgerState ledger, String id) {
-    return advance(requireDispute(ledger, id), DisputeStatus.LOST);
+    return advance(requireDispute(ledger, id), DisputeStatus.LOST, 0);
   }
 
-  private static Decision advance(Dispute dispute, DisputeStatus status) {
+  private static Decision advance(Dispute dispute, DisputeStatus status, long reinstated) {
     return dispute.status().isClosed()
         ? Decision.refuse(StripeApiError.state("dispute_closed", "The dispute is closed."))
-        : Decision.accept(dispute.with(status));
+        : Decision.accept(dispute.with(status, reinstated));
   }
 
   private static Dispute requireDispute(LedgerState ledger, String id) {

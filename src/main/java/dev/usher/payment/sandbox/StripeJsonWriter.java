@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StripeJsonWriter {
   private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final long DISPUTE_FEE = 2_000;
 
   private static final List<String> EXPANDABLE =
       List.of("charge", "customer", "latest_charge", "payment_intent", "payment_method");
@@ -280,7 +281,20 @@ final class StripeJsonWriter {
     node.put("payment_intent", dispute.intentId()).put("charge", chargeId(dispute.intentId()));
     node.put("status", dispute.status().name().toLowerCase(Locale.ROOT));
     node.put("reason", "fraudulent").put("livemode", false).putObject("metadata");
+    var transactions = node.putArray("balance_transactions");
+    transactions.add(adjustment(dispute, -dispute.amountMinor(), DISPUTE_FEE));
+    if (dispute.takenMinor() < dispute.amountMinor()) {
+      transactions.add(adjustment(dispute, dispute.amountMinor() - dispute.takenMinor(), 0));
+    }
     return node;
+  }
+
+  private static ObjectNode adjustment(Dispute dispute, long amount, long fee) {
+    var node = node();
+    node.put("id", "txn_" + dispute.id().substring("du_".length()) + (amount < 0 ? 1 : 2));
+    node.put("object", "balance_transaction").put("type", "adjustment").put("source", dispute.id());
+    node.put("amount", amount).put("fee", fee).put("net", amount - fee);
+    return node.put("currency", dispute.currency()).putNull("exchange_rate");
   }
 
   private static void putTexts(ObjectNode node, @Nullable Map<String, String> texts) {

@@ -86,9 +86,38 @@ final class StripeReversals {
             : "",
         state,
         StripeCurrency.toMinor(
-            object.path("amount").asLong(),
+            state == State.DISPUTE_LOST ? taken(object) : object.path("amount").asLong(),
             object.path("currency").asText().toUpperCase(Locale.ROOT)),
         object.path("metadata").path("sequence").asInt(),
         object.path("created").asLong() * 1000);
+  }
+
+  /**
+   * What a lost dispute has taken, in its own currency and without fees. One that is won in part is
+   * also {@code lost}; only its balance transactions show that money has come back.
+   */
+  static long taken(JsonNode dispute) {
+    long disputed = dispute.path("amount").asLong();
+    var transactions = dispute.path("balance_transactions");
+    if (!transactions.isArray()) {
+      return disputed;
+    }
+    double withdrawn = 0;
+    double reinstated = 0;
+    boolean isConverted = false;
+    for (var transaction : transactions) {
+      // Each is in the account's currency, at the rate of its own day.
+      double amount =
+          transaction.path("amount").asLong() / transaction.path("exchange_rate").asDouble(1);
+      withdrawn += Math.max(0, -amount);
+      reinstated += Math.max(0, amount);
+      isConverted |= !transaction.path("currency").equals(dispute.path("currency"));
+    }
+    if (reinstated >= withdrawn) {
+      return 0;
+    }
+    // A share does not depend on the decimals of the two currencies.
+    return Math.round(
+        isConverted ? disputed * (1 - reinstated / withdrawn) : withdrawn - reinstated);
   }
 }

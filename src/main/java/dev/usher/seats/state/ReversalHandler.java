@@ -26,7 +26,7 @@ import java.util.Optional;
  *
  * <pre>
  *   refund    PENDING → SUCCEEDED → FAILED
- *   dispute   OPEN → LOST → WON
+ *   dispute   OPEN → LOST → LOST with a lower amount → WON
  * </pre>
  *
  * The booking keeps its state and its seats. What is refunded follows from the reversals, and what
@@ -40,9 +40,18 @@ final class ReversalHandler {
   private static final int MAX_NUMBER = 1_000_000;
 
   private final Bookkeeper books;
+  private boolean correctsLosses;
 
   ReversalHandler(Bookkeeper books) {
     this.books = books;
+  }
+
+  /**
+   * From cluster version 6 on, a dispute costs what the bank has kept, and finance can write off a
+   * booking that was paid back twice.
+   */
+  void correctLosses() {
+    correctsLosses = true;
   }
 
   SeatResult record(long index, long timeMs, RecordReversals command) {
@@ -126,7 +135,8 @@ final class ReversalHandler {
           i < before.getReversalsCount()
               ? before.getReversals(i)
               : ReversalRecord.getDefaultInstance();
-      if (known.getState() == reversal.getState()) {
+      if (known.getState() == reversal.getState()
+          && known.getAmountMinor() == reversal.getAmountMinor()) {
         continue;
       }
       RefundRules.follow(merged, reversal);
@@ -166,9 +176,12 @@ final class ReversalHandler {
     };
   }
 
-  private static void merge(BookingRecord.Builder booking, ReversalRecord read) {
+  private void merge(BookingRecord.Builder booking, ReversalRecord read) {
     for (var known : booking.getReversalsBuilderList()) {
       if (known.getId().equals(read.getId())) {
+        if (correctsLosses && BookingMoney.correctsLoss(known.build(), read)) {
+          known.setAmountMinor(read.getAmountMinor());
+        }
         if (read.getStateValue() > known.getStateValue()) {
           known.setState(read.getState()).clearReviewed();
         }
@@ -206,8 +219,7 @@ final class ReversalHandler {
     if (refunds.isEmpty() && number != 0) {
       return Optional.of(notOutstanding(booking, number));
     }
-    if (refunds.isEmpty()
-        && BookingMoney.open(booking).stream().noneMatch(ReversalHandler::isDecided)) {
+    if (refunds.isEmpty() && !awaitsReview(booking)) {
       return Optional.empty();
     }
     var staff = command.getStaff().toBuilder().setTimeMillis(timeMs).setWriteOff(true).build();
@@ -229,6 +241,14 @@ final class ReversalHandler {
     }
     RefundRules.balance(changed, timeMs, 0);
     return Optional.of(SeatResults.done(books.put(index, timeMs, booking, changed, records)));
+  }
+
+  private boolean awaitsReview(BookingRecord booking) {
+    var reversals =
+        correctsLosses && BookingMoney.isPaidBackTwice(booking)
+            ? booking.getReversalsList()
+            : BookingMoney.open(booking);
+    return reversals.stream().anyMatch(each -> isDecided(each) && !each.getReviewed());
   }
 
   private static LedgerRecord.Builder writeOff(

@@ -99,6 +99,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     }
     if (version >= ClusterVersion.V6) {
       parts.transfers.endLinks();
+      parts.transitions.reversals().correctLosses();
       parts.mail.enableVersion6();
       parts.commit.honourHolds();
     }

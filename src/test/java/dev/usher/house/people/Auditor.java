@@ -4,6 +4,7 @@ import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 import static dev.usher.house.people.SimulatedHouse.told;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.ListSeatsRequest;
@@ -193,9 +194,17 @@ final class Auditor {
             back ->
                 cards.merge(
                     bookingOf.get(back.path("payment_intent").asText()),
-                    new AtProvider(0, back.path("amount").asLong()),
+                    new AtProvider(0, paidBack(back)),
                     AtProvider::plus));
     return cards;
+  }
+
+  private static long paidBack(JsonNode reversal) {
+    return reversal.has("balance_transactions")
+        ? -reversal.path("balance_transactions").findValues("amount").stream()
+            .mapToLong(JsonNode::asLong)
+            .sum()
+        : reversal.path("amount").asLong();
   }
 
   /** G20: the same figures in every grouping, at any node, and at any later time. */

@@ -70,7 +70,7 @@ final class Treasurers {
         });
   }
 
-  /** Past Usher: a refund in the provider's Dashboard, or a dispute. */
+  /** Past Usher: a refund in the provider's Dashboard, a dispute, or both. */
   void takeMoneyAtProvider() {
     house.withBooking(
         booking -> booking.isPaid() && booking.isOnline(),
@@ -80,13 +80,16 @@ final class Treasurers {
                   finance
                       .<Booking>call(GetBookingRequest.newBuilder().setName(booking.name()))
                       .getPayment());
-          if (house.chance(50)) {
+          boolean refunds = house.chance(60);
+          if (refunds) {
             long amount = house.chance(30) ? booking.total() : house.upTo((int) booking.total());
             booking.takenAtProvider(amount);
             atProvider("/v1/refunds", "payment_intent=" + payment + "&amount=" + amount)
                 .ifPresent(any -> house.count(Reached.STAFF_REFUND_AT_THE_PROVIDER));
-          } else if (atProvider("/usher/disputes", "payment_intent=" + payment + "&status=open")
-              .isPresent()) {
+          }
+          if ((!refunds || house.chance(30))
+              && atProvider("/usher/disputes", "payment_intent=" + payment + "&status=open")
+                  .isPresent()) {
             booking.takenAtProvider(booking.total());
             openDisputes.put(payment, booking);
           }
@@ -101,13 +104,16 @@ final class Treasurers {
   void decideDisputes() {
     while (!openDisputes.isEmpty()) {
       var dispute = openDisputes.pollFirstEntry();
-      var status = house.chance(50) ? "won" : "lost";
+      var status = house.loop.anyOf(List.of("won", "won", "lost", "partly-won", "partly-won"));
       var decided =
           atProvider("/usher/disputes", "payment_intent=" + dispute.getKey() + "&status=" + status);
       Expect.that(
           decided.isPresent(), "the sandbox does not decide the dispute of %s", dispute.getKey());
       house.count(status.equals("won") ? Reached.DISPUTE_IS_WON : Reached.DISPUTE_IS_LOST);
-      if (status.equals("lost")) {
+      if (!status.equals("won")) {
+        if (decided.get().path("balance_transactions").size() > 1) {
+          house.count(Reached.DISPUTE_IS_WON_IN_PART);
+        }
         lostDisputes.add(dispute.getValue());
       }
     }

@@ -17,9 +17,11 @@ import static dev.usher.seats.state.SeatGroupStateFixture.writtenOff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import java.util.stream.IntStream;
@@ -73,6 +75,31 @@ class ReversalHandlerTest {
     assertThat(returned.getRefundsList())
         .extracting(RefundRecord::getAmountMinor)
         .containsExactly(1_000L);
+  }
+
+  @Test
+  void whatComesBackOfALostDisputeIsBookedOnce() {
+    record("du_1", STATE_DISPUTE_LOST, TOTAL);
+    var corrected = record("du_1", STATE_DISPUTE_LOST, TOTAL - 1_000);
+
+    assertThat(record("du_1", STATE_DISPUTE_LOST, TOTAL)).isEqualTo(corrected);
+    record("du_1", STATE_DISPUTE_WON, TOTAL);
+    assertThat(group.view().ledger().ofBooking(corrected.getEventId(), "b1"))
+        .flatMap(each -> each.getMoneyList())
+        .map(MoneyMovement::getAmountMinor)
+        .containsExactly(TOTAL, -TOTAL, 1_000L, TOTAL - 1_000);
+  }
+
+  @Test
+  void beforeVersion6ADisputeKeepsItsFirstAmount() {
+    var old =
+        new SeatGroupStateFixture(ClusterVersion.V5)
+            .with(SeatGroupStateFixture.event(SeatGroupStateFixture.EVENT));
+    old.confirmed("b1", "ann", "a-1", "a-2");
+    old.done(reversed("b1", reversal("du_1", STATE_DISPUTE_OPEN, TOTAL)));
+    old.done(reversed("b1", reversal("du_1", STATE_DISPUTE_LOST, 1_000)));
+
+    assertThat(old.booking("b1").getReversals(0).getAmountMinor()).isEqualTo(TOTAL);
   }
 
   @Test
