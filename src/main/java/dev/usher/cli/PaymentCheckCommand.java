@@ -16,11 +16,12 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "check",
-    header = "Make a test payment, void it, and say what is wrong with the set-up.",
+    header = "Make test payments, take them back, and say what is wrong with the set-up.",
     description = {
       "",
       "Checks the settings of the node that answers: keys, webhook, return address and rate limits."
-          + " With a live key the payment has no card, so no money moves.",
+          + " It tries each form of request. With a live key it only reads, and makes one payment"
+          + " without a card, so no money moves.",
       "",
       "Requires the role finance or operator. Exit code 3: something failed."
     })

@@ -54,6 +54,7 @@ final class ProviderConnection {
                 mode,
                 payment.publishableKey(),
                 payment.webhookSecretFile().isPresent(),
+                payment.acceptsCardNumbers(),
                 EVENT_WAIT));
   }
 

@@ -47,7 +47,7 @@ final class StripePaymentMethods {
     }
   }
 
-  private static final String METHODS = "/v1/payment_methods";
+  static final String METHODS = "/v1/payment_methods";
   static final String CUSTOMERS = "/v1/customers";
 
   private static final RequestRejected NOT_A_CARD =

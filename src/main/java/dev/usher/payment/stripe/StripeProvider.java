@@ -144,6 +144,10 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
     return http;
   }
 
+  StripeQueries queries() {
+    return queries;
+  }
+
   @Override
   public CompletionStage<MethodOutcome> createPaymentMethod(
       CardSource card, String userId, String idempotencyKey) {

@@ -4,18 +4,14 @@ import static dev.usher.payment.PaymentSetupCheck.Status.FAILED;
 import static dev.usher.payment.PaymentSetupCheck.Status.OK;
 import static dev.usher.payment.PaymentSetupCheck.Status.SKIPPED;
 import static dev.usher.payment.PaymentSetupCheck.Status.WARNING;
+import static dev.usher.payment.stripe.StripeRequestTrial.cause;
 
 import dev.usher.environment.Environment;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.CardUse;
-import dev.usher.payment.PaymentProvider.Declined;
-import dev.usher.payment.PaymentProvider.LookupFailed;
-import dev.usher.payment.PaymentProvider.NotSent;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
-import dev.usher.payment.PaymentProvider.RequestRejected;
-import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
@@ -38,8 +34,8 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Checks the keys, the search and the webhook with one PaymentIntent. With a live key it has no
- * card and is never confirmed. Safe for any thread.
+ * Checks the keys, the webhook and each form of request. With a live key it only reads, apart from
+ * one PaymentIntent that has no card and is never confirmed. Safe for any thread.
  */
 public final class StripeSetupCheck implements PaymentSetupCheck {
   /**
@@ -52,6 +48,7 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
       Optional<StripeMode> mode,
       Optional<String> publishableKey,
       boolean hasWebhookSecret,
+      boolean acceptsCardNumbers,
       Duration eventWait) {}
 
   private static final String ID_PREFIX = "setup-check-";
@@ -63,6 +60,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
   private static final String PUBLISHABLE_KEY = "publishable key";
   private static final String SEARCH = "search";
   private static final String WEBHOOK = "webhook";
+  private static final String READS = "reads";
+  private static final String OTHER_PAYMENTS = "other payments";
 
   private final StripeProvider provider;
   private final StripeHttpClient http;
@@ -149,18 +148,35 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
     var findings = new ArrayList<Finding>();
     findings.add(checkKey());
     if (findings.getLast().status() == FAILED) {
-      return skip(findings, PAYMENT, PUBLISHABLE_KEY, SEARCH, WEBHOOK);
+      return skip(findings, PAYMENT, PUBLISHABLE_KEY, SEARCH, WEBHOOK, READS, OTHER_PAYMENTS);
     }
     var outcome = isLive() ? createWithoutCard(request) : await(provider.authorize(request));
     if (!(outcome instanceof Authorized(var paymentId))) {
       findings.add(new Finding(PAYMENT, FAILED, "The test payment failed: " + cause(outcome)));
-      return skip(findings, PUBLISHABLE_KEY, SEARCH, WEBHOOK);
+      return skip(findings, PUBLISHABLE_KEY, SEARCH, WEBHOOK, READS, OTHER_PAYMENTS);
     }
     findings.add(cancel(paymentId, request.bookingId()));
     findings.add(checkPublishableKey(paymentId));
-    findings.add(checkSearch(request.bookingId()));
+    var trial = new StripeRequestTrial(provider, request);
+    findings.add(checkSearch(trial.searches(paymentId)));
     findings.add(checkWebhook(event));
+    findings.add(
+        finding(READS, trial.reads(paymentId), "Payments, refunds and disputes can be read."));
+    findings.add(
+        isLive()
+            ? new Finding(
+                OTHER_PAYMENTS, SKIPPED, "They would move money. Try them with a test key.")
+            : finding(
+                OTHER_PAYMENTS,
+                trial.payments(setup.acceptsCardNumbers()),
+                "New and saved cards, interactive or not, captures and refunds work."));
     return findings;
+  }
+
+  private static Finding finding(String subject, List<String> failures, String ifNone) {
+    return failures.isEmpty()
+        ? new Finding(subject, OK, ifNone)
+        : new Finding(subject, FAILED, "Failed at " + String.join("; ", failures));
   }
 
   private static List<Finding> skip(List<Finding> findings, String... subjects) {
@@ -257,12 +273,14 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
     };
   }
 
-  private Finding checkSearch(String id) {
-    return await(provider.findByBooking(id)) instanceof LookupFailed<?>(var message)
+  private static Finding checkSearch(List<String> failures) {
+    return !failures.isEmpty()
         ? new Finding(
             SEARCH,
             WARNING,
-            "Bookings work without it, but one user's payments cannot be listed: " + message + ".")
+            "Bookings work without it, but one user's payments cannot be listed. The search "
+                + failures.getFirst()
+                + ".")
         : new Finding(SEARCH, OK, "The account can search its payments.");
   }
 
@@ -294,25 +312,6 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             FAILED,
             "The event arrived with an invalid signature. Correct the file in"
                 + " usher.payment.webhook-secret-file, or this node's clock.");
-  }
-
-  private static String cause(HttpResult result) {
-    return switch (result) {
-      case JsonResponse response -> response.toUnknown().message();
-      case Inconclusive failure -> failure.message();
-    };
-  }
-
-  private static String cause(AuthorizeOutcome outcome) {
-    return switch (outcome) {
-      case RequestRejected(var code, var message) -> message + " (" + code + ")";
-      case Declined(var code, var message) -> message + " (" + code + ")";
-      case OutcomeUnknown(var message) -> message + ".";
-      case NotSent busy -> "the account is at its rate limit.";
-      case RequiresAction(var id, var page) ->
-          "the account's rules ask for 3-D Secure. Run: usher payment cancel " + id;
-      case Authorized authorized -> throw new IllegalArgumentException("no failure");
-    };
   }
 
   private static <T> T await(CompletionStage<T> stage) {

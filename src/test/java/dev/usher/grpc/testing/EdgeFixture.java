@@ -368,7 +368,7 @@ public final class EdgeFixture implements AutoCloseable {
   private StripeSetupCheck setupCheck() {
     return new StripeSetupCheck(
         sandbox.provider,
-        new StripeSetupCheck.Setup(Optional.empty(), Optional.empty(), false, TIMEOUT));
+        new StripeSetupCheck.Setup(Optional.empty(), Optional.empty(), false, true, TIMEOUT));
   }
 
   /** What the real assistant acts through. */

@@ -6,30 +6,41 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.environment.Environment;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentSetupCheck.Finding;
 import dev.usher.payment.PaymentSetupCheck.Status;
 import dev.usher.payment.PaymentWebhookHandler;
+import dev.usher.payment.RequestBudget;
 import dev.usher.payment.sandbox.PaymentSandbox;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.sandbox.SandboxSettings;
 import dev.usher.payment.stripe.StripeSetupCheck.Setup;
+import dev.usher.payment.stripe.StripeTransport.Request;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StripeSetupCheckTest {
   private static final String WEBHOOK_SECRET = "whsec_a-secret-of-the-tests";
@@ -112,7 +123,7 @@ class StripeSetupCheckTest {
   }
 
   private static Setup sandboxSetup(Duration eventWait) {
-    return new Setup(Optional.empty(), Optional.empty(), true, eventWait);
+    return new Setup(Optional.empty(), Optional.empty(), true, true, eventWait);
   }
 
   private static PaymentWebhookHandler handler(String secret) {
@@ -135,15 +146,100 @@ class StripeSetupCheckTest {
   }
 
   @Test
-  void aRightSetUpLeavesOneVoidedPaymentAlsoIfAnotherNodeGetsTheEvent() {
+  void aRightSetUpKeepsNoMoneyAlsoIfAnotherNodeGetsTheEvent() {
     var check = sandboxCheck(LONG);
     var otherNode = new StripeSetupCheck(provider, sandboxSetup(LONG));
     webhook = otherNode.watch(handler(WEBHOOK_SECRET), check::eventArrived);
 
-    assertThat(run(check, 1_000).values()).hasSize(5).allMatch(f -> f.status() == Status.OK);
+    assertThat(run(check, 1_000).values()).hasSize(7).allMatch(f -> f.status() == Status.OK);
     assertThat(found(provider.list(Optional.empty(), 10, "")).payments())
         .extracting(Payment::state)
-        .containsExactly(PaymentState.VOIDED);
+        .containsOnly(PaymentState.VOIDED, PaymentState.REFUNDED);
+  }
+
+  /** Runs a check whose requests pass the filter on their way to the sandbox. */
+  private Report runThrough(UnaryOperator<Request> filter) {
+    var url = URI.create(sandbox.baseUrl());
+    var settings =
+        StripeProvider.StripeSettings.of(
+            url, SandboxFixture.SECRET, SandboxFixture.CLUSTER, SandboxFixture.RETURN_URL);
+    try (var http = new HttpStripeTransport(url, LONG);
+        var filtered =
+            new StripeProvider(
+                settings,
+                Environment.system(),
+                new SimpleMeterRegistry(),
+                RequestBudget.unlimited(),
+                request -> http.send(filter.apply(request)))) {
+      var setup = new Setup(Optional.empty(), Optional.of("pk_test_1"), false, true, SHORT);
+      return run(new StripeSetupCheck(filtered, setup), 1_000);
+    }
+  }
+
+  /** Stripe takes any key of metadata, so those are left out. */
+  @Test
+  void everyPathParameterAndSearchInTheClientsSourceIsTried() throws IOException {
+    var sent = new CopyOnWriteArrayList<String>();
+    runThrough(
+        request -> {
+          sent.add(URLDecoder.decode(request + " " + request.form(), StandardCharsets.UTF_8));
+          return request;
+        });
+    var source = new StringBuilder();
+    try (var files = Files.newDirectoryStream(Path.of("src/main/java/dev/usher/payment/stripe"))) {
+      for (var file : files) {
+        source.append(Files.readString(file));
+      }
+    }
+
+    var all = String.join("\n", sent);
+    assertThat(find(source, "(?:params\\.put|Map\\.of)\\(\\s*\"(?!metadata)([a-z][^\"]*)\""))
+        .contains("amount_to_capture", "card[cvc]")
+        .allMatch(name -> all.contains(name + "="));
+    assertThat(
+            find(
+                source,
+                "(?:\"(?=/v1/\\w+\")|path = .*\"(?=/)|[A-Z] \\+ \"(?=/)|settle\\(\\w+,"
+                    + " \")([\\w/]+)\""))
+        .contains("/v1/disputes", "/detach", "/search", "cancel")
+        .allMatch(all::contains);
+    assertThat(find(source, "(-?metadata\\['\\w+']:|AND created[<>=]+)"))
+        .isNotEmpty()
+        .allMatch(all::contains);
+    assertThat(
+            sent.stream()
+                .filter(request -> request.contains("confirm="))
+                .map(request -> request.replaceAll("=[^&]*", ""))
+                .distinct())
+        .as("each use of a card, interactive and not")
+        .hasSize(2 * CardUse.values().length);
+  }
+
+  private static List<String> find(CharSequence source, String pattern) {
+    return Pattern.compile(pattern).matcher(source).results().map(match -> match.group(1)).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "error_on_requires_action, other payments, not interactive",
+    "setup_future_usage, other payments, a card to save",
+    "amount_to_capture, other payments, capturing",
+    "disputes, reads, listing disputes"
+  })
+  void aFormThatTheProviderRefusesIsNamed(String word, String subject, String cause) {
+    var findings =
+        runThrough(
+            request ->
+                new Request(
+                    request.method(),
+                    request.target().replace(word, "unknown"),
+                    request.headers(),
+                    request.form().replace(word, "unknown")));
+
+    assertFailed(findings.get(subject), cause);
+    assertThat(found(provider.list(Optional.empty(), 10, "")).payments())
+        .extracting(Payment::state)
+        .containsOnly(PaymentState.VOIDED, PaymentState.REFUNDED);
   }
 
   @Test
@@ -174,7 +270,8 @@ class StripeSetupCheckTest {
 
   @Test
   void aPublishableKeyOfAnotherAccountIsNamed() {
-    var setup = new Setup(Optional.of(StripeMode.TEST), Optional.of("pk_test_1"), false, SHORT);
+    var setup =
+        new Setup(Optional.of(StripeMode.TEST), Optional.of("pk_test_1"), false, true, SHORT);
     var findings = run(check(sandbox.baseUrl(), SandboxFixture.SECRET, setup), 1_000);
 
     assertFailed(findings.get("publishable key"), "another account");
@@ -183,11 +280,13 @@ class StripeSetupCheckTest {
 
   @Test
   void inLiveModeThePaymentHasNoCardAndIsNeverConfirmed() {
-    var setup = new Setup(Optional.of(StripeMode.LIVE), Optional.of("pk_live_1"), false, SHORT);
+    var setup =
+        new Setup(Optional.of(StripeMode.LIVE), Optional.of("pk_live_1"), false, true, SHORT);
     var findings = run(check(serverUrl(), "sk_live_1", setup), 1_000);
 
     assertThat(findings.values()).noneMatch(finding -> finding.status() == Status.FAILED);
     assertThat(liveRequests)
+        .noneMatch(request -> request.matches(".* POST (?!/v1/payment_intents(/pi_1/cancel)? ).*"))
         .noneMatch(request -> request.contains("confirm") || request.contains("payment_method="))
         .anyMatch(request -> request.contains("POST /v1/payment_intents/pi_1/cancel"))
         .contains("Bearer pk_live_1 GET /v1/payment_intents/pi_1?client_secret=pi_1_secret_1 ");
