@@ -179,7 +179,12 @@ public final class ApplicationActors implements AutoCloseable {
                 List.of(
                     new SagaRecovery(
                         pendingSagas, store, bookings, settings.self(), replication::liveNodes),
-                    new SettlementRecovery(seats, settlements, settlementTiming()),
+                    new SettlementRecovery(
+                        seats,
+                        settlements,
+                        settlementTiming(),
+                        settings.self(),
+                        replication::liveNodes),
                     new ExchangeRecovery(seats, environment::millis),
                     orphans,
                     reversals,
@@ -345,7 +350,8 @@ public final class ApplicationActors implements AutoCloseable {
         settings.booking().reconcileInterval(),
         settings.booking().settlementGrace(),
         new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1)),
-        32);
+        // More would time out while they wait for the rate.
+        providerRate == 0 ? 32 : Math.clamp(providerRate / 2, 4, 32));
   }
 
   private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {

@@ -44,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * more calls. Used through {@link PaymentClient}.
  *
  * <p>When calls have to wait, those that a buyer waits for go first, but other work gets at least
- * every fourth turn. Polls get only the slots that nothing else wants, and fail after a short wait.
+ * every fourth turn. Polls come next, and fail after a short wait. Refunds come last, since a
+ * cancelled event has thousands; they get about every twentieth turn at least.
  */
 public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   public sealed interface Command {}
@@ -157,18 +158,20 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   private enum Priority {
     URGENT,
     NORMAL,
-    SPARE
+    SPARE,
+    BACKGROUND
   }
 
   /**
-   * Calls that wait in one queue. Each has an endpoint's rate to itself, but polls and refunds
-   * share that of reads: a refund reads its payment twice.
+   * Calls that wait in one queue. Each has an endpoint's rate to itself, but polls share that of
+   * reads, and a refund reads its payment twice and lists its refunds.
    */
   private enum Endpoint {
     AUTHORIZATIONS(Priority.URGENT),
     READS(Priority.URGENT),
     SETTLEMENTS(Priority.NORMAL),
-    REFUNDS(Priority.NORMAL),
+    REFUNDS(Priority.BACKGROUND),
+    REFUND_LISTS(Priority.BACKGROUND),
     PAYMENT_METHODS(Priority.NORMAL),
     QUERIES(Priority.NORMAL),
     POLLS(Priority.SPARE);
@@ -182,16 +185,18 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
 
   private static final class Lane {
     final Priority priority;
-    final RequestBudget rate;
+
+    /** A call takes one slot of each. */
+    final List<RequestBudget> rates;
 
     /** Ids of calls, oldest first. */
     final Queue<Long> waiting = new ArrayDeque<>();
 
     long lastTurn;
 
-    Lane(Priority priority, RequestBudget rate) {
+    Lane(Priority priority, List<RequestBudget> rates) {
       this.priority = priority;
-      this.rate = rate;
+      this.rates = rates;
     }
   }
 
@@ -242,6 +247,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
 
   private static final int MAX_QUEUED_POLLS = 256;
   private static final int MAX_URGENT_IN_A_ROW = 3;
+  private static final int MAX_TURNS_WITHOUT_BACKGROUND = 20;
 
   private final PaymentProvider provider;
   private final Limits limits;
@@ -269,15 +275,19 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     this.limits = limits;
     this.budget = budget;
     this.environment = environment;
-    var reads = new RequestBudget(limits.requestsPerSecond(), environment::nanoTime);
+    Supplier<RequestBudget> newRate =
+        () -> new RequestBudget(limits.requestsPerSecond(), environment::nanoTime);
+    var reads = newRate.get();
+    var refundLists = newRate.get();
     for (var endpoint : Endpoint.values()) {
-      var rate =
+      var rates =
           switch (endpoint) {
-            case READS, POLLS, REFUNDS -> reads;
-            case AUTHORIZATIONS, SETTLEMENTS, PAYMENT_METHODS, QUERIES ->
-                new RequestBudget(limits.requestsPerSecond(), environment::nanoTime);
+            case READS, POLLS -> List.of(reads);
+            case REFUNDS -> List.of(reads, reads, refundLists);
+            case REFUND_LISTS -> List.of(refundLists);
+            case AUTHORIZATIONS, SETTLEMENTS, PAYMENT_METHODS, QUERIES -> List.of(newRate.get());
           };
-      lanes.put(endpoint, new Lane(endpoint.priority, rate));
+      lanes.put(endpoint, new Lane(endpoint.priority, rates));
     }
   }
 
@@ -323,7 +333,9 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     lane.waiting.add(id);
     sendWaiting();
     if (lane.priority == Priority.SPARE && !lane.waiting.isEmpty()) {
-      getContext().scheduleOnce(MAX_POLL_WAIT, self, new PollWaitEnded(id));
+      // The slots that a refund has taken before do not count against it.
+      var wait = MAX_POLL_WAIT.plusNanos(Math.max(0, waitNanos(lane)));
+      getContext().scheduleOnce(wait, self, new PollWaitEnded(id));
     }
     return this;
   }
@@ -336,7 +348,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     }
     return switch (endpoint) {
       case AUTHORIZATIONS, SETTLEMENTS, REFUNDS -> waiting >= limits.maxQueued();
-      case READS, QUERIES, PAYMENT_METHODS -> waiting >= limits.maxQueued() / 2;
+      case READS, QUERIES, REFUND_LISTS, PAYMENT_METHODS -> waiting >= limits.maxQueued() / 2;
       case POLLS -> lane.waiting.size() >= MAX_QUEUED_POLLS;
     };
   }
@@ -356,16 +368,22 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   private long waitNanos(Lane lane) {
-    return Math.max(lane.rate.waitNanos(false), budget.waitNanos(lane.priority != Priority.SPARE));
+    long nanos = budget.waitNanos(lane.priority != Priority.BACKGROUND || isOverdue(lane));
+    for (var rate : lane.rates) {
+      nanos = Math.max(nanos, rate.waitNanos(false));
+    }
+    return nanos;
+  }
+
+  private boolean isOverdue(Lane lane) {
+    return lane.priority == Priority.BACKGROUND
+        && turns - lane.lastTurn >= MAX_TURNS_WITHOUT_BACKGROUND;
   }
 
   private void sendWaiting() {
     for (var lane = nextLane(); lane != null; lane = nextLane()) {
       lane.lastTurn = ++turns;
-      lane.rate.startCall();
-      if (lane.equals(lanes.get(Endpoint.REFUNDS))) {
-        lane.rate.startCall();
-      }
+      lane.rates.forEach(RequestBudget::startCall);
       budget.startCall();
       send(lane.waiting.remove());
     }
@@ -400,14 +418,15 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     }
     // The shared endpoint may have become free since the reads were considered.
     boolean readsWait = !requireNonNull(lanes.get(Endpoint.READS)).waiting.isEmpty();
-    return readsWait ? null : readyLane(Priority.SPARE);
+    var poll = readsWait ? null : readyLane(Priority.SPARE);
+    return poll != null ? poll : readyLane(Priority.BACKGROUND);
   }
 
   /** Lanes of one priority take turns, so that a long queue does not delay the others. */
   private @Nullable Lane readyLane(Priority priority) {
     Lane oldest = null;
     for (var lane : lanes.values()) {
-      if (lane.priority == priority
+      if ((isOverdue(lane) ? Priority.NORMAL : lane.priority) == priority
           && !lane.waiting.isEmpty()
           && canSend(lane)
           && (oldest == null || lane.lastTurn < oldest.lastTurn)) {
@@ -570,7 +589,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
               LookupFailed::new);
       case ListReversals r ->
           new Call<>(
-              Endpoint.QUERIES,
+              r.query().kind() == Reversal.Kind.REFUND ? Endpoint.REFUND_LISTS : Endpoint.QUERIES,
               r.timeout(),
               r.replyTo(),
               () -> provider.reversals(r.query()),

@@ -60,8 +60,8 @@ public interface PaymentProvider {
   CompletionStage<Lookup<Optional<Payment>>> find(String paymentId);
 
   /**
-   * As {@link #find}, for a routine check: all other requests go first. During an on-sale it often
-   * fails without a request, which is no reason for a warning.
+   * As {@link #find}, for a routine check: all other requests but refunds go first. During an
+   * on-sale it often fails without a request, which is no reason for a warning.
    */
   default CompletionStage<Lookup<Optional<Payment>>> poll(String paymentId) {
     return find(paymentId);

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -168,16 +169,18 @@ public interface SeatGroupView {
 
   /** Bookings with a pending capture, void or refund, oldest first. */
   default List<BookingRecord> pendingSettlements(int limit) {
-    return pendingSettlements(Set.of(), limit);
+    return pendingSettlements(name -> false, limit);
   }
 
   /**
-   * @param except names of bookings to leave out
+   * @param except whether to leave out the booking with this name
    */
-  List<BookingRecord> pendingSettlements(Set<String> except, int limit);
+  List<BookingRecord> pendingSettlements(Predicate<String> except, int limit);
 
-  /** Like {@link #pendingSettlements(Set, int)}, without those that only have refunds pending. */
-  List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit);
+  /**
+   * Like {@link #pendingSettlements(Predicate, int)}, without those that only have refunds pending.
+   */
+  List<BookingRecord> pendingCapturesAndVoids(Predicate<String> except, int limit);
 
   /**
    * What a cancellation at {@code nowMs} would credit for one page of the event's bookings.

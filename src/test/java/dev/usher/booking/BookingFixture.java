@@ -43,6 +43,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -284,7 +285,10 @@ public final class BookingFixture implements AutoCloseable {
   public ActorRef<RecoveryActor.Command> startPaymentRecovery() {
     return kit.spawn(
         RecoveryActor.create(
-            List.of(new SettlementRecovery(seats, settlements, EAGER_TIMING), orphans),
+            List.of(
+                new SettlementRecovery(
+                    seats, settlements, EAGER_TIMING, new NodeId("node-1"), Set::of),
+                orphans),
             () -> System.nanoTime() / 1_000_000));
   }
 

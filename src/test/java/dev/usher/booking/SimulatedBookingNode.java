@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -102,7 +103,8 @@ final class SimulatedBookingNode {
     List<RecoveryTask<?>> tasks =
         List.of(
             new SagaRecovery(pending, store, coordinator, id, system::liveNodes),
-            new SettlementRecovery(seats, settlements, every(Duration.ofSeconds(2))),
+            new SettlementRecovery(
+                seats, settlements, every(Duration.ofSeconds(2)), new NodeId("node-1"), Set::of),
             new OrphanAuthorizationCleanup(
                 backend, pending, every(Duration.ofSeconds(10)), ORPHAN_AGE, process::millis));
     actors.systemActorOf(

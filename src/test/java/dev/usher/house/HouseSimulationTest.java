@@ -2,6 +2,7 @@ package dev.usher.house;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.house.people.CancelledShowRefunds;
 import dev.usher.house.people.HouseFaults;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -39,5 +40,11 @@ class HouseSimulationTest {
         .containsKey("fault: crash after a commit")
         .isEqualTo(second.story().effects());
     assertThat(first.fingerprint()).isEqualTo(second.fingerprint());
+  }
+
+  @Test
+  @Execution(ExecutionMode.SAME_THREAD)
+  void allNodesRefundWithinTheProvidersLimitsAndBehindTheBuyers() {
+    new CancelledShowRefunds().play();
   }
 }

@@ -3,6 +3,9 @@ package dev.usher.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.environment.Environment;
+import dev.usher.house.world.EventLoop;
+import dev.usher.house.world.SimulatedActors;
+import dev.usher.house.world.SimulatedProcess;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.Lookup;
@@ -37,9 +40,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -342,6 +347,37 @@ class PaymentActorTest {
 
     assertThat(sent.getLast()).isEqualTo("refund");
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(900));
+  }
+
+  @Test
+  void pollsGoAheadOfRefundsButDoNotStopThem() throws Exception {
+    var loop = new EventLoop(1);
+    var node = new SimulatedProcess(loop, "node");
+    var held = new HeldProvider();
+    loop.run(
+        node,
+        () -> {
+          var system = SimulatedActors.startWithoutStreams(node, null);
+          var actor =
+              PaymentActor.create(
+                  held.provider,
+                  PaymentActor.Limits.ofRate(6),
+                  new RequestBudget(6, node::nanoTime),
+                  node);
+          var payments =
+              new PaymentClient(
+                  system.systemActorOf(actor, "payment", Props.empty()),
+                  system.scheduler(),
+                  TIMEOUT);
+          for (int i = 0; i < 100; i++) {
+            payments.poll("pi_waiting");
+            payments.refund("pi_" + i, "b" + i, 100, 1);
+            node.sleep(Duration.ofMillis(100));
+          }
+        });
+
+    assertThat(held.calls.stream().map(call -> call.substring(0, 1)).collect(Collectors.joining()))
+        .matches("(p{20}r){2}p+");
   }
 
   @Test

@@ -2,9 +2,14 @@ package dev.usher.booking.recovery;
 
 import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.PendingSettlementExecutor;
+import dev.usher.raft.NodeId;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.sharding.ShardedEntities;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -12,22 +17,44 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Makes the settlements that are pending in the log of a seat group, on the group's leader. */
+/**
+ * Makes the settlements that are pending in the log of a seat group. The group's leader makes
+ * captures and voids. Refunds are divided among the live nodes by a hash, so that those of a
+ * cancelled event use every node's share of the provider's rate. The leader also makes those that
+ * another node leaves undone; a refund that two nodes send is made once, by its number.
+ */
 public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
   /** Further pending settlements of a group wait for a later search. */
   private static final int MAX_SETTLEMENTS_PER_READ = 500;
 
+  private static final int MAX_TAKEN_OVER_PER_READ = 50;
+  private static final Duration TAKE_OVER_AFTER = Duration.ofMinutes(1);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
+
   private final SeatGroups seats;
   private final PendingSettlementExecutor settlements;
   private final Timing timing;
+  private final NodeId self;
+  private final Supplier<Set<NodeId>> liveNodes;
 
+  /**
+   * @param liveNodes empty while they are not known; the leader then makes all refunds
+   */
   public SettlementRecovery(
-      SeatGroups seats, PendingSettlementExecutor settlements, Timing timing) {
+      SeatGroups seats,
+      PendingSettlementExecutor settlements,
+      Timing timing,
+      NodeId self,
+      Supplier<Set<NodeId>> liveNodes) {
     this.seats = seats;
     this.settlements = settlements;
     this.timing = timing;
+    this.self = self;
+    this.liveNodes = liveNodes;
   }
 
   @Override
@@ -35,18 +62,70 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
     return timing;
   }
 
+  @Override
+  public Duration grace(BookingRecord booking) {
+    var live = liveNodes.get();
+    return isUrgent(booking)
+            || !isDivided(seats.groupOf(booking.getEventId()), live)
+            || isOwn(key(booking), live)
+        ? timing.grace()
+        : timing.grace().plus(TAKE_OVER_AFTER);
+  }
+
   /** Captures and voids come first, so that they do not wait for a cancelled event's refunds. */
   @Override
   public CompletionStage<List<BookingRecord>> find(Set<String> waiting) {
-    return readLed(seats, view -> view.pendingCapturesAndVoids(waiting, MAX_SETTLEMENTS_PER_READ))
-        .thenCombine(
-            readLed(seats, view -> view.pendingSettlements(waiting, MAX_SETTLEMENTS_PER_READ)),
-            (urgent, oldest) -> {
-              var byKey = new LinkedHashMap<String, BookingRecord>();
-              Stream.concat(urgent.stream(), oldest.stream())
-                  .forEach(booking -> byKey.put(key(booking), booking));
-              return List.copyOf(byKey.values());
-            });
+    var live = liveNodes.get();
+    var found =
+        readLed(
+            seats,
+            view -> view.pendingCapturesAndVoids(waiting::contains, MAX_SETTLEMENTS_PER_READ));
+    for (var group : seats.all()) {
+      if (group.isLeader() || isDivided(group, live)) {
+        Predicate<String> except =
+            name -> waiting.contains(name) || (isDivided(group, live) && !isOwn(name, live));
+        found =
+            found.thenCombine(
+                group.readStale(view -> refunds(view, except, MAX_SETTLEMENTS_PER_READ)),
+                this::union);
+      }
+    }
+    return found.thenCombine(
+        readLed(
+            seats,
+            view ->
+                refunds(
+                    view,
+                    name -> waiting.contains(name) || isOwn(name, live),
+                    MAX_TAKEN_OVER_PER_READ)),
+        this::union);
+  }
+
+  private static List<BookingRecord> refunds(
+      SeatGroupView view, Predicate<String> except, int limit) {
+    return view.pendingSettlements(except, limit).stream()
+        .filter(booking -> !isUrgent(booking))
+        .toList();
+  }
+
+  private List<BookingRecord> union(List<BookingRecord> first, List<BookingRecord> second) {
+    var byKey = new LinkedHashMap<String, BookingRecord>();
+    Stream.concat(first.stream(), second.stream())
+        .forEach(booking -> byKey.put(key(booking), booking));
+    return List.copyOf(byKey.values());
+  }
+
+  private static boolean isUrgent(BookingRecord booking) {
+    return booking.getCapturePending() || booking.getVoidPending();
+  }
+
+  /** Nodes of earlier releases leave all refunds to the leader. */
+  private static boolean isDivided(Replica<?> group, Set<NodeId> live) {
+    return group.clusterVersion() >= ClusterVersion.V6 && !live.isEmpty();
+  }
+
+  private boolean isOwn(String name, Set<NodeId> live) {
+    return ShardedEntities.nodeByHash(name, live).equals(Optional.of(self));
   }
 
   /** Reads the groups that this node leads. */
@@ -71,6 +150,18 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
 
   @Override
   public CompletionStage<Boolean> complete(BookingRecord booking) {
+    if (isUrgent(booking)) {
+      return settle(booking);
+    }
+    // A replica that lags may show a refund that finance has since paid another way.
+    return seats
+        .groupOf(booking.getEventId())
+        .read(view -> view.booking(booking.getEventId(), booking.getBookingId()), READ_TIMEOUT)
+        .thenCompose(
+            current -> current.map(this::settle).orElse(CompletableFuture.completedStage(true)));
+  }
+
+  private CompletionStage<Boolean> settle(BookingRecord booking) {
     return settlements.settle(booking).thenApply(Optional::isPresent);
   }
 }

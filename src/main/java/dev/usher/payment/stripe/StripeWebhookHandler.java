@@ -98,9 +98,15 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
     }
   }
 
-  /** Of a charge, a refund or a dispute; empty if it has none. */
+  /** Of a charge, a refund or a dispute; empty if it has none, or if there is nothing to learn. */
   private static String paymentId(JsonNode event) {
-    var id = event.path("data").path("object").path("payment_intent").asText("");
+    var object = event.path("data").path("object");
+    // The node that sends a refund records it, or else it is tried again.
+    if (event.path("type").asText().equals("refund.created")
+        && object.path("metadata").has("sequence")) {
+      return "";
+    }
+    var id = object.path("payment_intent").asText("");
     return StripeQueries.isId(id) ? id : "";
   }
 

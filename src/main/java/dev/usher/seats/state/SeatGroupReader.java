@@ -30,9 +30,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Answers the queries of a seat group from its parts. For the state machine's thread. */
@@ -227,12 +227,12 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
-  public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
+  public List<BookingRecord> pendingSettlements(Predicate<String> except, int limit) {
     return upgraded(parts.bookings.settlements().pending(except, limit));
   }
 
   @Override
-  public List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
+  public List<BookingRecord> pendingCapturesAndVoids(Predicate<String> except, int limit) {
     return upgraded(parts.bookings.settlements().pendingCapturesAndVoids(except, limit));
   }
 

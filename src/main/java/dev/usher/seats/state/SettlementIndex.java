@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -91,19 +92,20 @@ final class SettlementIndex {
   }
 
   /** Oldest first. */
-  List<BookingRecord> pending(Set<String> except, int limit) {
+  List<BookingRecord> pending(Predicate<String> except, int limit) {
     return oldest(settlements, except, limit);
   }
 
   /** Oldest first. */
-  List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
+  List<BookingRecord> pendingCapturesAndVoids(Predicate<String> except, int limit) {
     return oldest(capturesAndVoids, except, limit);
   }
 
-  private List<BookingRecord> oldest(TreeSet<Pending> pending, Set<String> except, int limit) {
+  private List<BookingRecord> oldest(
+      TreeSet<Pending> pending, Predicate<String> except, int limit) {
     return pending.stream()
         .map(Pending::key)
-        .filter(key -> !except.contains(SeatResourceName.booking(key)))
+        .filter(key -> !except.test(SeatResourceName.booking(key)))
         .limit(limit)
         .map(bookingOf)
         .toList();

@@ -19,6 +19,7 @@ import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.ResourceIds;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.raft.NodeId;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
@@ -62,11 +63,45 @@ public class PaymentRecoveryTest {
     node.book(BookingFixture.at(other, order("bob", "r1", "a-1")));
 
     var recovery =
-        new SettlementRecovery(fixture.seats, fixture.settlements, fixture.orphans.timing());
+        new SettlementRecovery(
+            fixture.seats,
+            fixture.settlements,
+            fixture.orphans.timing(),
+            new NodeId("node-1"),
+            Set::of);
 
     assertThat(BookingFixture.await(recovery.find(Set.of())))
         .extracting(BookingRecord::getEventId)
         .containsExactly(other, BookingFixture.EVENT);
+  }
+
+  @Test
+  void theLeaderTakesOverARefundOfAnotherNodeUnlessItWasWrittenOffSince() {
+    node.book(order("ann", "r1", "a-1"));
+    fixture.fakeProvider.failNext(
+        ProviderOperation.REFUND, FakePaymentProvider.ProviderFault.NOT_DONE);
+    node.cancel("ann", "r1");
+    var recovery =
+        new SettlementRecovery(
+            fixture.seats,
+            fixture.settlements,
+            fixture.orphans.timing(),
+            new NodeId("node-1"),
+            () -> Set.of(new NodeId("node-2")));
+
+    var found = BookingFixture.await(recovery.find(Set.of())).getFirst();
+    assertThat(recovery.grace(found)).isEqualTo(recovery.timing().grace().plusMinutes(1));
+
+    var writeOff = SeatCommand.newBuilder();
+    writeOff
+        .getWriteOffSettlementBuilder()
+        .setEventId(found.getEventId())
+        .setBookingId(found.getBookingId())
+        .getStaffBuilder()
+        .setReason("paid in cash");
+    BookingTestData.propose(fixture.seats, "", writeOff.build());
+    assertThat(BookingFixture.await(recovery.complete(found))).isTrue();
+    assertThat(fixture.fakeProvider.payments().getFirst().refundedMinor()).isZero();
   }
 
   @Test

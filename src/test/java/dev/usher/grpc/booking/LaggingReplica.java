@@ -34,10 +34,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -299,7 +299,7 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
-    public List<BookingRecord> pendingCapturesAndVoids(Set<String> except, int limit) {
+    public List<BookingRecord> pendingCapturesAndVoids(Predicate<String> except, int limit) {
       return empty ? List.of() : now.pendingCapturesAndVoids(except, limit);
     }
 
@@ -310,7 +310,7 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
-    public List<BookingRecord> pendingSettlements(Set<String> except, int limit) {
+    public List<BookingRecord> pendingSettlements(Predicate<String> except, int limit) {
       return empty ? List.of() : now.pendingSettlements(except, limit);
     }
 

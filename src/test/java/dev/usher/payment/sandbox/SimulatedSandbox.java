@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -43,8 +44,13 @@ public final class SimulatedSandbox {
   private final SandboxLedger ledger;
   private final StripeJsonWriter json;
   private final SandboxApi api;
+  private final List<Arrival> arrivals = new ArrayList<>();
+  private Predicate<String> isSubscribed = type -> true;
   private long resetsUntilMs;
   private long refundFailedAtMs;
+
+  /** A request of a node. Its endpoint is such as {@code GET /v1/payment_intents/ID}. */
+  public record Arrival(long timeMs, String endpoint) {}
 
   public SimulatedSandbox(
       SimulatedProcess process,
@@ -108,6 +114,10 @@ public final class SimulatedSandbox {
   }
 
   private SandboxApi.Response serve(SimulatedProcess node, SandboxApi.Request request) {
+    arrivals.add(
+        new Arrival(
+            loop.millis(),
+            request.method() + " " + request.path().replaceFirst("/(pi|pm|cus)_\\w+", "/ID")));
     var before = faults.all();
     var used = process.timer(Duration.ZERO).thenRun(() -> countUsed(before));
     var response = handle(request);
@@ -188,6 +198,14 @@ public final class SimulatedSandbox {
     return all;
   }
 
+  public List<Arrival> arrivals() {
+    return List.copyOf(arrivals);
+  }
+
+  public void sendOnlyEvents(Predicate<String> ofType) {
+    isSubscribed = ofType;
+  }
+
   /** Whether it has answered a refund with an error in the last minute. */
   public boolean repeatsAFailedRefund() {
     return loop.millis() - refundFailedAtMs < Duration.ofMinutes(1).toMillis();
@@ -204,7 +222,8 @@ public final class SimulatedSandbox {
     public void append(List<LedgerEntry> batch) {
       for (var entry : batch) {
         for (var object : entry.objects()) {
-          if (object instanceof LedgerObject.WebhookEvent event) {
+          if (object instanceof LedgerObject.WebhookEvent event
+              && isSubscribed.test(event.type())) {
             send(event);
           }
         }

@@ -19,7 +19,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class BookingSettlementTest {
@@ -69,7 +68,7 @@ class BookingSettlementTest {
     group.committed("b1", "ann", "a-1");
     group.committed("b2", "ann", "a-2");
 
-    assertThat(group.view().pendingSettlements(Set.of("events/show/bookings/b1"), 1))
+    assertThat(group.view().pendingSettlements("events/show/bookings/b1"::equals, 1))
         .containsExactly(group.booking("b2"));
   }
 

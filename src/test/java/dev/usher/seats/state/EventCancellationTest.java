@@ -28,7 +28,6 @@ import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,9 +152,9 @@ class EventCancellationTest {
     var committed = group.done(order).getBooking();
 
     assertThat(group.view().pendingSettlements(1)).containsExactly(group.booking("b1"));
-    assertThat(group.view().pendingCapturesAndVoids(Set.of(), 9)).containsExactly(committed);
+    assertThat(group.view().pendingCapturesAndVoids(name -> false, 9)).containsExactly(committed);
     group.restart();
-    assertThat(group.view().pendingCapturesAndVoids(Set.of(), 9)).containsExactly(committed);
+    assertThat(group.view().pendingCapturesAndVoids(name -> false, 9)).containsExactly(committed);
   }
 
   @ParameterizedTest
