@@ -3,6 +3,7 @@ import { useAction } from '../shared/action.js';
 import { savePdf } from '../shared/download.js';
 import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
+import { t as buyerWords } from '../shared/receipt-buyer-words.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, difference, isFree, language } from '../shared/words.js';
@@ -17,6 +18,7 @@ import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { t } from './report-words.js';
 import { search } from './search.js';
@@ -37,6 +39,7 @@ const DIALOGS = {
   resend: ResendDialog,
   reissue: ReissueDialog,
   move: MoveDialog,
+  receiptBuyer: ReceiptBuyerDialog,
 };
 
 /** A ticket names only its present seat, and the history also has former ones. @param {string} event */
@@ -169,7 +172,7 @@ function Buyer({ buyer = {}, booking }) {
 }
 
 /** @param {Part} props */
-function Money({ booking }) {
+function Money({ booking, buyer, open }) {
   const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
   const pdf = useAction(async () =>
     savePdf(
@@ -200,6 +203,7 @@ function Money({ booking }) {
         (documents.length > 0 || booking.tickets) &&
         html`<button class="quiet" aria-busy=${pdf.isBusy} onClick=${pdf.run}><${Icon} name="download" />${b.pdf}</button>`
       }
+      ${documents.length > 0 && !buyer?.erased && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
       <${Problem} error=${pdf.error} />
     <//>`;
 }

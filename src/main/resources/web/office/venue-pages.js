@@ -110,7 +110,7 @@ function Venue({ id, first }) {
           <${TextField} ...${field('displayName')} required maxlength="200" />
           <${TextField} ...${field('city')} maxlength="200" />
           <${ZoneField} ...${field('timeZone')} hint=${v.zoneHint} />
-          <${TextField} ...${field('address')} rows=${2} maxlength="500" />
+          <${TextField} ...${field('address')} hint=${v.addressHint} rows=${2} maxlength="500" />
           <${TextField} ...${field('accessibility')} rows=${2} maxlength="500" />
           <${TextField} ...${field('parking')} rows=${2} maxlength="500" />
           ${seats.length > 0 && bestSeat}

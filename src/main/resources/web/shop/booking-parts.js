@@ -11,6 +11,7 @@ import { clock, dateRange, isFree, language, money, shortDate, w } from '../shar
 import { calendarFile } from './calendar.js';
 import { keepPages } from './offline-pages.js';
 import { describeMoney } from './payment-status.js';
+import { ReceiptBuyer } from './receipt-buyer.js';
 import { t } from './ticket-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -93,6 +94,7 @@ export function Receipts({ copy: { booking, event }, source, isLive }) {
         )}
       </ul>
       ${isLive && html`<${PdfButton} source=${source} look="link">${t.downloadReceipts}<//>`}
+      ${isLive && html`<${ReceiptBuyer} source=${source} />`}
     </section>`;
 }
 

@@ -26,6 +26,14 @@ public final class AccountDirectoryLimits {
 
   public static final int MAX_BOOKING_ADDRESSES = 200_000;
 
+  /** Bookings whose receipts name their buyer. */
+  public static final int MAX_RECEIPT_BUYERS = 100_000;
+
+  /** Characters in such a name, and in its postal address. */
+  public static final int MAX_BUYER_NAME_LENGTH = 200;
+
+  public static final int MAX_BUYER_ADDRESS_LENGTH = 300;
+
   /** Users that one command reviews. */
   public static final int MAX_REVIEWED_GUESTS = 200;
 

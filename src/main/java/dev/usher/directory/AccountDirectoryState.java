@@ -11,6 +11,7 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.EraseUser;
+import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
@@ -41,8 +42,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final UserTable users = new UserTable(guests);
   private final SessionTable sessions = new SessionTable(users);
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
+  private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users);
   private final ContactHandler contacts =
-      new ContactHandler(users, guests, sessions, paymentMethods);
+      new ContactHandler(users, guests, sessions, paymentMethods, receiptBuyers);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -110,6 +112,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
       case SET_CONTACT -> contacts.setContact(command.getSetContact());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
+      case SET_RECEIPT_BUYER -> receiptBuyers.set(command.getSetReceiptBuyer());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
@@ -195,6 +198,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       sessions.endAll(command.getUserId(), "");
       paymentMethods.removeAll(command.getUserId());
       rooms.erase(command.getUserId());
+      receiptBuyers.erase(command.getUserId());
     }
     return result;
   }
@@ -249,6 +253,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             journal.snapshot(),
             ticketKeys.snapshot(),
             house.snapshot(),
+            receiptBuyers.all().stream()
+                .map(buyer -> DirectorySnapshotPiece.newBuilder().setReceiptBuyer(buyer).build()),
             shifts.all().stream()
                 .map(shift -> DirectorySnapshotPiece.newBuilder().setShift(shift).build()),
             apiKeys.all().stream()
@@ -273,6 +279,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret = Optional.empty();
     ticketKeys.clear();
     house.clear();
+    receiptBuyers.clear();
     shifts.clear();
     apiKeys.clear();
     webhooks.clear();
@@ -297,6 +304,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case WEBHOOK -> webhooks.put(piece.getWebhook());
         case HOUSE -> house.restore(piece.getHouse());
         case SHIFT -> shifts.put(piece.getShift());
+        case RECEIPT_BUYER -> receiptBuyers.put(piece.getReceiptBuyer());
         case SELLER -> house.restore(piece.getSeller());
         case ROOM -> rooms.restore(piece.getRoom());
         case PIECE_NOT_SET ->
@@ -327,6 +335,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret.ifPresent(digest::add);
     ticketKeys.digest(digest);
     house.digest(digest);
+    receiptBuyers.all().forEach(digest::add);
     shifts.all().forEach(digest::add);
     apiKeys.all().forEach(digest::add);
     webhooks.all().forEach(digest::add);
@@ -443,6 +452,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public HouseSettings house() {
       return house.get();
+    }
+
+    @Override
+    public Optional<ReceiptBuyer> receiptBuyer(String eventId, String bookingId) {
+      return receiptBuyers.find(eventId, bookingId);
     }
 
     @Override

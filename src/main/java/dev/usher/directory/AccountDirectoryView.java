@@ -6,6 +6,7 @@ import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.BookingAddress;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
+import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomView;
 import dev.usher.directory.till.ShiftView;
@@ -86,6 +87,8 @@ public interface AccountDirectoryView {
   Optional<TicketKeys> ticketKeys();
 
   HouseSettings house();
+
+  Optional<ReceiptBuyer> receiptBuyer(String eventId, String bookingId);
 
   ShiftView shifts();
 

@@ -20,17 +20,20 @@ final class ContactHandler {
   private final GuestTable guests;
   private final SessionTable sessions;
   private final PaymentMethodTable paymentMethods;
+  private final ReceiptBuyerTable receiptBuyers;
   private boolean endsLinks;
 
   ContactHandler(
       UserTable users,
       GuestTable guests,
       SessionTable sessions,
-      PaymentMethodTable paymentMethods) {
+      PaymentMethodTable paymentMethods,
+      ReceiptBuyerTable receiptBuyers) {
     this.users = users;
     this.guests = guests;
     this.sessions = sessions;
     this.paymentMethods = paymentMethods;
+    this.receiptBuyers = receiptBuyers;
   }
 
   /** From cluster version 6 on. */
@@ -241,6 +244,7 @@ final class ContactHandler {
       users.put(account.withAccount(state.setReviewMillis(nextMs)));
     } else {
       users.erase(EraseUser.newBuilder().setUserId(account.userId()).build());
+      receiptBuyers.erase(account.userId());
     }
   }
 
@@ -260,6 +264,7 @@ final class ContactHandler {
 
   private void erase(User guest) {
     guests.remove(guest.userId());
+    receiptBuyers.erase(guest.userId());
     sessions.endAll(guest.userId(), "");
   }
 }

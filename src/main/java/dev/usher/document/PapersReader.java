@@ -2,6 +2,7 @@ package dev.usher.document;
 
 import dev.usher.directory.HouseSettings;
 import dev.usher.receipt.ReceiptDocument;
+import dev.usher.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
@@ -66,13 +67,13 @@ public record PapersReader(
    * @param language a BCP 47 tag; empty for the house's
    */
   public CompletionStage<BookingPapers> complete(
-      BookingPapers.Stored stored, HouseSettings house, String language, Duration timeout) {
+      BookingPapers.Stored stored, ReceiptParties parties, String language, Duration timeout) {
     var event = stored.event();
     var zone = event.getTimeZone().isEmpty() ? event.getVenue().getTimeZone() : event.getTimeZone();
     return signer
         .codes(stored.booking(), timeout)
         .thenCombine(
-            letterhead(house),
+            letterhead(parties.house()),
             (codes, letterhead) ->
                 new BookingPapers(
                     letterhead,
@@ -82,7 +83,7 @@ public record PapersReader(
                     event.hasCancellation() ? Map.of() : ofReader(codes, stored),
                     stored.isReceived()
                         ? List.of()
-                        : ReceiptDocument.allOf(stored.records(), house, clusterZone)));
+                        : ReceiptDocument.allOf(stored.records(), parties, clusterZone)));
   }
 
   private static Map<String, String> ofReader(

@@ -1,6 +1,6 @@
 package dev.usher.receipt;
 
-import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.SellerRecord;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.ledger.TicketLines;
@@ -13,10 +13,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * A receipt or credit note as it was issued: with the seller's details and the event of that time.
- * It names no buyer. Amounts are in minor units, and negative on a credit note.
+ * Only its buyer can be named later. Amounts are in minor units, and negative on a credit note.
  *
  * @param record has a receipt number
  * @param correctedNumber on a credit note, the number of the booking's receipt; otherwise empty, as
@@ -24,13 +25,20 @@ import java.util.List;
  * @param zone the event's
  */
 public record ReceiptDocument(
-    LedgerRecord record, SellerRecord seller, String correctedNumber, ZoneId zone) {
+    LedgerRecord record,
+    SellerRecord seller,
+    ReceiptBuyer buyer,
+    String correctedNumber,
+    ZoneId zone) {
   /**
    * @param ofBooking the records of the same booking, from {@code LedgerView.ofBooking}
    * @param clusterZone for an event at a venue without a zone
    */
   public static ReceiptDocument of(
-      LedgerRecord record, List<LedgerRecord> ofBooking, HouseSettings house, ZoneId clusterZone) {
+      LedgerRecord record,
+      List<LedgerRecord> ofBooking,
+      ReceiptParties parties,
+      ZoneId clusterZone) {
     if (!record.hasReceipt()) {
       throw new IllegalArgumentException("record " + record.getNumber() + " has no receipt");
     }
@@ -43,17 +51,18 @@ public record ReceiptDocument(
     var zone = record.getEvent().getTimeZone();
     return new ReceiptDocument(
         record,
-        house.sellerAt(record.getTimeMillis()),
+        parties.house().sellerAt(record.getTimeMillis()),
+        parties.buyer(),
         corrected.orElse(""),
         zone.isEmpty() ? clusterZone : ZoneId.of(zone));
   }
 
   /** The receipt of a booking, then its credit notes. */
   public static List<ReceiptDocument> allOf(
-      List<LedgerRecord> ofBooking, HouseSettings house, ZoneId clusterZone) {
+      List<LedgerRecord> ofBooking, ReceiptParties parties, ZoneId clusterZone) {
     return ofBooking.stream()
         .filter(LedgerRecord::hasReceipt)
-        .map(record -> of(record, ofBooking, house, clusterZone))
+        .map(record -> of(record, ofBooking, parties, clusterZone))
         .toList();
   }
 
@@ -94,6 +103,16 @@ public record ReceiptDocument(
 
   public List<VatTotal> vatTotals() {
     return VatTotal.of(lines());
+  }
+
+  /** Whether the seller has said why these amounts have no VAT. */
+  public boolean isExempt(VatTotal total) {
+    return total.rate().equals(OptionalInt.of(0)) && !seller.getTaxExemption().isEmpty();
+  }
+
+  /** Empty unless an amount is exempt. */
+  public String taxExemption() {
+    return vatTotals().stream().anyMatch(this::isExempt) ? seller.getTaxExemption() : "";
   }
 
   public long totalMinor() {

@@ -120,6 +120,14 @@ public final class RandomDirectoryCommands {
                       .setUserId(userId)
                       .setBooking(booking())
                       .setEmail(newId + "@example.com"));
+      case SET_RECEIPT_BUYER ->
+          command(
+              c ->
+                  c.getSetReceiptBuyerBuilder()
+                      .setEventId("e")
+                      .setBookingId("b" + random.nextInt(3))
+                      .setUserId(userId)
+                      .setDisplayName(random.nextInt(4) == 0 ? "" : "School " + number));
       case CONFIRM_EMAIL ->
           command(
               c ->

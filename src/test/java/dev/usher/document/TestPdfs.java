@@ -11,10 +11,16 @@ import dev.usher.mail.transport.Mail;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDPage;
+import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
+import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureNode;
+import org.apache.pdfbox.pdmodel.documentinterchange.markedcontent.PDMarkedContent;
 import org.apache.pdfbox.rendering.PDFRenderer;
+import org.apache.pdfbox.text.PDFMarkedContentExtractor;
 import org.apache.pdfbox.text.PDFTextStripper;
 
 /** Reads PDFs as a person and as a scanner would. */
@@ -37,6 +43,38 @@ public final class TestPdfs {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** As a screen reader gets it, such as {@code Document[H1[Hamlet]Figure[A code]]}. */
+  public static String structure(ByteString pdf) throws IOException {
+    try (var document = Loader.loadPDF(pdf.toByteArray())) {
+      return structure(document.getDocumentCatalog().getStructureTreeRoot(), new HashMap<>());
+    }
+  }
+
+  private static String structure(PDStructureNode node, Map<PDPage, List<PDMarkedContent>> pages)
+      throws IOException {
+    var text = new StringBuilder();
+    for (var kid : node.getKids()) {
+      if (kid instanceof PDStructureElement element) {
+        var alternative = element.getAlternateDescription();
+        text.append(element.getStructureType())
+            .append('[')
+            .append(alternative == null ? structure(element, pages) : alternative)
+            .append(']');
+      } else {
+        var page = ((PDStructureElement) node).getPage();
+        if (!pages.containsKey(page)) {
+          var extractor = new PDFMarkedContentExtractor();
+          extractor.processPage(page);
+          pages.put(page, extractor.getMarkedContents());
+        }
+        pages.get(page).stream()
+            .filter(content -> kid.equals(content.getMCID()))
+            .forEach(content -> content.getContents().forEach(text::append));
+      }
+    }
+    return text.toString().strip();
   }
 
   /** Renders each page, and decodes the QR codes in the pictures. */

@@ -126,6 +126,12 @@ class TicketsIT {
     click(tab, "Return the ticket");
     tab.getByText("We have refunded €90").waitFor();
     assertThat(tab.locator(".receipts").innerText()).contains("Receipt", "Credit note", "−€90");
+    tab.getByText("Name and address on the receipt").click();
+    tab.getByLabel("Name, school or firm").fill("Hill School");
+    tab.getByLabel("Postal address").fill("York");
+    tab.locator(".receipt-buyer .quiet").click();
+    tab.getByText("Name and address on the receipt").click();
+    assertThat(tab.getByLabel("Postal address").inputValue()).isEqualTo("York");
 
     redeem(booking.getTickets(2).getCode());
     tab.reload();

@@ -6,10 +6,12 @@ import dev.usher.api.ledger.v1.LedgerServiceGrpc;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.Seller;
+import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -19,9 +21,12 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -32,7 +37,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  usher receipt A-000128",
-      "  usher receipt events/hamlet/bookings/b52…"
+      "  usher receipt events/hamlet/bookings/b52…",
+      "  usher receipt A-000128 --buyer 'Hill School' --address '2 Hill Road' --address York"
     })
 public final class ReceiptCommand extends ApiCommand {
   private static final DateTimeFormatter TIME =
@@ -43,15 +49,38 @@ public final class ReceiptCommand extends ApiCommand {
       description = "A receipt's number, or a booking's full name for all its documents.")
   String name = "";
 
+  @Option(
+      names = "--buyer",
+      paramLabel = "NAME",
+      description = "First name this buyer on all documents of the booking; `none` for nobody.")
+  Optional<String> buyer = Optional.empty();
+
+  @Option(
+      names = "--address",
+      paramLabel = "LINE",
+      description = "The buyer's postal address. Repeat the option for each line.")
+  List<String> address = List.of();
+
+  @Mixin final RequestIdOption requestId = new RequestIdOption();
+
   public ReceiptCommand(CliContext cli) {
     super(cli);
   }
 
   @Override
   protected int run(UsherClient client) {
-    if (!name.strip().startsWith("events/")) {
-      var request = GetReceiptRequest.newBuilder().setName(ShortNames.expand("receipts", name));
-      var receipt = client.call(LedgerServiceGrpc.getGetReceiptMethod(), request.build());
+    boolean isBooking = name.strip().startsWith("events/");
+    if (buyer.isPresent() || !address.isEmpty()) {
+      var change =
+          SetReceiptBuyerRequest.newBuilder()
+              .setParent(isBooking ? name.strip() : get(client).getBooking())
+              .setBuyerDisplayName(buyer.filter(given -> !given.equals("none")).orElse(""))
+              .setBuyerPostalAddress(String.join("\n", address).replace("\\n", "\n"))
+              .setRequestId(requestId.id());
+      requestId.call(cli, client, LedgerServiceGrpc.getSetReceiptBuyerMethod(), change.build());
+    }
+    if (!isBooking) {
+      var receipt = get(client);
       return print(receipt, () -> text(receipt));
     }
     var request = ListReceiptsRequest.newBuilder().setParent(name.strip()).build();
@@ -66,6 +95,11 @@ public final class ReceiptCommand extends ApiCommand {
                     .collect(Collectors.joining("\n\n" + "-".repeat(60) + "\n\n")));
   }
 
+  private Receipt get(UsherClient client) {
+    var request = GetReceiptRequest.newBuilder().setName(ShortNames.expand("receipts", name));
+    return client.call(LedgerServiceGrpc.getGetReceiptMethod(), request.build());
+  }
+
   private static String text(Receipt receipt) {
     var event = receipt.getEvent();
     var zone = ZoneId.of(event.getTimeZone());
@@ -76,6 +110,10 @@ public final class ReceiptCommand extends ApiCommand {
             + (receipt.getCorrectedNumber().isEmpty()
                 ? ""
                 : " for receipt " + receipt.getCorrectedNumber()));
+    if (!receipt.getBuyerDisplayName().isEmpty()) {
+      lines.add("Buyer:   " + receipt.getBuyerDisplayName());
+      receipt.getBuyerPostalAddress().lines().forEach(line -> lines.add("         " + line));
+    }
     lines.add("Date:    " + time(receipt.getCreateTime(), zone));
     lines.add("Booking: " + receipt.getBookingNumber());
     lines.add("Event:   " + event.getDisplayName() + ", " + time(event.getStartTime(), zone));
@@ -85,6 +123,9 @@ public final class ReceiptCommand extends ApiCommand {
     lines.add("Total: " + Amounts.text(receipt.getTotal()));
     lines.add("");
     lines.addAll(vatTable(receipt.getVatTotalsList()).lines().toList());
+    if (!receipt.getTaxExemption().isEmpty()) {
+      lines.add("At 0 %: " + receipt.getTaxExemption());
+    }
     for (var payment : receipt.getPaymentsList()) {
       lines.add("Paid by " + payment.getMethod() + ": " + Amounts.text(payment.getAmount()));
     }

@@ -82,7 +82,7 @@ final class VenueCommands {
     @Option(
         names = "--address",
         paramLabel = "TEXT",
-        description = "Street and number, for visitors.",
+        description = "Street and number, for visitors and search engines.",
         order = 3)
     Optional<String> address = Optional.empty();
 

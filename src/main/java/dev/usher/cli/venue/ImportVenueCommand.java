@@ -80,7 +80,7 @@ public final class ImportVenueCommand extends ApiCommand {
   @Option(
       names = "--address",
       paramLabel = "TEXT",
-      description = "Street and number, for visitors.",
+      description = "Street and number, for visitors and search engines.",
       order = 4)
   Optional<String> address = Optional.empty();
 

@@ -1,5 +1,6 @@
 package dev.usher.document.pdf;
 
+import com.google.common.xml.XmlEscapers;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Wording;
@@ -15,8 +16,10 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageInputStream;
 import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.pdmodel.common.PDMetadata;
 import org.apache.pdfbox.pdmodel.graphics.image.LosslessFactory;
 import org.apache.pdfbox.pdmodel.graphics.image.PDImageXObject;
+import org.apache.pdfbox.pdmodel.interactive.viewerpreferences.PDViewerPreferences;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +30,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class PdfPrinter {
   private static final Logger log = LoggerFactory.getLogger(PdfPrinter.class);
+
+  private static final String XMP =
+      """
+      <x:xmpmeta xmlns:x="adobe:ns:meta/">
+      <rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
+      <rdf:Description rdf:about="" xmlns:dc="http://purl.org/dc/elements/1.1/"
+          xmlns:pdfuaid="http://www.aiim.org/pdfua/ns/id/" pdfuaid:part="1">
+      <dc:title><rdf:Alt><rdf:li xml:lang="x-default">TITLE</rdf:li></rdf:Alt></dc:title>
+      </rdf:Description></rdf:RDF></x:xmpmeta>
+      """;
 
   private final List<Path> fontPlaces;
   private @Nullable PdfFonts fonts;
@@ -73,10 +86,7 @@ public final class PdfPrinter {
       List<ReceiptDocument> receipts,
       PdfFonts usable) {
     try (var document = new PDDocument()) {
-      var info = document.getDocumentInformation();
-      info.setTitle(Wording.oneLine(papers.event().getDisplayName()) + " · " + papers.number());
-      info.setAuthor(Wording.oneLine(papers.house().name()));
-      document.getDocumentCatalog().setLanguage(papers.words().language());
+      describe(document, papers);
       try (var sheet = new PdfSheet(document, usable, logo(document, papers.house().logo()))) {
         for (int i = 0; i < tickets.size(); i++) {
           new TicketPage(sheet, papers, tickets.get(i)).draw(i + 1, tickets.size());
@@ -91,6 +101,21 @@ public final class PdfPrinter {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** Title and language, where PDF/UA asks for them. */
+  private static void describe(PDDocument document, BookingPapers papers) throws IOException {
+    var title = Wording.oneLine(papers.event().getDisplayName()) + " · " + papers.number();
+    var info = document.getDocumentInformation();
+    info.setTitle(title);
+    info.setAuthor(Wording.oneLine(papers.house().name()));
+    var xmp = XMP.replace("TITLE", XmlEscapers.xmlContentEscaper().escape(title));
+    var preferences = new PDViewerPreferences();
+    preferences.setDisplayDocTitle(true);
+    var catalog = document.getDocumentCatalog();
+    catalog.setLanguage(papers.words().language());
+    catalog.setMetadata(new PDMetadata(document, ByteString.copyFromUtf8(xmp).newInput()));
+    catalog.setViewerPreferences(preferences);
   }
 
   /** The logo of a letterhead is small, and Usher has written it, so decoding it is safe. */

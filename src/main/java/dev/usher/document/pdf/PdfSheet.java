@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Draws on the A4 pages of one document. Lengths are in points, and y grows downwards. Any text can
- * be drawn: a character that no font has becomes a box, and can still be searched and copied.
+ * be drawn: an emoji that no font has is left out; another such character becomes a question mark,
+ * and can still be searched and copied.
  */
 final class PdfSheet implements AutoCloseable {
   static final float LEFT = 48;
@@ -43,11 +44,18 @@ final class PdfSheet implements AutoCloseable {
   static final int MUTED = 0x5c5852;
   static final int RULE = 0xc9c4bb;
 
-  private static final int MISSING = '□';
+  private static final int MISSING = '?';
   private static final float MIN_SIZE = 7;
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\uFE00-\\uFE0F]");
 
-  record Style(float size, boolean isBold, int color) {
+  /**
+   * @param tag of the text in the {@link PdfTags}
+   */
+  record Style(float size, boolean isBold, int color, String tag) {
+    Style(float size, boolean isBold, int color) {
+      this(size, isBold, color, "P");
+    }
+
     float lineHeight() {
       return size * 1.3f;
     }
@@ -58,6 +66,7 @@ final class PdfSheet implements AutoCloseable {
 
   private final PDDocument document;
   private final PdfFonts fonts;
+  private final PdfTags tags;
   private final Optional<PDImageXObject> logo;
   private final Map<TrueTypeFont, PDType0Font> embedded = new IdentityHashMap<>();
   private @Nullable PDPageContentStream page;
@@ -66,12 +75,18 @@ final class PdfSheet implements AutoCloseable {
     this.document = document;
     this.fonts = fonts;
     this.logo = logo;
+    this.tags = new PdfTags(document);
+  }
+
+  PdfTags tags() {
+    return tags;
   }
 
   void newPage() throws IOException {
     close();
     var added = new PDPage(PDRectangle.A4);
     document.addPage(added);
+    tags.newPage(added);
     page = new PDPageContentStream(document, added);
   }
 
@@ -94,7 +109,10 @@ final class PdfSheet implements AutoCloseable {
       float scale = Math.min(36f / image.getHeight(), 130f / image.getWidth());
       float height = image.getHeight() * scale;
       indent = image.getWidth() * scale + 10;
+      // The name beside it says the same.
+      tags.beginContent(page(), PdfTags.ARTIFACT);
       page().drawImage(image, box.x(), up(box.y() + 18 + height / 2), indent - 10, height);
+      page().endMarkedContent();
     }
     // A light accent could not be read on paper.
     var style = new Style(13, true, house.colorOnAccent() == 0 ? INK : house.color());
@@ -114,28 +132,48 @@ final class PdfSheet implements AutoCloseable {
   float text(String text, Style style, Box box, int maxLines) throws IOException {
     var fitting = style;
     var lines = wrap(text, fitting, box.width());
+    if (lines.isEmpty()) {
+      return box.y();
+    }
     float height = maxLines * style.lineHeight() + 0.1f;
     while (lines.size() * fitting.lineHeight() > height && fitting.size() > MIN_SIZE) {
       fitting = new Style(Math.max(MIN_SIZE, fitting.size() * 0.9f), style.isBold(), style.color());
       lines = wrap(text, fitting, box.width());
     }
     int shown = Math.min(lines.size(), (int) (height / fitting.lineHeight()));
+    tags.beginContent(page(), style.tag());
     for (int i = 0; i < shown; i++) {
       var line = lines.get(i) + (i == shown - 1 && shown < lines.size() ? "…" : "");
       line(line, fitting, box.x(), box.y() + i * fitting.lineHeight());
     }
+    page().endMarkedContent();
     return box.y() + shown * fitting.lineHeight();
   }
 
   /** One line that ends at {@code right}. */
   void rightAligned(String text, Style style, float right, float y) throws IOException {
     var line = clean(text);
-    line(line, style, right - width(line, style), y);
+    if (!line.isEmpty()) {
+      tags.beginContent(page(), style.tag());
+      line(line, style, right - width(line, style), y);
+      page().endMarkedContent();
+    }
   }
 
-  private static String clean(String text) {
-    var visible = INVISIBLE.matcher(Wording.oneLine(text)).replaceAll("");
-    return Normalizer.normalize(visible.replaceAll("\\p{Zs}", " "), Normalizer.Form.NFC);
+  private String clean(String text) {
+    var visible = new StringBuilder();
+    INVISIBLE
+        .matcher(Wording.oneLine(text))
+        .replaceAll("")
+        .codePoints()
+        .filter(character -> !isEmoji(character) || fonts.find(character).isPresent())
+        .forEach(visible::appendCodePoint);
+    return Normalizer.normalize(
+        visible.toString().replaceAll("\\p{Zs}+", " ").strip(), Normalizer.Form.NFC);
+  }
+
+  private static boolean isEmoji(int character) {
+    return Character.isExtendedPictographic(character) || Character.isEmojiComponent(character);
   }
 
   private List<String> wrap(String text, Style style, float width) {
@@ -198,7 +236,8 @@ final class PdfSheet implements AutoCloseable {
     out.newLineAtOffset(x, up(y + style.size()));
     var run = new StringBuilder();
     var runFont = Optional.of(fonts.own());
-    for (int character : VisualOrder.of(line).codePoints().toArray()) {
+    // Without the space, a screen reader joins the words of two lines.
+    for (int character : (VisualOrder.of(line) + " ").codePoints().toArray()) {
       var found = fonts.find(character);
       if (!found.equals(runFont)) {
         show(run, runFont, style);
@@ -242,16 +281,20 @@ final class PdfSheet implements AutoCloseable {
   }
 
   void fill(Box box, float height, int color) throws IOException {
+    tags.beginContent(page(), PdfTags.ARTIFACT);
     color(color);
     page().addRect(box.x(), up(box.y() + height), box.width(), height);
     page().fill();
+    page().endMarkedContent();
   }
 
   void frame(Box box, float height) throws IOException {
+    tags.beginContent(page(), PdfTags.ARTIFACT);
     color(RULE);
     page().setLineWidth(0.75f);
     page().addRect(box.x(), up(box.y() + height), box.width(), height);
     page().stroke();
+    page().endMarkedContent();
   }
 
   /** A line across the page. */
@@ -266,9 +309,12 @@ final class PdfSheet implements AutoCloseable {
   }
 
   /** A square that includes the quiet zone. */
-  void qrCode(String code, Box box) throws IOException {
+  void qrCode(String code, String description, Box box) throws IOException {
     var modules = QrCode.modules(code);
     float size = box.width() / modules.getWidth();
+    var figure = tags.add("Figure");
+    figure.setAlternateDescription(description);
+    tags.beginContent(page(), figure);
     color(0);
     for (int y = 0; y < modules.getHeight(); y++) {
       var row = modules.getRow(y, null);
@@ -279,6 +325,7 @@ final class PdfSheet implements AutoCloseable {
       }
     }
     page().fill();
+    page().endMarkedContent();
   }
 
   @Override

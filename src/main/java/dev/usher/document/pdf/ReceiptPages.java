@@ -16,6 +16,8 @@ import dev.usher.receipt.ReceiptDocument;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.TaxedAmount;
 import java.io.IOException;
+import java.util.function.Supplier;
+import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
 
 /** A receipt or credit note, on as many pages as its lines need. */
 final class ReceiptPages {
@@ -45,7 +47,13 @@ final class ReceiptPages {
   void draw() throws IOException {
     sheet.newPage();
     head();
-    row(words.say("receipt.item"), words.say("receipt.vat"), words.say("receipt.amount"), SMALL);
+    sheet.tags().enter("Table");
+    row(
+        words.say("receipt.item"),
+        words.say("receipt.vat"),
+        words.say("receipt.amount"),
+        SMALL,
+        sheet.tags()::addColumnHeader);
     rule();
     for (var line : receipt.lines()) {
       var kind = papers.kind(line.getKindDisplayName());
@@ -60,6 +68,7 @@ final class ReceiptPages {
       rule();
     }
     totals();
+    sheet.tags().leave();
   }
 
   private void head() throws IOException {
@@ -75,7 +84,10 @@ final class ReceiptPages {
             seller.getVatId().isEmpty() ? "" : words.say("receipt.vat-id", seller.getVatId()),
             join(" · ", seller.getContactEmail(), seller.getTelephone()));
     y = sheet.text(details, SMALL, new Box(LEFT, TOP + 44, WIDTH), 12) + 28;
-    y = sheet.text(title, new Style(22, true, INK), new Box(LEFT, y, WIDTH), 1) + 12;
+    y = sheet.text(title, new Style(22, true, INK, "H1"), new Box(LEFT, y, WIDTH), 1) + 12;
+    fact(
+        "receipt.buyer",
+        join("\n", receipt.buyer().getDisplayName(), receipt.buyer().getPostalAddress()));
     fact("receipt.date", words.date(receipt.issueTime()));
     fact("receipt.corrects", receipt.correctedNumber());
     fact("booking", receipt.bookingNumber());
@@ -87,7 +99,7 @@ final class ReceiptPages {
   private void fact(String key, String value) throws IOException {
     if (!value.isEmpty()) {
       sheet.text(words.say(key), new Style(10, false, MUTED), new Box(LEFT, y, 110), 1);
-      y = sheet.text(value, PLAIN, new Box(LEFT + 116, y, WIDTH - 116), 4) + 3;
+      y = sheet.text(value, PLAIN, new Box(LEFT + 116, y, WIDTH - 116), 12) + 3;
     }
   }
 
@@ -101,7 +113,13 @@ final class ReceiptPages {
     row(words.say("total"), "", money(receipt.totalMinor()), STRONG);
     y += 6;
     for (var total : receipt.vatTotals()) {
-      if (total.rate().isPresent()) {
+      if (receipt.isExempt(total)) {
+        row(
+            words.say("receipt.exempt", money(total.grossMinor()), receipt.taxExemption()),
+            "",
+            "",
+            SMALL);
+      } else if (total.rate().isPresent()) {
         var rate = words.percent(total.rate().getAsInt());
         var text = words.say("receipt.vat-total", rate, money(total.netMinor()));
         row(text, "", money(total.vatMinor()), SMALL);
@@ -127,14 +145,32 @@ final class ReceiptPages {
   }
 
   private void row(String text, String vat, String amount, Style style) throws IOException {
+    row(text, vat, amount, style, () -> sheet.tags().add("TD"));
+  }
+
+  private void row(
+      String text, String vat, String amount, Style style, Supplier<PDStructureElement> newCell)
+      throws IOException {
     if (y > BOTTOM - 2 * style.lineHeight()) {
       sheet.newPage();
-      y = sheet.text(title, STRONG, new Box(LEFT, TOP, WIDTH), 1) + 16;
+      y =
+          sheet.text(
+                  title, new Style(12, true, INK, PdfTags.ARTIFACT), new Box(LEFT, TOP, WIDTH), 1)
+              + 16;
     }
     float top = y;
+    var tags = sheet.tags();
+    tags.enter("TR");
+    tags.enter(newCell.get());
     y = sheet.text(text, style, new Box(LEFT, top, TEXT_WIDTH), 4) + 3;
+    tags.leave();
+    tags.enter(newCell.get());
     sheet.rightAligned(vat, style, VAT_RIGHT, top);
+    tags.leave();
+    tags.enter(newCell.get());
     sheet.rightAligned(amount, style, RIGHT, top);
+    tags.leave();
+    tags.leave();
   }
 
   private void rule() throws IOException {

@@ -44,15 +44,19 @@ final class TicketPage {
     sheet.rightAligned(words.say("ticket.of", number, count), PLAIN, INSIDE + WIDTH, TOP + 33);
     float y = event(TOP + 72) + 18;
     sheet.perforation(y);
-    sheet.qrCode(papers.code(ticket), new Box(RIGHT - QR_SIZE - 10, y + 8, QR_SIZE));
+
     float bottom = Math.max(seat(y + 20) + 16, y + QR_SIZE + 16);
+    sheet.qrCode(
+        papers.code(ticket),
+        words.say("ticket.code"),
+        new Box(RIGHT - QR_SIZE - 10, y + 8, QR_SIZE));
     sheet.frame(new Box(LEFT, TOP, RIGHT - LEFT), bottom - TOP);
     sheet.fill(new Box(LEFT - 0.4f, TOP - 0.4f, RIGHT - LEFT + 0.8f), 8, papers.house().color());
     notes(bottom + 22);
   }
 
   private float event(float top) throws IOException {
-    float y = line(papers.event().getDisplayName(), new Style(28, true, INK), top, 2) + 6;
+    float y = line(papers.event().getDisplayName(), new Style(28, true, INK, "H1"), top, 2) + 6;
     y = line(words.dayAndTime(papers.start()), new Style(15, true, INK), y, 1) + 2;
     y = line(papers.doorsAndLength(), PLAIN, y, 1) + 10;
     y = line(papers.event().getVenue().getDisplayName(), STRONG, y, 2) + 1;
@@ -103,11 +107,13 @@ final class TicketPage {
     float otherWidth = (SEAT_WIDTH - firstWidth) / Math.max(1, cells.size() - 1);
     float valueTop = top + LABEL.lineHeight();
     float bottom = top;
+    var pairs = cells.stream().map(cell -> sheet.tags().add("Div")).toList();
     for (int pass = 0; pass < 2; pass++) {
       for (int i = 0; i < cells.size(); i++) {
         float x = INSIDE + (i == 0 ? 0 : firstWidth + (i - 1) * otherWidth);
         float width = (i == 0 ? firstWidth : otherWidth) - 8;
         var cell = cells.get(i);
+        sheet.tags().enter(pairs.get(i));
         if (pass == 0) {
           valueTop = Math.max(valueTop, sheet.text(cell.label(), LABEL, new Box(x, top, width), 3));
         } else {
@@ -116,6 +122,7 @@ final class TicketPage {
               Math.max(
                   bottom, sheet.text(cell.value(), style, new Box(x, valueTop + 1, width), lines));
         }
+        sheet.tags().leave();
       }
     }
     return bottom;
@@ -136,7 +143,7 @@ final class TicketPage {
     if (text.isBlank()) {
       return y;
     }
-    sheet.text(words.say(key), new Style(9.5f, true, INK), new Box(INSIDE, y, 84), 1);
+    sheet.text(words.say(key), new Style(9.5f, true, INK, "H2"), new Box(INSIDE, y, 84), 1);
     return sheet.text(text, new Style(9.5f, false, MUTED), new Box(INSIDE + 92, y, WIDTH - 92), 4)
         + 8;
   }

@@ -5,7 +5,6 @@ import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.directory.HouseSettings;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
@@ -16,6 +15,7 @@ import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.receipt.ReceiptParties;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.holder.TicketHolders;
@@ -50,7 +50,7 @@ public final class PdfRpcHandler {
     this.printer = printer;
   }
 
-  private record Reader(HouseSettings house, String language) {}
+  private record Reader(ReceiptParties parties, String language) {}
 
   CompletionStage<BookingPdf> get(GetBookingPdfRequest in, CallContext call) {
     var violations = new Violations();
@@ -74,11 +74,11 @@ public final class PdfRpcHandler {
         .thenCompose(
             stored ->
                 directory
-                    .read(view -> reader(view, stored.readerId(), language), call.timeout())
+                    .read(view -> reader(view, stored, language), call.timeout())
                     .thenCompose(
                         reader ->
                             papers.complete(
-                                stored, reader.house(), reader.language(), call.timeout())))
+                                stored, reader.parties(), reader.language(), call.timeout())))
         .thenCompose(found -> thread.run(() -> print(found, in.getName())));
   }
 
@@ -89,9 +89,13 @@ public final class PdfRpcHandler {
         : Optional.empty();
   }
 
-  private static Reader reader(AccountDirectoryView view, String userId, String language) {
-    var own = view.user(userId).map(AccountDirectoryView.User::language).orElse("");
-    return new Reader(view.house(), language.isEmpty() ? own : language);
+  private static Reader reader(
+      AccountDirectoryView view, BookingPapers.Stored stored, String language) {
+    var own = view.user(stored.readerId()).map(AccountDirectoryView.User::language).orElse("");
+    var booking = stored.booking();
+    return new Reader(
+        ReceiptParties.of(view, booking.getEventId(), booking.getBookingId()),
+        language.isEmpty() ? own : language);
   }
 
   private BookingPdf print(BookingPapers booking, String name) {

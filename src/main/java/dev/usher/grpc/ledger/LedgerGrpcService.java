@@ -1,5 +1,6 @@
 package dev.usher.grpc.ledger;
 
+import com.google.protobuf.Empty;
 import dev.usher.api.ledger.v1.GetReceiptRequest;
 import dev.usher.api.ledger.v1.LedgerServicePowerApi;
 import dev.usher.api.ledger.v1.LedgerSummary;
@@ -10,12 +11,14 @@ import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroups;
 import java.time.ZoneId;
@@ -35,10 +38,11 @@ public final class LedgerGrpcService implements LedgerServicePowerApi {
       SeatGroups seats,
       AccountDirectoryClient directory,
       ScanPool scans,
+      RequestIds requestIds,
       ZoneId clusterZone) {
     this.authorizer = authorizer;
     this.seats = seats;
-    this.receipts = new ReceiptRpcHandler(seats, directory, clusterZone);
+    this.receipts = new ReceiptRpcHandler(seats, directory, clusterZone, requestIds);
     this.ledger = new LedgerScan(seats, scans, clusterZone);
     this.bookings = new EventBookingScan(seats, directory, scans);
   }
@@ -52,6 +56,11 @@ public final class LedgerGrpcService implements LedgerServicePowerApi {
   public CompletionStage<ListReceiptsResponse> listReceipts(
       ListReceiptsRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> receipts.list(in, requireLedger(seats, call)));
+  }
+
+  @Override
+  public CompletionStage<Empty> setReceiptBuyer(SetReceiptBuyerRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> receipts.setBuyer(in, call));
   }
 
   @Override

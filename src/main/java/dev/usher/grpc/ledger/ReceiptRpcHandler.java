@@ -1,41 +1,61 @@
 package dev.usher.grpc.ledger;
 
+import com.google.protobuf.Empty;
 import dev.usher.api.ledger.v1.GetReceiptRequest;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.receipt.ReceiptDocument;
+import dev.usher.receipt.ReceiptParties;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ReceiptNumber;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Reads receipts and credit notes. Those of another buyer are NOT_FOUND, except for staff. */
+/**
+ * Reads receipts and credit notes, and names their buyer. Those of another buyer are NOT_FOUND,
+ * except for staff.
+ */
 final class ReceiptRpcHandler {
   private static final String COLLECTION = "receipts/";
+  private static final int MAX_ADDRESS_LINES = 6;
 
   private final SeatGroups seats;
   private final AccountDirectoryClient directory;
   private final ZoneId clusterZone;
+  private final RequestIds requestIds;
 
-  ReceiptRpcHandler(SeatGroups seats, AccountDirectoryClient directory, ZoneId clusterZone) {
+  ReceiptRpcHandler(
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      ZoneId clusterZone,
+      RequestIds requestIds) {
     this.seats = seats;
     this.directory = directory;
     this.clusterZone = clusterZone;
+    this.requestIds = requestIds;
   }
 
   CompletionStage<Receipt> get(GetReceiptRequest in, CallContext call) {
@@ -92,19 +112,83 @@ final class ReceiptRpcHandler {
                     .build());
   }
 
+  CompletionStage<Empty> setBuyer(SetReceiptBuyerRequest in, CallContext call) {
+    var violations = new Violations();
+    var name = ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", violations);
+    var buyer = parseBuyer(in, violations).setEventId(name.eventId()).setBookingId(name.id());
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    if (directory.replica().clusterVersion() < ClusterVersion.V6) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
+    }
+    return seats
+        .groupOf(name.eventId())
+        .read(view -> bookingOf(view, name.eventId(), name.id(), call), call.timeout())
+        .thenCompose(
+            found -> {
+              var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+              if (booking.getReceiptsCount() == 0) {
+                throw ApiErrors.notFound(in.getParent() + "/receipts");
+              }
+              buyer.setUserId(booking.getCounter().getNoCustomer() ? "" : booking.getUserId());
+              var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
+              return directory.propose(
+                  RequestIds.idempotencyKey(call.userId(), "SetReceiptBuyer", requestId),
+                  new StateDigest().add(command).finish(),
+                  command,
+                  call.timeout());
+            })
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenApply(applied -> Empty.getDefaultInstance());
+  }
+
+  private static ReceiptBuyer.Builder parseBuyer(SetReceiptBuyerRequest in, Violations violations) {
+    var buyer = ReceiptBuyer.newBuilder();
+    if (in.getBuyerDisplayName().isBlank() && in.getBuyerPostalAddress().isBlank()) {
+      return buyer;
+    }
+    buyer
+        .setDisplayName(
+            violations.name(
+                "buyer_display_name",
+                in.getBuyerDisplayName(),
+                AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH))
+        .setPostalAddress(
+            violations.requiredLines(
+                "buyer_postal_address",
+                in.getBuyerPostalAddress(),
+                AccountDirectoryLimits.MAX_BUYER_ADDRESS_LENGTH));
+    if (buyer.getPostalAddress().lines().count() > MAX_ADDRESS_LINES) {
+      violations.add("buyer_postal_address", "must have at most " + MAX_ADDRESS_LINES + " lines");
+    }
+    return buyer;
+  }
+
   /** Empty unless the caller may read the booking. */
   private static Optional<List<LedgerRecord>> recordsOf(
       SeatGroupView view, String eventId, String bookingId, CallContext call) {
+    return bookingOf(view, eventId, bookingId, call)
+        .map(booking -> view.ledger().ofBooking(eventId, bookingId));
+  }
+
+  private static Optional<BookingRecord> bookingOf(
+      SeatGroupView view, String eventId, String bookingId, CallContext call) {
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
     return view.booking(eventId, bookingId)
-        .filter(booking -> isStaff || booking.getUserId().equals(call.userId()))
-        .map(booking -> view.ledger().ofBooking(eventId, bookingId));
+        .filter(booking -> isStaff || booking.getUserId().equals(call.userId()));
   }
 
   private CompletionStage<List<ReceiptDocument>> documents(
       List<LedgerRecord> ofBooking, CallContext call) {
+    if (ofBooking.isEmpty()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    var first = ofBooking.getFirst();
     return directory
-        .read(AccountDirectoryView::house, call.timeout())
-        .thenApply(house -> ReceiptDocument.allOf(ofBooking, house, clusterZone));
+        .read(
+            view -> ReceiptParties.of(view, first.getEvent().getEventId(), first.getBookingId()),
+            call.timeout())
+        .thenApply(parties -> ReceiptDocument.allOf(ofBooking, parties, clusterZone));
   }
 }

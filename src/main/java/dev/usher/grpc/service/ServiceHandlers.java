@@ -285,6 +285,7 @@ final class ServiceHandlers {
         deps.seats(),
         deps.payments().directory(),
         scans,
+        requestIds,
         deps.runtime().clock().getZone());
   }
 

@@ -10,6 +10,7 @@ import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
 import dev.usher.mail.transport.Mail;
+import dev.usher.receipt.ReceiptParties;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.holder.TicketHolders;
@@ -98,9 +99,13 @@ public record JobMailer(
     }
     var to = current.get();
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
-    var house = await(directory.replica().readStale(AccountDirectoryView::house));
+    var parties =
+        await(
+            directory
+                .replica()
+                .readStale(view -> ReceiptParties.of(view, job.getEventId(), job.getBookingId())));
     var booking =
-        await(papers.complete(stored.get().readBy(to.userId()), house, to.language(), TIMEOUT));
+        await(papers.complete(stored.get().readBy(to.userId()), parties, to.language(), TIMEOUT));
     var link = signer().bookingLink(to, stored.get().booking());
     return () ->
         new BookingLetters(booking, link, printer)

@@ -96,6 +96,13 @@ class BooksCommandsTest {
   }
 
   @Test
+  void aReceiptGetsAndLosesItsBuyer() throws IOException {
+    assertThat(ok(FINANCE, "receipt a-3 --buyer School --address Hill --address York"))
+        .contains("Buyer:   School\n         Hill\n         York\n");
+    assertThat(ok(BOB, "receipt a-3 --buyer none")).doesNotContain("Buyer");
+  }
+
+  @Test
   void theLedgerHasTotalsByRateForDaysInTheHousesZone() throws IOException {
     assertThat(ok(FINANCE, "ledger").replaceAll(" +", " "))
         .contains("2026-01-02 00:00 return hamlet-1 " + alices.getNumber() + " A-000002 -1 -12.50")

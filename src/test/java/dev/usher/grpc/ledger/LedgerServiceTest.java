@@ -11,6 +11,7 @@ import static dev.usher.grpc.testing.TestAccounts.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
@@ -31,6 +32,7 @@ import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.MoneyMovement;
 import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.directory.AccountDirectoryClient;
@@ -42,6 +44,7 @@ import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
@@ -204,6 +207,61 @@ class LedgerServiceTest {
     assertThat(refused("ListReceipts", list, ALICE).reason()).isEqualTo("RESOURCE_NOT_FOUND");
   }
 
+  private SetReceiptBuyerRequest.Builder buyer(String name, String address) {
+    return SetReceiptBuyerRequest.newBuilder()
+        .setParent(alices.getName())
+        .setBuyerDisplayName(name)
+        .setBuyerPostalAddress(address);
+  }
+
+  @Test
+  void aBuyerStandsOnTheDocumentsOfOneBookingUntilTheyAreErased() {
+    var issued = receipt("A-1", FINANCE);
+    var school = buyer(" Hill School ", "2 Hill Road\r\nYork");
+    call("SetReceiptBuyer", school, Empty.getDefaultInstance(), ALICE);
+    books.giveBack(ALICE, alices, "");
+
+    assertThat(receipt("A-1", ALICE).getBuyerDisplayName()).isEqualTo("Hill School");
+    assertThat(receipt("A-2", FINANCE).getBuyerPostalAddress()).isEqualTo("2 Hill Road\nYork");
+    assertThat(receipt("B-1", FINANCE).getBuyerDisplayName()).isEmpty();
+
+    eraseAlice();
+    assertThat(refused("SetReceiptBuyer", school, FINANCE).reason())
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(receipt("A-1", FINANCE)).isEqualTo(issued);
+  }
+
+  @Test
+  void aBuyerNeedsANameAnAddressAndVersion6() {
+    for (var name : List.of("", "a\nb", "x".repeat(201))) {
+      assertThat(refused("SetReceiptBuyer", buyer(name, "York"), ALICE).fields())
+          .containsExactly("buyer_display_name");
+    }
+    for (var address : List.of(" ", "a\n".repeat(7), "x".repeat(301))) {
+      assertThat(refused("SetReceiptBuyer", buyer("School", address), ALICE).fields())
+          .containsExactly("buyer_postal_address");
+    }
+    try (var old = new BooksFixture(ClusterVersion.V5)) {
+      var refusal =
+          old.edge.client.callExpectingError(
+              LedgerService.name + "/SetReceiptBuyer", buyer("School", "York").build(), ALICE);
+      assertThat(refusal.reason()).isEqualTo("NOT_READY");
+    }
+  }
+
+  @Test
+  void onlyDocumentsWithTheRateZeroStateTheExemption() {
+    books.update(House.newBuilder().setTaxExemption("Exempt as a theatre."));
+    books.update(Event.newBuilder().setName("events/" + FIRST_EVENT).setVatPercent("0"));
+    books.advanceTime(Duration.ofHours(1));
+    books.giveBack(BOB, books.book(BOB, FIRST_EVENT, 3), "");
+    books.book(BOB, SECOND_EVENT, 3);
+
+    assertThat(List.of("A-2", "A-3", "B-2"))
+        .map(number -> receipt(number, BOB).getTaxExemption())
+        .containsExactly("Exempt as a theatre.", "Exempt as a theatre.", "");
+  }
+
   @Test
   void recordsAreFilteredAndPagedOverAllGroups() {
     var now = Timestamps.fromMillis(books.edge.first.time());
@@ -341,13 +399,17 @@ class LedgerServiceTest {
         .hasSize(2)
         .allMatch(t -> t.getCode().isEmpty());
 
+    eraseAlice();
+
+    assertThat(bookings(FIRST_EVENT, "", 1))
+        .containsExactly(listed.toBuilder().clearBuyerEmail().build());
+  }
+
+  private void eraseAlice() {
     var erase = DirectoryCommand.newBuilder().setEraseUser(EraseUser.newBuilder().setUserId(ALICE));
     new AccountDirectoryClient(books.edge.system)
         .propose("", Bytes.EMPTY, erase.build(), EdgeFixture.TIMEOUT)
         .toCompletableFuture()
         .join();
-
-    assertThat(bookings(FIRST_EVENT, "", 1))
-        .containsExactly(listed.toBuilder().clearBuyerEmail().build());
   }
 }

@@ -30,7 +30,13 @@ class AuditRuleTest {
   void readsOfPeopleAndCodesAreFoundByTheirResponses() {
     assertThat(methodsWith(AuditRule.STAFF_READS))
         .containsExactlyInAnyOrder(
-            "GetUser", "ListUsers", "GetBooking", "GetBookingPdf", "ListSessions");
+            "GetUser",
+            "ListUsers",
+            "GetBooking",
+            "GetBookingPdf",
+            "ListSessions",
+            "GetReceipt",
+            "ListReceipts");
   }
 
   @Test

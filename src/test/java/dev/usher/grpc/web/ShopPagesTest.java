@@ -6,11 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.house.v1.House;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.web.ShopCatalog.ListedEvent;
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AutoClose;
@@ -99,6 +103,17 @@ class ShopPagesTest {
     assertThat(event.at("/offers/lowPrice").asText()).isEqualTo("19.5");
     assertThat(event.at("/offers/highPrice").asText()).isEqualTo("40");
     assertThat(event.at("/offers/availability").asText()).endsWith("/InStock");
+  }
+
+  @Test
+  void aVenueWithoutAnAddressGivesSearchEnginesNone() {
+    var event = Event.newBuilder().setTimeZone("UTC").setVenueDisplayName("Barn").build();
+    var subject =
+        PageHead.Subject.of("/events/lear", event, Optional.of(new ListedEvent(event, "")));
+
+    assertThat(new PageHead(House.getDefaultInstance(), "", subject).html())
+        .contains("\"Place\"")
+        .doesNotContain("PostalAddress");
   }
 
   @Test

@@ -91,6 +91,7 @@ public final class Season {
         new Errand(() -> patrons.withAccount(owners::list), 1, 2, 2),
         new Errand(() -> patrons.withAccount(owners::trespass), 1, 2, 1),
         new Errand(owners::look, 3, 5, 5),
+        new Errand(owners::nameOnReceipt, 1, 2, 1),
         new Errand(owners::giveBack, 4, 8, 6),
         new Errand(owners::sendOn, 3, 7, 4),
         new Errand(() -> owners.correctAddress(boxOffice), 3, 2, 1),

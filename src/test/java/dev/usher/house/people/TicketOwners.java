@@ -19,6 +19,8 @@ import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.api.ledger.v1.GetReceiptRequest;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
+import dev.usher.api.ledger.v1.ListReceiptsResponse;
+import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.payment.v1.GetPaymentRequest;
 import dev.usher.api.payment.v1.ListPaymentsRequest;
 import dev.usher.house.model.Expect;
@@ -168,6 +170,33 @@ final class TicketOwners {
     }
   }
 
+  /** Every document of the booking has the name from then on. */
+  void nameOnReceipt() {
+    house.withBooking(
+        SimulatedHouse::hasTickets,
+        (booking, errand) ->
+            change(
+                booking,
+                "",
+                caller -> {
+                  var name = "School " + house.nextNumber();
+                  caller.call(
+                      SetReceiptBuyerRequest.newBuilder()
+                          .setParent(booking.name())
+                          .setBuyerDisplayName(name)
+                          .setBuyerPostalAddress("York"));
+                  ListReceiptsResponse listed =
+                      caller.call(ListReceiptsRequest.newBuilder().setParent(booking.name()));
+                  for (var receipt : listed.getReceiptsList()) {
+                    Expect.equal(
+                        receipt.getBuyerDisplayName(),
+                        name,
+                        "the buyer on a receipt of %s",
+                        booking.name());
+                  }
+                }));
+  }
+
   /** Now and then of a ticket that was sent on, or twice at once. */
   void giveBack() {
     house.withBooking(
@@ -305,6 +334,7 @@ final class TicketOwners {
                 ReturnTicketsRequest.newBuilder()
                     .setName(booking.name())
                     .addSeats(house.loop.anyOf(seats)));
+            caller.expectRefusal(SetReceiptBuyerRequest.newBuilder().setParent(booking.name()));
             caller.expectRefusal(CancelBookingRequest.newBuilder().setName(booking.name()));
           }
           house.count(Reached.STRANGER_IS_REFUSED);
