@@ -15,7 +15,6 @@ import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.receipt.LedgerSums;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.SeatCommand;
 import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
@@ -253,7 +252,7 @@ class ProviderReversalsTest {
     var sums = new LedgerSums();
     await(group.readStale(view -> view.ledger().ofBooking(BookingFixture.EVENT, id)))
         .forEach(sums::add);
-    assertThat(sums.methods().get(MoneyMovement.Method.METHOD_CARD).keptMinor()).isEqualTo(kept);
+    assertThat(sums.methods().values()).map(LedgerSums.MethodSums::keptMinor).containsExactly(kept);
     assertThat(BookingMoney.due(booking())).isZero();
     assertThat(reconcile(false))
         .singleElement()

@@ -8,7 +8,6 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.sharding.ShardedEntities;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,8 +123,10 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
     return group.clusterVersion() >= ClusterVersion.V6 && !live.isEmpty();
   }
 
+  /** {@code ShardedEntities.nodeByHash} would give one of three nodes half of the refunds. */
   private boolean isOwn(String name, Set<NodeId> live) {
-    return ShardedEntities.nodeByHash(name, live).equals(Optional.of(self));
+    long rank = live.stream().filter(node -> node.compareTo(self) < 0).count();
+    return live.contains(self) && Math.floorMod(name.hashCode(), live.size()) == rank;
   }
 
   /** Reads the groups that this node leads. */

@@ -70,7 +70,7 @@ public final class CancelledShowRefunds {
         buyers
             .getFirst()
             .call(order(house, "lear", 0, "threeDSecure2Required").setInteractive(true));
-    provider.call("POST", waiting.getNextActionUri(), "answer=approve").orElseThrow();
+    assertThat(provider.call("POST", waiting.getNextActionUri(), "answer=approve")).isPresent();
     house.sleep(Duration.ofSeconds(23));
 
     Booking paid =
