@@ -17,10 +17,10 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.raft.Bytes;
 import dev.usher.receipt.ReceiptDocument;
 import dev.usher.receipt.ReceiptParties;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -135,7 +135,10 @@ final class ReceiptRpcHandler {
               var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
               return directory.propose(
                   RequestIds.idempotencyKey(call.userId(), "SetReceiptBuyer", requestId),
-                  new StateDigest().add(command).finish(),
+                  Bytes.wrap(
+                      RequestIds.sha256(
+                          in.getParent(),
+                          buyer.getDisplayName() + "\n" + buyer.getPostalAddress())),
                   command,
                   call.timeout());
             })

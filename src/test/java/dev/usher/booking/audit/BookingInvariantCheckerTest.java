@@ -184,7 +184,8 @@ class BookingInvariantCheckerTest {
     assertThat(differences(List.of(refundedInFull()), Set.of(), booking))
         .extracting(Difference::description)
         .containsExactly(
-            "paid back twice: captured 2500, written off 2500, and refunded at the provider 2500");
+            "paid back twice: captured 2500, written off 2500, and refunded at the provider 2500;"
+                + " close it with usher settlement write-off");
   }
 
   @Test
