@@ -1,13 +1,14 @@
 /** What cannot be taken back: a move, a message to the holders, a cancellation, a deletion. */
 import { ownWords } from '../shared/own-words.js';
+import { Note } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, money, number } from '../shared/words.js';
-import { api, useRequestId } from '../staff/api.js';
+import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
-import { notify } from '../staff/notice.js';
+import { notify, Problem } from '../staff/notice.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { CATALOG } from './catalog.js';
 import { labels } from './event-words.js';
@@ -22,11 +23,16 @@ export const t = ownWords({
     newStart: 'New start',
     was: 'Start so far',
     moveText:
-      'Tickets stay valid, and those sold can be returned with their fees for 14 days. Doors and deadlines move along.',
+      'Tickets stay valid, and those sold can be returned with their fees for 14 days. Everybody who has seats or waits for some gets an email.',
+    times:
+      'Doors, the end of sale and returns, and the usual deadline of reservations move along. The start of the sale and the times of promo codes stay.',
+    fixedDeadlines: 'Reservations whose own deadline stays',
+    release: (label = '') => `Release of “${label}” stays`,
+    tellYourself: 'Tell these customers yourself:',
     moved: (time = '') => `Moved to ${time}.`,
     zone: (zone = '') => `Time in ${zone}`,
     message: 'Write to ticket holders',
-    messageText: 'Each booking with a ticket gets one email. It cannot be called back.',
+    messageText: 'Each booking with a ticket and each reservation gets one email. It cannot be called back.',
     subject: 'Subject',
     text: 'Message',
     recipients: 'Emails to send',
@@ -58,11 +64,17 @@ export const t = ownWords({
     newStart: 'Neuer Beginn',
     was: 'Bisheriger Beginn',
     moveText:
-      'Karten bleiben gültig; verkaufte können 14 Tage lang samt Gebühr zurückgegeben werden. Einlass und Fristen wandern mit.',
+      'Karten bleiben gültig; verkaufte können 14 Tage lang samt Gebühr zurückgegeben werden. Wer Plätze hat oder auf welche wartet, erhält eine E-Mail.',
+    times:
+      'Einlass, Ende von Verkauf und Rückgabe und die übliche Frist von Reservierungen wandern mit. Verkaufsbeginn und Zeiten von Aktionscodes bleiben.',
+    fixedDeadlines: 'Reservierungen, deren eigene Frist bleibt',
+    release: (label = '') => `Freigabe von „${label}“ bleibt`,
+    tellYourself: 'Bitte selbst benachrichtigen:',
     moved: (time = '') => `Verlegt auf ${time}.`,
     zone: (zone = '') => `Zeit in ${zone}`,
     message: 'An alle mit Karten schreiben',
-    messageText: 'Jede Buchung mit einer Karte erhält eine E-Mail. Sie lässt sich nicht zurückholen.',
+    messageText:
+      'Jede Buchung mit einer Karte und jede Reservierung erhält eine E-Mail. Sie lässt sich nicht zurückholen.',
     subject: 'Betreff',
     text: 'Nachricht',
     recipients: 'Zu sendende E-Mails',
@@ -106,12 +118,41 @@ const orRefresh = ({ event, onChange }, change) =>
     throw error;
   });
 
+/** Counts who has seats, and sends nothing. */
+const useAudience = (/** @type {EventJson} */ { name }) =>
+  useLoaded(
+    () => api('mail.MailService', 'MessageHolders', { name, subject: t.subject, text: t.text, validateOnly: true }),
+    [name],
+  );
+
+/** @param {{ audience: ReturnType<typeof useAudience> }} props */
+function Unreachable({ audience: { value, error } }) {
+  if (error) return html`<${Problem} error=${error} texts=${t.problems} />`;
+  if (!value?.unreachableCount) return null;
+  const opens = hasRole('BOX_OFFICE') || hasRole('FINANCE');
+  const bookings = value.unreachableBookings?.map((booking) =>
+    opens ? html` <a href="/office/${booking.name}" target="_blank">${booking.number}</a>` : ` ${booking.number}`,
+  );
+  return html`
+    <${Note} tone="question" title="${t.unreachable}: ${number(value.unreachableCount)}">
+      ${bookings && html`<p>${t.tellYourself}${bookings}</p>`}
+    <//>`;
+}
+
 /** @param {Props} props */
 export function MoveDialog(props) {
   const { event, onChange, onClose } = props;
   const { name, etag, timeZone: zone = houseZone() } = event;
   const { values, field } = useValues({ startTime: event.startTime });
   const once = useRequestId();
+  const audience = useAudience(event);
+  const { blocks = [] } =
+    useLoaded(() => api('booking.BookingService', 'ListBlocks', { parent: name }), [name]).value ?? {};
+  const sums = [
+    [t.fixedDeadlines, audience.value?.fixedDeadlineCount],
+    ...blocks.map(({ label, releaseTime }) => releaseTime && [t.release(label), when(releaseTime, zone)]),
+    [t.was, when(event.startTime, zone)],
+  ];
   const move = () =>
     once({ event: { name, etag, ...values }, updateMask: 'startTime' }, async (request) => {
       onChange(await api(CATALOG, 'UpdateEvent', request));
@@ -119,8 +160,10 @@ export function MoveDialog(props) {
     });
   return html`
     <${Confirm} title=${t.move} text=${t.moveText} label=${t.move} labels=${labels} action=${() => orRefresh(props, move())} onClose=${onClose}
-      sums=${[[t.was, when(event.startTime, zone)]]}>
+      sums=${sums}>
       <${TimeField} label=${t.newStart} zone=${zone} hint=${t.zone(zone)} required ...${field('startTime')} />
+      <p class="hint">${t.times}</p>
+      <${Unreachable} audience=${audience} />
     <//>`;
 }
 
@@ -128,19 +171,17 @@ export function MoveDialog(props) {
 export function MessageDialog({ event: { name, displayName = '' }, onClose }) {
   const { values, field } = useValues({ subject: '', text: '' });
   const once = useRequestId();
-  const count = async () => {
-    const trial = { name, subject: t.subject, text: t.text, validateOnly: true };
-    const { recipientCount = 0, unreachableCount } = await api('mail.MailService', 'MessageHolders', trial);
-    return [unreachableCount && [t.unreachable, number(unreachableCount)], [t.recipients, number(recipientCount)]];
-  };
+  const audience = useAudience({ name });
+  const sums = audience.value && [[t.recipients, number(audience.value.recipientCount ?? 0)]];
   const send = () =>
     once({ name, ...values }, async (request) => {
       notify(t.sent((await api('mail.MailService', 'MessageHolders', request)).recipientCount));
     });
   return html`
-    <${Confirm} title=${t.message} text=${t.messageText} label=${t.send} sums=${count} action=${send} texts=${t.problems} onClose=${onClose} isWide>
+    <${Confirm} title=${t.message} text=${t.messageText} label=${t.send} sums=${sums} disabled=${!sums} action=${send} texts=${t.problems} onClose=${onClose} isWide>
       <${TextField} label=${t.subject} placeholder=${displayName} required maxlength="150" ...${field('subject')} />
       <${TextField} label=${t.text} rows=${8} required maxlength="5000" ...${field('text')} />
+      <${Unreachable} audience=${audience} />
     <//>`;
 }
 
@@ -148,6 +189,7 @@ export function MessageDialog({ event: { name, displayName = '' }, onClose }) {
 export function CancelDialog(props) {
   const { name, etag, displayName, startTime, timeZone } = props.event;
   const { values, field } = useValues({ reason: '' });
+  const audience = useAudience(props.event);
   const sums = async () => sumsOf(await api(CATALOG, 'CancelEvent', { name, reason: t.cancel, validateOnly: true }));
   const cancel = async () =>
     props.onChange((await api(CATALOG, 'CancelEvent', { name, etag, ...values })).event ?? props.event);
@@ -155,6 +197,7 @@ export function CancelDialog(props) {
     <${Confirm} title="${t.cancel}: ${displayName}, ${when(startTime, timeZone)}" text=${t.cancelText} label=${t.confirmCancel} isDanger
       cancelLabel=${s.back} sums=${sums} action=${() => orRefresh(props, cancel())} onClose=${props.onClose}>
       <${TextField} label=${labels.reason} hint=${t.reasonHint} required maxlength="500" ...${field('reason')} />
+      <${Unreachable} audience=${audience} />
     <//>`;
 }
 

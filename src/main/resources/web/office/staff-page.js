@@ -1,5 +1,6 @@
 /** The accounts that have a role other than customer. */
 
+import { EMAIL_INPUT } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
@@ -277,7 +278,7 @@ function AddDialog({ onDone, onClose }) {
     <${Dialog} title=${t.add} onClose=${onClose}>
       <${Form} action=${add} label=${account ? t.giveRoles : t.add} texts=${t.problems} onCancel=${onClose}>
         <${TextField} label=${w.yourName} required maxlength="100" ...${field('displayName')} />
-        <${TextField} label=${w.email} type="email" required ...${field('email')} />
+        <${TextField} label=${w.email} ...${EMAIL_INPUT} required ...${field('email')} />
         <${RoleFields} ...${field('roles')} />
         ${
           account &&

@@ -1,5 +1,8 @@
 import { html } from './preact.js';
 
+/** For an address. With type="email" a browser refuses or rewrites some that the server can send to. */
+export const EMAIL_INPUT = { type: 'text', inputmode: 'email', autocapitalize: 'none', spellcheck: false };
+
 /**
  * A required input with its label. Other properties go to the input.
  *
@@ -8,6 +11,6 @@ import { html } from './preact.js';
 export const Field = ({ label, hint, type = 'text', ...input }) => html`
   <label class="field">
     <span>${label}</span>
-    <input type=${type} required ...${input} />
+    <input ...${type === 'email' ? EMAIL_INPUT : { type }} required ...${input} />
     ${hint && html`<small>${hint}</small>`}
   </label>`;

@@ -1,14 +1,12 @@
 /** What stands around the tickets of a booking: confirmation, downloads, receipts, and the copy on this device. */
 import { useAction } from '../shared/action.js';
-import { savePdf } from '../shared/download.js';
-import { lastPart } from '../shared/ids.js';
+import { saveFile, savePdf } from '../shared/download.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call, isScriptError } from '../shared/rpc.js';
 import { askForLogin, sendsMail } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { clock, dateRange, isFree, language, money, shortDate, w } from '../shared/words.js';
-import { calendarFile } from './calendar.js';
 import { keepPages } from './offline-pages.js';
 import { describeMoney } from './payment-status.js';
 import { ReceiptBuyer } from './receipt-buyer.js';
@@ -62,8 +60,22 @@ function PdfButton({ source, look, children }) {
     ${error && html`<${Refusal} error=${error} />`}`;
 }
 
+/** @param {{ source: BookingSource }} props */
+function CalendarButton({ source }) {
+  const { run, isBusy, error } = useAction(async () => {
+    const request = { name: source.name, language: language.value };
+    const { fileName = '', content = '' } = await source.authorized((options) =>
+      call('booking.BookingService', 'GetBookingCalendar', request, options),
+    );
+    saveFile(new File([content], fileName, { type: 'text/calendar' }));
+  });
+  return html`
+    <button class="quiet" disabled=${isBusy} onClick=${run}>${w.addToCalendar}</button>
+    ${error && html`<${Refusal} error=${error} />`}`;
+}
+
 /**
- * A booking has a link from cluster version 5 on, which is when PDFs begin.
+ * A booking has a link from cluster version 5 on, which is when these files begin.
  *
  * @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props
  */
@@ -72,7 +84,7 @@ export function Downloads({ copy, source, isLive }) {
   return html`
     <div class="actions downloads no-print">
       ${isLive && copy.booking.link && html`<${PdfButton} source=${source} look="primary">${t.download}<//>`}
-      <a class="button quiet" download="${lastPart(copy.event.name)}.ics" href=${calendarFile(copy)}>${w.addToCalendar}</a>
+      ${isLive && copy.booking.link && html`<${CalendarButton} source=${source} />`}
       <button class="quiet" onClick=${() => print()}>${w.print}</button>
     </div>`;
 }

@@ -18,6 +18,21 @@ import { t } from './room-words.js';
 
 const CONFIRMATION_POLL_MS = 3_000;
 
+/**
+ * Puts a text before the tab's title, for somebody who waits in another tab.
+ *
+ * @param {string} text
+ */
+function useTitlePrefix(text) {
+  useEffect(() => {
+    const prefix = `${text} · `;
+    document.title = prefix + document.title;
+    return () => {
+      document.title = document.title.replace(prefix, '');
+    };
+  }, [text]);
+}
+
 /** @param {{ to: string }} props */
 function Forward({ to }) {
   useEffect(() => navigate(to, { replace: true }), [to]);
@@ -40,6 +55,7 @@ export function RoomGate({ event, seats }) {
 /** @param {{ entry: RoomEntryJson }} props */
 function TurnClock({ entry }) {
   const [, render] = useState(0);
+  useTitlePrefix(t.yourTurn);
   useEffect(() => {
     announce(t.yourTurn);
     const timer = setInterval(() => render(Math.ceil(turnLeftMs(entry) / 1_000)), 500);
@@ -146,6 +162,7 @@ function BeforeDraw({ event, room, entry }) {
 function Queue({ event, room, entry: { place = 1, late } }) {
   const { admittedCount = 0, turnsPerMinute, pace = 'PACE_UNSPECIFIED' } = room;
   const position = Math.max(1, place - admittedCount);
+  useTitlePrefix(`${t.yourPlace} ${number(position)}`);
   const startsLater =
     pace === 'PACE_SALE_CLOSED' && event.saleState === 'SALE_STATE_NOT_STARTED' && event.saleStartTime;
   const minutes =

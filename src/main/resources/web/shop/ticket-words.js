@@ -63,7 +63,7 @@ export const t = ownWords({
 
     send: 'Send to a friend',
     friendsEmail: 'Your friend’s email',
-    sendHint: 'Your friend gets the ticket by email, with a new code.',
+    sendHint: 'Your friend gets the ticket by email, with a new code, and sees your address.',
     next: 'Continue',
     sendSure: (/** @type {string} */ email) => `Send it to ${email}?`,
     sendText: 'Your code stops working, also on paper and in the PDF. Only the box office can undo this.',
@@ -142,7 +142,7 @@ export const t = ownWords({
 
     send: 'An jemanden senden',
     friendsEmail: 'E-Mail-Adresse der Person',
-    sendHint: 'Sie erhält die Karte per E-Mail, mit einem neuen Code.',
+    sendHint: 'Sie erhält die Karte per E-Mail, mit einem neuen Code, und sieht Ihre Adresse.',
     next: 'Weiter',
     sendSure: (email) => `An ${email} senden?`,
     sendText:

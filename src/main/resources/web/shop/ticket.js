@@ -46,12 +46,12 @@ export const isPast = ({ startTime = '', duration = '' }) =>
  *
  * @param {BookingCopy} copy
  */
-export function streetOf({ address = '', event: { city = '' } }) {
+function streetOf({ address = '', event: { city = '' } }) {
   return [...address.split('\n'), address.includes(city) ? '' : city].filter(Boolean).join(', ');
 }
 
 /** @param {EventJson} event */
-export function timesOf({ doorsOpenTime, duration = '', timeZone }) {
+function timesOf({ doorsOpenTime, duration = '', timeZone }) {
   const minutes = Math.round(Number.parseFloat(duration) / 60) || 0;
   const length = [
     minutes >= 60 && `${Math.floor(minutes / 60)} ${t.hours}`,

@@ -1,5 +1,6 @@
 /** Sends a ticket to a friend. The address is shown again before that, because the buyer cannot undo it. */
 import { useAction } from '../shared/action.js';
+import { EMAIL_INPUT } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
@@ -36,7 +37,7 @@ export function SendTicket({ source, seats }) {
       <form class="note" data-tone="question" onSubmit=${ask}>
         <label class="field">
           ${t.friendsEmail}
-          <input name="email" type="email" required maxlength="254" autocomplete="off" defaultValue=${order.email} ref=${focus} />
+          <input name="email" ...${EMAIL_INPUT} required maxlength="254" autocomplete="off" defaultValue=${order.email} ref=${focus} />
         </label>
         <p>${t.sendHint} ${seats.length > 1 && t.together}</p>
         <p class="actions"><button class="quiet">${t.next}</button> ${keep}</p>

@@ -104,13 +104,13 @@ export function WishCard({ wish, event, onChange, children, link }) {
   return html`
     <article class="wish-card" data-state=${state}>
       <header>${children}</header>
-      <p><strong>${headlineOf(wish)}</strong><span>${describeWish(wish)}</span></p>
+      <p><strong>${event.cancellation ? t.cancelled : headlineOf(wish)}</strong><span>${describeWish(wish)}</span></p>
       ${state === 'STATE_WAITING' && html`<p class="hint">${t.placeText}</p>`}
       ${hold && html`<p>${t.offeredUntil(dateAndTime(offerExpireTime, event.timeZone))}</p>`}
       ${leave.error && html`<${Refusal} error=${leave.error} />`}
       <div class="actions">
         ${hold && (link?.toOffer ?? html`<a class="button primary" href="/${hold}">${t.seeOffer}</a>`)}
-        ${state === 'STATE_LAPSED' && html`<a class="button quiet" href="/${event.name}/waitlist">${t.again}</a>`}
+        ${state === 'STATE_LAPSED' && !event.cancellation && html`<a class="button quiet" href="/${event.name}/waitlist">${t.again}</a>`}
         ${giveUp}
       </div>
     </article>`;

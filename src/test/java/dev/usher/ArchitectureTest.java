@@ -168,6 +168,10 @@ class ArchitectureTest {
     allow("document.pdf", "directory.proto", "document", "receipt", "seats.proto", "ticket");
     allow(
         "mail.outbox",
+        "picture",
+        "room",
+        "upload",
+        "seats.waitlist",
         "seats.exchange",
         "seats.plan",
         "seats.holder",

@@ -208,7 +208,7 @@ public final class ApplicationActors implements AutoCloseable {
 
   /** Starts the loops of mail, webhooks and rooms. */
   public void start() {
-    mail.start(metrics);
+    mail.start(roomKeeper.reminders(), metrics);
     webhooks.start();
     roomKeeper.start();
   }

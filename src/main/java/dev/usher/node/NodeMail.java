@@ -13,9 +13,11 @@ import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.outbox.JobMailer;
+import dev.usher.mail.outbox.MailPictures;
 import dev.usher.mail.outbox.MailProgress;
 import dev.usher.mail.outbox.OutboxSender;
 import dev.usher.mail.transport.MailDirectory;
+import dev.usher.room.TurnReminders;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import io.micrometer.core.instrument.Gauge;
@@ -52,7 +54,13 @@ final class NodeMail implements AutoCloseable {
     var papers = new PapersReader(codes::codes, logos, defaults, settings.chatZone());
     var printer = outside.printer();
     var mailer =
-        new JobMailer(directory, new LinkSigners(directory, random), papers, printer, environment);
+        new JobMailer(
+            directory,
+            new LinkSigners(directory, random),
+            papers,
+            printer,
+            new MailPictures(outside.uploads(), environment),
+            environment);
     this.sender =
         transport.map(
             to -> new OutboxSender(seats, to, mailer, settings.mail().maxPerMinute(), environment));
@@ -100,8 +108,8 @@ final class NodeMail implements AutoCloseable {
     return sender.map(OutboxSender::problem).orElse("");
   }
 
-  void start(MeterRegistry metrics) {
-    sender.ifPresent(OutboxSender::start);
+  void start(TurnReminders reminders, MeterRegistry metrics) {
+    sender.ifPresent(outbox -> outbox.start(reminders));
     Gauge.builder("usher.mail.stopped", () -> problem().isEmpty() ? 0 : 1)
         .description("1 while this node has mail to send and the relay takes none.")
         .register(metrics);

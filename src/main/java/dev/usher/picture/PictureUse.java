@@ -4,6 +4,8 @@ package dev.usher.picture;
 public enum PictureUse {
   EVENT(2400, 2400, 2 << 20),
   LOGO(800, 800, 512 << 10),
+  /** An event's picture, at most as wide as the text of a mail. */
+  MAIL(512, 320, 64 << 10),
 
   /** In mails and PDFs: about 300 dpi where it is drawn, and a small part of each mail. */
   LETTERHEAD(600, 200, 128 << 10);

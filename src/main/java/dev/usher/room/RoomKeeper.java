@@ -31,6 +31,7 @@ public final class RoomKeeper implements AutoCloseable {
 
   private final WaitingRooms rooms;
   private final TurnPacer pacer;
+  private final TurnReminders reminders = new TurnReminders();
   private final Supplier<Duration> authorizationWait;
   private final InstantSource clock;
 
@@ -56,6 +57,10 @@ public final class RoomKeeper implements AutoCloseable {
     this.clock = clock;
     this.draws = new BackgroundLoop(rooms.environment(), "room-draws");
     this.turns = new BackgroundLoop(rooms.environment(), "room-turns");
+  }
+
+  public TurnReminders reminders() {
+    return reminders;
   }
 
   public void start() {
@@ -131,7 +136,10 @@ public final class RoomKeeper implements AutoCloseable {
     if (isLeader()) {
       var all = all();
       all.forEach(room -> await(rooms.markEvents(room, TIMEOUT)));
-      pacer.admit(all.stream().filter(RoomKeeper::givesTurns).toList());
+      var unused = pacer.admit(all.stream().filter(RoomKeeper::givesTurns).toList());
+      reminders.replace(unused, clock.millis());
+    } else {
+      reminders.replace(List.of(), clock.millis());
     }
   }
 

@@ -8,6 +8,7 @@ import dev.usher.directory.proto.RoomCommand;
 import dev.usher.directory.proto.RoomPace;
 import dev.usher.directory.room.RoomStatus;
 import dev.usher.directory.room.RoomView;
+import dev.usher.room.TurnReminders.Reminder;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.event.EventRows.SaleState;
@@ -80,19 +81,23 @@ final class TurnPacer {
 
   /**
    * @param drawn the rooms that give turns
+   * @return the turns to remind of
    */
-  void admit(List<RoomStatus> drawn) {
+  List<Reminder> admit(List<RoomStatus> drawn) {
     long nowMs = clock.millis();
     credit = credit % 1 + turnsPerSecond * Math.clamp(nowMs - lastMs, 0, MAX_ELAPSED_MS) / 1000;
     lastMs = nowMs;
     used.keySet().retainAll(drawn.stream().map(room -> room.terms().getPrivateKey()).toList());
-    var demands = new ArrayList<>(drawn.stream().map(this::demand).toList());
+    var reminders = new ArrayList<Reminder>();
+    var demands = new ArrayList<Demand>();
+    drawn.forEach(room -> demands.add(demand(room, reminders)));
     // The remainder of the division goes to each room in turn.
     Collections.rotate(demands, credit < 1 ? 0 : rotation++);
     var shares = share((int) credit, demands);
     for (int i = 0; i < shares.length; i++) {
       propose(demands.get(i), shares[i]);
     }
+    return reminders;
   }
 
   /** Equal shares, and what one room does not need goes to the others. */
@@ -108,7 +113,8 @@ final class TurnPacer {
     return shares;
   }
 
-  private Demand demand(RoomStatus room) {
+  /** Also adds the room's reminders. */
+  private Demand demand(RoomStatus room, List<Reminder> reminders) {
     var order = await(rooms.order(room));
     var usedPlaces = used.computeIfAbsent(room.terms().getPrivateKey(), key -> new BitSet());
     var unused = await(rooms.readStale(view -> owners(view, room, order, usedPlaces)));
@@ -120,6 +126,9 @@ final class TurnPacer {
             .reduce(Stock.NONE, Stock::plus);
     stock.usedPlaces().forEach(usedPlaces::set);
     unused.keySet().removeIf(usedPlaces::get);
+    if (stock.free() > 0) {
+      reminders.addAll(TurnReminders.of(room, unused, lastMs));
+    }
     int waiting = room.entryCount() - room.admitted().getCount();
     int spare = Math.min(stock.free(), MAX_UNUSED_TURNS) - unused.size();
     if (stock.events() == 0) {

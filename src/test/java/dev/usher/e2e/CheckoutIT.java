@@ -24,7 +24,6 @@ import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
-import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -336,7 +335,8 @@ class CheckoutIT {
     click(tab, "Get tickets");
     tab.locator(".ticket").nth(1).waitFor();
 
-    var calendar = URLDecoder.decode(tab.getByText("Add to calendar").getAttribute("href"), UTF_8);
+    var calendar =
+        Files.readString(tab.waitForDownload(tab.getByText("Add to calendar")::click).path());
     assertThat(calendar.lines()).allMatch(line -> line.getBytes(UTF_8).length <= 75);
     assertThat(calendar.replace("\r\n ", "")).contains("SUMMARY:" + title.replace(",", "\\,"));
 

@@ -67,6 +67,9 @@ class ReportsIT {
     office.button("Reconcile").click();
     page.getByText("Everything agrees").waitFor();
     office.assertAccessible();
+    office.link("Outbox").click();
+    page.getByText("To be tried later").waitFor();
+    office.assertAccessible();
     assertThat(scriptErrors).isEmpty();
   }
 

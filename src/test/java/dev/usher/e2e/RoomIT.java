@@ -153,6 +153,7 @@ class RoomIT {
     setPaused(false);
 
     tab.locator("main [role=timer]").waitFor();
+    tab.waitForCondition(() -> tab.title().startsWith("It is your turn · A Night in Line"));
     assertThat(tab.locator("main [role=timer]").innerText()).matches("(10|[5-9]):\\d\\d");
     click(tab, "Find the best seats");
     tab.getByText("Show other seats").waitFor();

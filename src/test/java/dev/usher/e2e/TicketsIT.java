@@ -2,7 +2,6 @@ package dev.usher.e2e;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.usher.e2e.BrowserBuyer.click;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -33,7 +32,6 @@ import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -112,9 +110,10 @@ class TicketsIT {
         .contains("Can be returned until", booking.getNumber());
     assertThat(ticket(tab, 1).innerText()).contains("Companion seat");
     assertFits(tab);
-    var calendar = URLDecoder.decode(tab.getByText("Add to calendar").getAttribute("href"), UTF_8);
+    var calendar =
+        Files.readString(tab.waitForDownload(tab.getByText("Add to calendar")::click).path());
     assertThat(calendar.replace("\r\n ", ""))
-        .contains("Market 1", "row K", "URL:" + site() + link.substring(0, link.indexOf('#')))
+        .contains("Market 1", "Row K", link.substring(0, link.indexOf('#')))
         .doesNotContain("#");
     var pdf = tab.waitForDownload(() -> click(tab, "Download PDF"));
     assertThat(TestPdfs.qrCodes(ByteString.copyFrom(Files.readAllBytes(pdf.path())))).hasSize(4);

@@ -96,6 +96,10 @@ public final class RoomFixture {
     keeper.admit();
   }
 
+  public TurnReminders reminders() {
+    return keeper.reminders();
+  }
+
   public void second() {
     pass(Duration.ofSeconds(1));
   }

@@ -7,6 +7,10 @@ package dev.usher.auth.link;
  * @param token goes into the fragment, which browsers send to no server
  */
 public record BookingLink(String path, String token) {
+  public static String path(String eventId, String bookingId) {
+    return "/tickets/" + eventId + "/" + bookingId;
+  }
+
   /** To be appended to the shop's address. */
   public String pathAndFragment() {
     return path + "#" + token;

@@ -76,7 +76,7 @@ public final class LinkSigner {
     var version =
         user.addressOf(eventId, bookingId).getLinkVersion() + (ended == 0 ? "" : "." + ended);
     return new BookingLink(
-        "/tickets/" + eventId + "/" + bookingId,
+        BookingLink.path(eventId, bookingId),
         user.userId() + "." + mac("BOOKING", user.userId(), version, eventId, bookingId));
   }
 

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** {@code usher event message}. */
 @Command(
     name = "message",
-    header = "Mail a message to everybody who has tickets for an event.",
+    header = "Mail a message to everybody who has seats for an event.",
     description = {
       "",
       "Shows the number of recipients and asks. Each booking gets one mail. Moves and cancellations"
@@ -104,6 +105,9 @@ final class MessageHoldersCommand extends ApiCommand {
         + counts.getRecipientCount()
         + (counts.getUnreachableCount() == 0
             ? ""
-            : "\nBookings without an address: " + counts.getUnreachableCount());
+            : "\nBookings without an address: " + counts.getUnreachableCount())
+        + counts.getUnreachableBookingsList().stream()
+            .map(booking -> "\n  " + booking.getNumber() + "  " + booking.getName())
+            .collect(Collectors.joining());
   }
 }

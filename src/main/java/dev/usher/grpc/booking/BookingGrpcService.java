@@ -5,6 +5,7 @@ import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.BlockChange;
 import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.BookingServicePowerApi;
 import dev.usher.api.booking.v1.CancelBookingRequest;
@@ -19,6 +20,7 @@ import dev.usher.api.booking.v1.DeletePromoCodeRequest;
 import dev.usher.api.booking.v1.ExtendHoldRequest;
 import dev.usher.api.booking.v1.FindPromoCodeRequest;
 import dev.usher.api.booking.v1.FindPromoCodeResponse;
+import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
@@ -495,6 +497,12 @@ public final class BookingGrpcService implements BookingServicePowerApi {
   @Override
   public CompletionStage<BookingPdf> getBookingPdf(GetBookingPdfRequest in, Metadata metadata) {
     return authorizer.unary(in, metadata, call -> pdfs.get(in, call));
+  }
+
+  @Override
+  public CompletionStage<BookingCalendar> getBookingCalendar(
+      GetBookingCalendarRequest in, Metadata metadata) {
+    return authorizer.unary(in, metadata, call -> pdfs.calendar(in, call));
   }
 
   @Override

@@ -1,11 +1,15 @@
 package dev.usher.grpc.booking;
 
+import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.BookingLink;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.BookingPapers;
+import dev.usher.document.CalendarFile;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
@@ -24,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Prints bookings, on one thread of its own. */
+/** Prints bookings, on one thread of its own, and writes their calendar files. */
 public final class PdfRpcHandler {
   /** Above this, calls fail with OVERLOADED. */
   private static final int MAX_WAITING = 32;
@@ -53,9 +57,31 @@ public final class PdfRpcHandler {
   private record Reader(ReceiptParties parties, String language) {}
 
   CompletionStage<BookingPdf> get(GetBookingPdfRequest in, CallContext call) {
+    return read(in.getName(), in.getLanguage(), call)
+        .thenCompose(found -> thread.run(() -> print(found, in.getName())));
+  }
+
+  CompletionStage<BookingCalendar> calendar(GetBookingCalendarRequest in, CallContext call) {
+    return read(in.getName(), in.getLanguage(), call)
+        .thenApply(found -> calendar(found, in.getName()));
+  }
+
+  private static BookingCalendar calendar(BookingPapers papers, String name) {
+    var booking = papers.booking();
+    if (isUnpaid(booking)) {
+      throw ApiErrors.of(
+          ErrorReason.TICKET_UNPAID, name + " is not paid yet.", Map.of("name", name));
+    }
+    var file =
+        CalendarFile.of(papers, BookingLink.path(booking.getEventId(), booking.getBookingId()));
+    return BookingCalendar.newBuilder().setFileName(file.name()).setContent(file.content()).build();
+  }
+
+  private CompletionStage<BookingPapers> read(
+      String bookingName, String wantedLanguage, CallContext call) {
     var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var language = violations.limited("language", in.getLanguage(), MAX_LANGUAGE_LENGTH);
+    var name = ResourceNames.parseEventResource(bookingName, "bookings", "name", violations);
+    var language = violations.limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
     violations.check();
     var group = seats.groupOf(name.eventId());
     if (group.clusterVersion() < ClusterVersion.V5) {
@@ -70,7 +96,7 @@ public final class PdfRpcHandler {
                 found
                     .flatMap(
                         stored -> isStaff ? Optional.of(stored) : readBy(stored, call.userId()))
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+                    .orElseThrow(() -> ApiErrors.notFound(bookingName)))
         .thenCompose(
             stored ->
                 directory
@@ -78,8 +104,7 @@ public final class PdfRpcHandler {
                     .thenCompose(
                         reader ->
                             papers.complete(
-                                stored, reader.parties(), reader.language(), call.timeout())))
-        .thenCompose(found -> thread.run(() -> print(found, in.getName())));
+                                stored, reader.parties(), reader.language(), call.timeout())));
   }
 
   private static Optional<BookingPapers.Stored> readBy(BookingPapers.Stored stored, String userId) {
@@ -102,10 +127,7 @@ public final class PdfRpcHandler {
     var tickets = booking.tickets();
     if (tickets.isEmpty() && booking.receipts().isEmpty()) {
       throw ApiErrors.of(
-          booking.booking().getState() == BookingRecord.State.STATE_COMMITTED
-                  || booking.booking().getState() == BookingRecord.State.STATE_RESERVED
-              ? ErrorReason.TICKET_UNPAID
-              : ErrorReason.TICKET_CANCELLED,
+          isUnpaid(booking.booking()) ? ErrorReason.TICKET_UNPAID : ErrorReason.TICKET_CANCELLED,
           name + " has neither a valid ticket nor a receipt.",
           Map.of("name", name));
     }
@@ -114,5 +136,10 @@ public final class PdfRpcHandler {
         .setContent(printer.print(booking, tickets, booking.receipts()))
         .setTicketCount(tickets.size())
         .build();
+  }
+
+  private static boolean isUnpaid(BookingRecord booking) {
+    return booking.getState() == BookingRecord.State.STATE_COMMITTED
+        || booking.getState() == BookingRecord.State.STATE_RESERVED;
   }
 }

@@ -5,6 +5,7 @@ import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -27,6 +28,7 @@ import dev.usher.seats.proto.QueueMessage;
 import dev.usher.seats.proto.QueueTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.text.Characters;
+import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +37,7 @@ import java.util.concurrent.CompletionStage;
 /** Queues the mails that staff ask for. */
 record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestIds requestIds) {
   private static final int BOOKINGS_PER_READ = 500;
+  private static final int MAX_LISTED = 100;
 
   CompletionStage<ResendTicketsResponse> resend(ResendTicketsRequest in, CallContext call) {
     var violations = new Violations();
@@ -130,7 +133,7 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
         .thenApply(all -> all.stream().filter(each -> each.getEventId().equals(eventId)).toList())
         .thenCompose(
             page ->
-                add(page.stream().filter(MailRules::hasTickets).toList(), counts, call)
+                add(page.stream().filter(MailRules::hasSeats).toList(), counts, call)
                     .thenCompose(
                         sums ->
                             page.size() < BOOKINGS_PER_READ
@@ -140,37 +143,47 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
 
   private CompletionStage<MessageHoldersResponse.Builder> add(
       List<BookingRecord> bookings, MessageHoldersResponse.Builder counts, CallContext call) {
-    record Reader(BookingRecord booking, String userId) {}
-    var readers =
-        bookings.stream()
-            .flatMap(
-                booking ->
-                    MailRules.readers(booking).stream()
-                        .map(
-                            issue ->
-                                new Reader(booking, TicketHolders.holderOfIssue(booking, issue))))
-            .toList();
     return directory
         .read(
-            view ->
-                readers.stream()
-                    .flatMap(
-                        reader ->
-                            view.user(reader.userId()).stream()
-                                .map(
-                                    user ->
-                                        user.addressOf(
-                                            reader.booking().getEventId(),
-                                            reader.booking().getBookingId())))
-                    .filter(address -> JobMailer.isMailable(address.getEmail()))
-                    .mapToInt(address -> 1)
-                    .sum(),
+            view -> bookings.stream().map(booking -> reached(view, booking)).toList(),
             call.timeout())
         .thenApply(
-            reached ->
-                counts
-                    .setRecipientCount(counts.getRecipientCount() + reached)
-                    .setUnreachableCount(counts.getUnreachableCount() + readers.size() - reached));
+            reached -> {
+              for (int i = 0; i < bookings.size(); i++) {
+                add(bookings.get(i), reached.get(i), counts);
+              }
+              return counts;
+            });
+  }
+
+  private static void add(
+      BookingRecord booking, int reached, MessageHoldersResponse.Builder counts) {
+    int missed = MailRules.readers(booking).size() - reached;
+    counts
+        .setRecipientCount(counts.getRecipientCount() + reached)
+        .setUnreachableCount(counts.getUnreachableCount() + missed);
+    if (missed > 0
+        && !booking.getCounter().getNoCustomer()
+        && counts.getUnreachableBookingsCount() < MAX_LISTED) {
+      counts
+          .addUnreachableBookingsBuilder()
+          .setName(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
+          .setNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()));
+    }
+    if (booking.getState() == BookingRecord.State.STATE_RESERVED
+        && !booking.getCounter().getFollowsStart()) {
+      counts.setFixedDeadlineCount(counts.getFixedDeadlineCount() + 1);
+    }
+  }
+
+  /** How many of a booking's readers get mail. */
+  private static int reached(AccountDirectoryView view, BookingRecord booking) {
+    return (int)
+        MailRules.readers(booking).stream()
+            .flatMap(issue -> view.user(TicketHolders.holderOfIssue(booking, issue)).stream())
+            .map(user -> user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail())
+            .filter(JobMailer::isMailable)
+            .count();
   }
 
   CompletionStage<SeatOutcome.Applied> propose(

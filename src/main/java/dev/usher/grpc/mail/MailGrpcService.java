@@ -233,15 +233,17 @@ public final class MailGrpcService implements MailServicePowerApi {
 
   private static UndeliveredMail failure(FailedMail mail) {
     var job = mail.getJob();
-    return UndeliveredMail.newBuilder()
-        .setBooking(
-            job.getKind() == MailJob.Kind.KIND_OFFER
-                ? ResourceNames.hold(job.getEventId(), job.getBookingId())
-                : ResourceNames.booking(job.getEventId(), job.getBookingId()))
-        .setBookingNumber(
-            job.getKind() == MailJob.Kind.KIND_OFFER
-                ? ""
-                : BookingNumber.of(job.getEventId(), job.getBookingId()))
+    var failure = UndeliveredMail.newBuilder();
+    if (job.getForWish()) {
+      failure.setBooking(ResourceNames.wish(job.getEventId(), job.getBookingId()));
+    } else if (job.getKind() == MailJob.Kind.KIND_OFFER) {
+      failure.setBooking(ResourceNames.hold(job.getEventId(), job.getBookingId()));
+    } else {
+      failure
+          .setBooking(ResourceNames.booking(job.getEventId(), job.getBookingId()))
+          .setBookingNumber(BookingNumber.of(job.getEventId(), job.getBookingId()));
+    }
+    return failure
         .setStatus(mail.getStatus())
         .setFailTime(Timestamps.fromMillis(mail.getTimeMillis()))
         .build();

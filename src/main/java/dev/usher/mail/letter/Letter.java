@@ -118,6 +118,22 @@ public final class Letter {
     return this;
   }
 
+  /** Above all blocks. Adds nothing if it is empty. */
+  public Letter picture(ByteString content) {
+    inline("picture", content)
+        .ifPresent(
+            picture -> {
+              attachments.add(picture);
+              html.insert(
+                  0,
+                  "<p style=\"margin:0 0 20px\"><img src=\"cid:"
+                      + picture.fileName()
+                      + "\" alt=\"\""
+                      + " style=\"display:block;max-width:100%;border-radius:6px\"></p>\n");
+            });
+    return this;
+  }
+
   public Letter attach(String fileName, String type, ByteString content) {
     attachments.add(new Mail.Attachment(fileName, type, content, false));
     return this;
@@ -132,7 +148,7 @@ public final class Letter {
             .filter(lines -> !lines.isEmpty())
             .map(lines -> String.join(" · ", lines))
             .collect(Collectors.joining("\n"));
-    var logo = logo();
+    var logo = inline("logo", house.logo());
     var name = escape(house.name());
     var head =
         logo.map(
@@ -159,11 +175,10 @@ public final class Letter {
         Stream.concat(logo.stream(), attachments.stream()).toList());
   }
 
-  private Optional<Mail.Attachment> logo() {
-    return PictureFormat.of(house.logo())
+  private static Optional<Mail.Attachment> inline(String name, ByteString picture) {
+    return PictureFormat.of(picture)
         .map(PictureFormat::mediaType)
-        .map(
-            type -> new Mail.Attachment(type.replace("image/", "logo."), type, house.logo(), true));
+        .map(type -> new Mail.Attachment(type.replace("image/", name + "."), type, picture, true));
   }
 
   private String accent() {

@@ -14,6 +14,7 @@ import dev.usher.receipt.ReceiptDocument;
 import dev.usher.seats.exchange.Exchanges;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
@@ -23,6 +24,7 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Writes the mails about one booking. */
@@ -37,12 +39,18 @@ final class BookingLetters {
   private final String page;
 
   private final PdfPrinter printer;
+  private final Supplier<ByteString> picture;
 
-  BookingLetters(BookingPapers papers, BookingLink link, PdfPrinter printer) {
+  /**
+   * @param picture the event's; may be empty
+   */
+  BookingLetters(
+      BookingPapers papers, BookingLink link, PdfPrinter printer, Supplier<ByteString> picture) {
     this.papers = papers;
     this.words = papers.words();
     this.link = link.pathAndFragment();
     this.page = link.path();
+    this.picture = picture;
     this.printer = printer;
   }
 
@@ -50,23 +58,23 @@ final class BookingLetters {
    * Empty if there is nothing left to say.
    *
    * @param notice that of the job, while it exists
+   * @param otherParty the address at the other end of a transfer; may be empty
    */
-  Optional<Letter> write(MailJob job, Optional<MailNotice> notice) {
+  Optional<Letter> write(MailJob job, Optional<MailNotice> notice, String otherParty) {
     return switch (job.getKind()) {
       case KIND_TICKETS -> Optional.of(papers.tickets().isEmpty() ? ticketsGone() : tickets());
       case KIND_REFUND ->
           creditOf(record -> record.getRevision() == job.getRevision()).map(this::refund);
-      case KIND_MOVED ->
-          papers.tickets().isEmpty()
-                  || job.getPreviousStartTimeMillis() == papers.event().getStartTimeMillis()
-              ? Optional.empty()
-              : Optional.of(moved(job.getPreviousStartTimeMillis()));
+      case KIND_MOVED -> moved(job.getPreviousStartTimeMillis());
       case KIND_CANCELLED -> papers.stored().isReceived() ? cancelledForFriend() : cancelled();
       case KIND_MESSAGE -> notice.map(this::message);
-      case KIND_SEAT_MOVE -> newCodes("seat-move");
-      case KIND_TRANSFER -> newCodes("transfer");
-      case KIND_REISSUE -> newCodes("reissue");
-      case KIND_OFFER, KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+      case KIND_SEAT_MOVE -> newCodes("seat-move", "");
+      case KIND_TRANSFER ->
+          newCodes("transfer", otherParty.isEmpty() ? "" : words.say("transfer.from", otherParty));
+      case KIND_SENT -> Optional.of(sent(job.getIssue(), otherParty));
+      case KIND_WITHDRAWN -> Optional.of(withdrawn());
+      case KIND_REISSUE -> newCodes("reissue", "");
+      case KIND_OFFER, KIND_WISH, KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
     };
   }
 
@@ -112,18 +120,50 @@ final class BookingLetters {
   }
 
   /** Has no text from the sender, so that a transfer is no way to send spam. */
-  private Optional<Letter> newCodes(String kind) {
+  private Optional<Letter> newCodes(String kind, String introduction) {
     int count = papers.tickets().size();
     if (count == 0) {
       return Optional.empty();
     }
     var letter =
         begin(kind)
+            .paragraph(introduction)
             .paragraph(words.count(kind + ".text", count))
             .button(words.say("tickets.button"), link)
             .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()))
             .note(papers.returnRule());
     return Optional.of(withTickets(letter, List.of()));
+  }
+
+  private Letter sent(int issue, String friend) {
+    var seatIds = papers.booking().getIssues(issue - 1).getSeatIdsList();
+    var seats = seatIds.stream().map(papers::seatName).collect(Collectors.joining("\n"));
+    return withWhatIsLeft(
+        begin("sent")
+            .paragraph(words.count("sent.text", seatIds.size()))
+            .facts(
+                List.of(
+                    when(),
+                    new Fact(words.say("sent.seats"), seats),
+                    new Fact(words.say("sent.to"), friend),
+                    validTickets(words.say("refund.valid")),
+                    number()))
+            .paragraph(words.say("sent.note")));
+  }
+
+  private Letter withdrawn() {
+    return withWhatIsLeft(
+        begin("withdrawn")
+            .paragraph(words.say(papers.tickets().isEmpty() ? "withdrawn.all" : "withdrawn.some"))
+            .facts(List.of(when(), validTickets(words.say("refund.valid")), number())));
+  }
+
+  private Letter withWhatIsLeft(Letter letter) {
+    return papers.tickets().isEmpty()
+        ? withCalendar(letter)
+        : withTickets(
+            letter.paragraph(words.say("tickets.left")).button(words.say("tickets.button"), link),
+            List.of());
   }
 
   /** Empty unless the cancellation took a ticket that the reader held. */
@@ -136,7 +176,7 @@ final class BookingLetters {
         .findFirst()
         .map(
             line ->
-                begin("cancelled")
+                withCalendar(begin("cancelled"))
                     .paragraph(words.say("cancelled.text", words.dayAndTime(papers.start())))
                     .quote(papers.event().getCancellation().getReason())
                     .paragraph(words.say("cancelled.received"))
@@ -146,16 +186,13 @@ final class BookingLetters {
   /** The booking ended before its mail was sent. The buyer still gets the receipt. */
   private Letter ticketsGone() {
     var booking = papers.booking();
-    boolean areSent =
-        MailRules.hasTickets(booking)
-            && TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty();
     var letter =
         letter("tickets.gone.subject")
             .heading(eventName())
             .paragraph(
                 Exchanges.isExchanged(booking)
                     ? exchanged(booking.getExchangesList())
-                    : words.say(areSent ? "tickets.sent" : "tickets.gone"))
+                    : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"))
             .facts(List.of(when(), number()))
             .button(words.say("booking.button"), link);
     return papers.receipts().isEmpty()
@@ -164,6 +201,13 @@ final class BookingLetters {
             PdfPrinter.fileName(papers, false),
             PDF,
             printer.print(papers, List.of(), papers.receipts()));
+  }
+
+  private boolean hasSentAll() {
+    var booking = papers.booking();
+    return !papers.stored().isReceived()
+        && MailRules.hasTickets(booking)
+        && TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty();
   }
 
   private String exchanged(List<ExchangeRecord> exchanges) {
@@ -178,8 +222,10 @@ final class BookingLetters {
             .map(LedgerLine::getSeatId)
             .map(papers::seatName)
             .collect(Collectors.joining("\n"));
-    var letter = begin(refund == 0 && !returned.isEmpty() ? "returned" : "refund");
+    var withoutRefund = credit.getExchangeBooking().isEmpty() ? "returned" : "exchanged";
+    var letter = begin(refund == 0 && !returned.isEmpty() ? withoutRefund : "refund");
     if (!returned.isEmpty()) {
+      withCalendar(letter);
       papers.booking().getExchangesList().stream()
           .filter(each -> Exchanges.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
           .forEach(each -> letter.paragraph(exchanged(List.of(each))));
@@ -194,20 +240,29 @@ final class BookingLetters {
         .button(words.say("booking.button"), link);
   }
 
-  private Letter moved(long previousStartMs) {
+  private Optional<Letter> moved(long previousStartMs) {
+    if (previousStartMs == papers.event().getStartTimeMillis()
+        || papers.event().hasCancellation()) {
+      return Optional.empty();
+    }
     var before = words.dayAndTime(papers.at(previousStartMs));
     var letter =
-        begin("moved")
-            .paragraph(words.say("moved.text", words.dayAndTime(papers.start()), before))
-            .paragraph(papers.returnRule())
-            .button(words.say("tickets.button"), link)
-            .facts(
-                List.of(
-                    when(),
-                    where(),
-                    validTickets(words.count("tickets", papers.tickets().size())),
-                    number()));
-    return withTickets(letter, List.of());
+        begin("moved").paragraph(words.say("moved.text", words.dayAndTime(papers.start()), before));
+    int count = papers.tickets().size();
+    if (count > 0) {
+      letter.paragraph(words.say("moved.tickets") + " " + papers.returnRule());
+    } else if (papers.booking().getState() == BookingRecord.State.STATE_RESERVED) {
+      var payBy = papers.at(papers.booking().getCounter().getPayByMillis());
+      letter.paragraph(words.say("moved.reserved", words.dayAndTime(payBy)));
+    } else if (hasSentAll()) {
+      letter.paragraph(words.say("moved.sent"));
+    } else {
+      return Optional.empty();
+    }
+    letter
+        .button(words.say(count > 0 ? "tickets.button" : "booking.button"), link)
+        .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()));
+    return Optional.of(count > 0 ? withTickets(letter, List.of()) : letter);
   }
 
   /** Empty if an exchange that was under way has taken all tickets. */
@@ -218,7 +273,7 @@ final class BookingLetters {
             .quote(papers.event().getCancellation().getReason());
     var credit = creditOf(each -> each.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION);
     if (credit.isPresent()) {
-      withCredit(letter, credit.get());
+      withCalendar(withCredit(letter, credit.get()));
     } else if (papers.booking().getExchangesCount() > 0) {
       return Optional.empty();
     } else if (papers.booking().getTotalMinor() > 0) {
@@ -237,17 +292,19 @@ final class BookingLetters {
   }
 
   private Letter withTickets(Letter letter, List<ReceiptDocument> receipts) {
-    var calendar = CalendarFile.of(papers, papers.house().shopUrl() + page);
-    return letter
-        .note(words.say("link.private"))
-        .attach(
-            PdfPrinter.fileName(papers, true),
-            PDF,
-            printer.print(papers, papers.tickets(), receipts))
-        .attach(
-            words.say("file.calendar") + ".ics",
-            "text/calendar; charset=UTF-8; method=PUBLISH",
-            ByteString.copyFromUtf8(calendar));
+    return withCalendar(
+        letter
+            .picture(picture.get())
+            .note(words.say("link.private"))
+            .attach(
+                PdfPrinter.fileName(papers, true),
+                PDF,
+                printer.print(papers, papers.tickets(), receipts)));
+  }
+
+  private Letter withCalendar(Letter letter) {
+    var file = CalendarFile.of(papers, page);
+    return letter.attach(file.name(), file.mediaType(), ByteString.copyFromUtf8(file.content()));
   }
 
   private Letter withCredit(Letter letter, LedgerRecord credit) {

@@ -8,11 +8,9 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.mail.MailRules;
 import dev.usher.seats.mail.MailTables;
 import dev.usher.seats.proto.AdvanceMail;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.MailJob;
@@ -23,7 +21,7 @@ import dev.usher.seats.proto.StartMail;
 import dev.usher.seats.proto.WaitingMail;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -37,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 final class GroupOutbox {
   /** Bounds the reads for one batch on the state machine's thread. */
   private static final int MAX_JOBS = 100;
-
-  /** Each read scans the event's archive, so a walk reads ahead. */
-  private static final int BOOKINGS_PER_READ = 500;
 
   /** Sends jobs in order, and may stop early. */
   interface Batches {
@@ -64,21 +59,6 @@ final class GroupOutbox {
     }
   }
 
-  /**
-   * The holders among the bookings of a range.
-   *
-   * @param ids positions in the walk: see {@link #position}
-   * @param lastId empty if the range reaches the event's end
-   */
-  private record Holders(long revision, String afterId, String lastId, List<String> ids) {
-    boolean covers(MailNotice notice) {
-      var position = notice.getAfterBookingId();
-      return revision == notice.getJob().getRevision()
-          && position.compareTo(afterId) >= 0
-          && (lastId.isEmpty() || position.compareTo(lastId) < 0);
-    }
-  }
-
   private final SeatGroups seats;
   private final Replica<SeatGroupView> group;
   private final Batches batches;
@@ -86,7 +66,7 @@ final class GroupOutbox {
   private final long onSinceMs;
   private final CrashGuard guard;
   private boolean isStarted;
-  private Holders readAhead = new Holders(0, "", "", List.of());
+  private NoticePage readAhead = NoticePage.NONE;
 
   /** A batch that was sent, and whose record may not be in the log. */
   private @Nullable AdvanceMail unrecorded;
@@ -214,15 +194,12 @@ final class GroupOutbox {
 
   private boolean sendNotice(MailNotice notice) {
     if (!readAhead.covers(notice)) {
-      readAhead = holders(notice);
+      boolean withWishes = group.clusterVersion() >= ClusterVersion.V6;
+      readAhead = await(group.readStale(view -> NoticePage.read(view, notice, withWishes)));
     }
-    var left =
-        readAhead.ids().stream()
-            .filter(id -> id.compareTo(notice.getAfterBookingId()) > 0)
-            .toList();
+    var left = List.copyOf(readAhead.jobs().tailMap(notice.getAfterBookingId(), false).entrySet());
     var outcomes =
-        batches.send(
-            group, left.stream().limit(MAX_JOBS).map(id -> jobAt(id, notice)).toList(), guard);
+        batches.send(group, left.stream().limit(MAX_JOBS).map(Map.Entry::getValue).toList(), guard);
     if (outcomes.isEmpty() && !left.isEmpty()) {
       return false;
     }
@@ -232,57 +209,10 @@ final class GroupOutbox {
             .setFromBookingId(notice.getAfterBookingId())
             .setToBookingId(
                 outcomes.size() == left.size()
-                    ? readAhead.lastId()
-                    : left.get(outcomes.size() - 1));
+                    ? readAhead.last()
+                    : left.get(outcomes.size() - 1).getKey());
     record(AdvanceMail.newBuilder().setNotice(step).addAllOutcomes(brief(outcomes)).build());
     return true;
-  }
-
-  private Holders holders(MailNotice notice) {
-    var eventId = notice.getJob().getEventId();
-    var afterId = notice.getAfterBookingId();
-    var page = await(group.readStale(view -> bookingsFrom(view, eventId, bookingAt(afterId))));
-    return new Holders(
-        notice.getJob().getRevision(),
-        afterId,
-        page.size() < BOOKINGS_PER_READ
-            ? ""
-            : position(page.getLast(), TicketHolders.MAX_ISSUES + 1),
-        page.stream()
-            .filter(booking -> MailRules.concerns(notice, booking))
-            .flatMap(
-                booking ->
-                    MailRules.readers(booking).stream().map(issue -> position(booking, issue)))
-            .toList());
-  }
-
-  /** Includes the first, some of whose holders may be left. */
-  private static List<BookingRecord> bookingsFrom(SeatGroupView view, String eventId, String id) {
-    return Stream.concat(
-            view.booking(eventId, id).stream(),
-            view.bookingsAfter(eventId, id, BOOKINGS_PER_READ).stream())
-        .filter(booking -> booking.getEventId().equals(eventId))
-        .toList();
-  }
-
-  /** The booking's id for its buyer. Those of its holders sort between that and the next id. */
-  private static String position(BookingRecord booking, int issue) {
-    return issue == 0
-        ? booking.getBookingId()
-        : String.format(Locale.ROOT, "%s#%04d", booking.getBookingId(), issue);
-  }
-
-  private static String bookingAt(String position) {
-    int mark = position.indexOf('#');
-    return mark < 0 ? position : position.substring(0, mark);
-  }
-
-  private static MailJob jobAt(String position, MailNotice notice) {
-    int mark = position.indexOf('#');
-    return notice.getJob().toBuilder()
-        .setBookingId(bookingAt(position))
-        .setIssue(mark < 0 ? 0 : Integer.parseInt(position.substring(mark + 1)))
-        .build();
   }
 
   private boolean sendWaiting(List<WaitingMail> due) {

@@ -1,5 +1,6 @@
 package dev.usher.mail.outbox;
 
+import com.google.protobuf.ByteString;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.auth.link.WaitlistTokens;
@@ -14,8 +15,11 @@ import dev.usher.receipt.ReceiptParties;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.WishRecord;
 import dev.usher.text.EmailAddresses;
 import java.time.Duration;
 import java.util.List;
@@ -34,6 +38,7 @@ public record JobMailer(
     LinkSigners links,
     PapersReader papers,
     PdfPrinter printer,
+    MailPictures pictures,
     Environment environment) {
 
   static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -68,10 +73,17 @@ public record JobMailer(
   }
 
   private static Optional<String> readerOf(SeatGroupView view, MailJob job) {
+    if (job.getForWish()) {
+      return view.waitlist().find(job.getEventId(), job.getBookingId()).map(WishRecord::getUserId);
+    }
     return job.getKind() == MailJob.Kind.KIND_OFFER
         ? view.hold(job.getEventId(), job.getBookingId()).map(HoldRecord::getUserId)
         : view.booking(job.getEventId(), job.getBookingId())
-            .map(booking -> TicketHolders.holderOfIssue(booking, job.getIssue()));
+            .map(
+                booking ->
+                    job.getKind() == MailJob.Kind.KIND_SENT
+                        ? TicketHolders.senderOfIssue(booking, job.getIssue())
+                        : TicketHolders.holderOfIssue(booking, job.getIssue()));
   }
 
   /**
@@ -80,8 +92,8 @@ public record JobMailer(
    * @return writes the mail, which is empty if there is nothing left to say
    */
   Supplier<Optional<Mail>> prepare(Replica<SeatGroupView> group, MailJob job, User recipient) {
-    if (job.getKind() == MailJob.Kind.KIND_OFFER) {
-      return prepareOffer(group, job, recipient);
+    if (MailRules.isForWish(job)) {
+      return prepareForWish(group, job, recipient);
     }
     var stored =
         await(
@@ -107,18 +119,48 @@ public record JobMailer(
     var booking =
         await(papers.complete(stored.get().readBy(to.userId()), parties, to.language(), TIMEOUT));
     var link = signer().bookingLink(to, stored.get().booking());
+    var other = otherParty(job, booking.booking());
+    var pictureId = booking.event().getPictureId();
+    var picture = await(group.readStale(view -> view.picture(pictureId)));
     return () ->
-        new BookingLetters(booking, link, printer)
-            .write(job, notice)
+        new BookingLetters(
+                booking,
+                link,
+                printer,
+                () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY))
+            .write(job, notice, other)
             .map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
   }
 
-  private Supplier<Optional<Mail>> prepareOffer(
+  /** The address at the other end of a transfer; empty for other jobs, and if there is none. */
+  private String otherParty(MailJob job, BookingRecord booking) {
+    if (job.getKind() != MailJob.Kind.KIND_SENT && job.getKind() != MailJob.Kind.KIND_TRANSFER) {
+      return "";
+    }
+    int issue = job.getIssue();
+    var userId =
+        job.getKind() == MailJob.Kind.KIND_SENT
+            ? TicketHolders.holderOfIssue(booking, issue)
+            : TicketHolders.senderOfIssue(booking, issue);
+    return await(directory.replica().readStale(view -> view.user(userId)))
+        .map(user -> addressOf(user, job))
+        .orElse("");
+  }
+
+  private Supplier<Optional<Mail>> prepareForWish(
       Replica<SeatGroupView> group, MailJob job, User to) {
-    var offer = await(group.readStale(view -> OfferLetter.find(view, job)));
     var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
     var house = await(directory.replica().readStale(AccountDirectoryView::house));
     var letterhead = await(papers.letterhead(house));
+    if (job.getForWish()) {
+      var wish = await(group.readStale(view -> WishLetters.find(view, job)));
+      var link = wishLink(job, to);
+      return () ->
+          wish.flatMap(
+                  found -> found.write(job, letterhead, to.language(), papers.clusterZone(), link))
+              .map(letter -> letter.to(addressOf(to, job), id(job, series)));
+    }
+    var offer = await(group.readStale(view -> OfferLetter.find(view, job)));
     var link =
         to.guest()
             ? wishLink(job, to)
@@ -152,7 +194,7 @@ public record JobMailer(
     return job.getIssue() == 0 ? id : id + "." + job.getIssue();
   }
 
-  private <T> T await(CompletionStage<T> stage) {
+  <T> T await(CompletionStage<T> stage) {
     return environment.await(stage, TIMEOUT.multipliedBy(2));
   }
 }

@@ -8,6 +8,7 @@ import dev.usher.mail.transport.MailTransport.RelayException;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.Replica;
 import dev.usher.retry.Backoff;
+import dev.usher.room.TurnReminders;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.MailJob;
@@ -88,8 +89,8 @@ public final class OutboxSender implements AutoCloseable {
             .toList();
   }
 
-  public void start() {
-    loop.start(this::work);
+  public void start(TurnReminders reminders) {
+    loop.start(() -> work(reminders));
   }
 
   /** Why the relay takes no mail from this node; else empty. */
@@ -98,11 +99,12 @@ public final class OutboxSender implements AutoCloseable {
   }
 
   /** Returns the pause before the next turn. */
-  private Duration work() {
+  private Duration work(TurnReminders reminders) {
     restedAtCpuNanos = cpuNanos();
     boolean hasWorked = takeTurn();
     if (problem.isEmpty()) {
       relayFailures = 0;
+      hasWorked |= remind(reminders);
     } else if (!outage.isEmpty()) {
       return RELAY_PAUSE.after(++relayFailures);
     } else if (hasWorked) {
@@ -126,6 +128,32 @@ public final class OutboxSender implements AutoCloseable {
     }
     report(outage.isEmpty() ? pause.problem() : outage);
     return hasWorked;
+  }
+
+  /** One batch. A turn is soon over, so its mail is tried once. False if none was due. */
+  boolean remind(TurnReminders reminders) {
+    var letters = new TurnMailer(seats, mailer);
+    int taken = 0;
+    try {
+      while (taken < BATCH && maySend(taken) && pause.problem().isEmpty()) {
+        var next = reminders.take();
+        if (next.isEmpty()) {
+          break;
+        }
+        taken++;
+        var mail = letters.write(next.get());
+        if (mail.isPresent()) {
+          transmit(mail.get(), connect());
+          rest();
+        }
+      }
+    } catch (RelayException | RuntimeException e) {
+      log.info("mail=turn not sent: cause={}", e.toString());
+      return false;
+    } finally {
+      disconnect();
+    }
+    return taken > 0;
   }
 
   private void report(String current) {
@@ -215,17 +243,24 @@ public final class OutboxSender implements AutoCloseable {
       if (mail.isEmpty()) {
         return outcome(job, Result.RESULT_NO_RECIPIENT, "");
       }
-      var delivery = relay.send(mail.get());
-      if (delivery.verdict() != MailTransport.Verdict.ACCEPTED) {
-        // The relay may have hung up, or may still owe an answer.
-        disconnect();
-      }
-      return outcome(job, pause.resultOf(mail.get().to(), delivery), delivery.status());
+      return transmit(mail.get(), relay).setJob(job).build();
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       // One mail must not hold up all that follow.
       log.error("mail={} booking={} not written", job.getKind(), job.getBookingId(), e);
       return outcome(job, Result.RESULT_DEFERRED, NOT_WRITTEN);
     }
+  }
+
+  private MailOutcome.Builder transmit(Mail mail, MailTransport.Connection relay)
+      throws RelayException {
+    var delivery = relay.send(mail);
+    if (delivery.verdict() != MailTransport.Verdict.ACCEPTED) {
+      // The relay may have hung up, or may still owe an answer.
+      disconnect();
+    }
+    return MailOutcome.newBuilder()
+        .setResult(pause.resultOf(mail.to(), delivery))
+        .setStatus(delivery.status());
   }
 
   static MailOutcome outcome(MailJob job, Result result, String status) {

@@ -38,6 +38,15 @@ public final class TicketHolders {
     return number == 0 ? booking.getUserId() : booking.getIssues(number - 1).getHolderId();
   }
 
+  /** Who had the tickets of a transfer before it. */
+  public static String senderOfIssue(BookingRecord booking, int number) {
+    var before =
+        booking.toBuilder()
+            .clearIssues()
+            .addAllIssues(booking.getIssuesList().subList(0, number - 1));
+    return holderOf(before.build(), booking.getIssues(number - 1).getSeatIds(0));
+  }
+
   /** The last holder if the ticket was returned. */
   public static String holderOf(BookingRecord booking, String seatId) {
     return holderOfIssue(booking, issueOf(booking, seatId));

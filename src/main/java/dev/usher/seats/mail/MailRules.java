@@ -3,12 +3,15 @@ package dev.usher.seats.mail;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailJob.Kind;
 import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.WishRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Which mails a record of the ledger calls for. */
@@ -20,10 +23,7 @@ public final class MailRules {
     if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
       return Optional.empty();
     }
-    if (record.getType() == LedgerRecord.Type.TYPE_RETURN
-        && !record.getExchangeBooking().isEmpty()
-        && !record.hasRefund()) {
-      // The new tickets say it all.
+    if (isExchangeWithoutRefund(record)) {
       return Optional.empty();
     }
     return switch (record.getType()) {
@@ -38,6 +38,59 @@ public final class MailRules {
       case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));
       default -> Optional.empty();
     };
+  }
+
+  private static boolean isExchangeWithoutRefund(LedgerRecord record) {
+    return record.getType() == LedgerRecord.Type.TYPE_RETURN
+        && !record.getExchangeBooking().isEmpty()
+        && !record.hasRefund();
+  }
+
+  /**
+   * The mails to those whom a record takes tickets from, and whom its {@link #job} does not tell.
+   * The record's entry queues them, since the cursor counts one mail for a record.
+   */
+  public static List<MailJob> toFormerHolders(
+      LedgerRecord record, BookingRecord before, BookingRecord after) {
+    if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
+      return List.of();
+    }
+    if (isExchangeWithoutRefund(record)) {
+      return List.of(job(Kind.KIND_REFUND, record));
+    }
+    return switch (record.getType()) {
+      case TYPE_TRANSFER -> List.of(job(Kind.KIND_SENT, record));
+      case TYPE_RETURN -> withdrawn(record, before, line -> line.getCount() < 0);
+      case TYPE_REISSUE ->
+          withdrawn(record, before, line -> !TicketHolders.isTransferred(after, line.getSeatId()));
+      default -> List.of();
+    };
+  }
+
+  private static List<MailJob> withdrawn(
+      LedgerRecord record, BookingRecord before, Predicate<LedgerLine> isTaken) {
+    return record.getLinesList().stream()
+        .filter(isTaken)
+        .map(
+            line -> TicketHolders.issueTo(before, TicketHolders.holderOf(before, line.getSeatId())))
+        .filter(issue -> issue > 0)
+        .distinct()
+        .map(issue -> job(Kind.KIND_WITHDRAWN, record).toBuilder().setIssue(issue).build())
+        .toList();
+  }
+
+  public static MailJob confirmation(WishRecord wish) {
+    return MailJob.newBuilder()
+        .setKind(Kind.KIND_WISH)
+        .setRevision(wish.getNumber())
+        .setEventId(wish.getEventId())
+        .setBookingId(wish.getWishId())
+        .setForWish(true)
+        .build();
+  }
+
+  public static boolean isForWish(MailJob job) {
+    return job.getForWish() || job.getKind() == Kind.KIND_OFFER;
   }
 
   /** The mail to all holders of the record's event. */
@@ -71,7 +124,7 @@ public final class MailRules {
   public static boolean concerns(MailNotice notice, BookingRecord booking) {
     long sinceMs = notice.getTimeMillis();
     if (notice.getJob().getKind() != Kind.KIND_CANCELLED) {
-      return hasTickets(booking) && booking.getCreateTimeMillis() <= sinceMs;
+      return hasSeats(booking) && booking.getCreateTimeMillis() <= sinceMs;
     }
     // The cancellation took its tickets, or gave back a fee that an earlier return had kept.
     return booking.getStaffActionsList().stream()
@@ -91,5 +144,9 @@ public final class MailRules {
   public static boolean hasTickets(BookingRecord booking) {
     return booking.getState() == State.STATE_CONFIRMED
         || booking.getState() == State.STATE_COMMITTED;
+  }
+
+  public static boolean hasSeats(BookingRecord booking) {
+    return hasTickets(booking) || booking.getState() == State.STATE_RESERVED;
   }
 }

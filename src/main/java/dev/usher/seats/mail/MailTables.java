@@ -14,6 +14,7 @@ import dev.usher.seats.proto.QueueMessage;
 import dev.usher.seats.proto.QueueTickets;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.WaitingMail;
+import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import java.time.Duration;
@@ -210,6 +211,39 @@ public final class MailTables implements MailView {
         putDue(timeMs, job);
       }
     }
+  }
+
+  /** Whether {@link #queueAll} has an effect. */
+  public boolean takesJobs() {
+    return isVersion6 && cursor().isPresent();
+  }
+
+  /** For other commands, which a full table must not stop: a mail fails then, and can be resent. */
+  public void queueAll(long timeMs, List<MailJob> jobs) {
+    if (!takesJobs()) {
+      return;
+    }
+    for (var job : jobs) {
+      if (waiting.size() < MAX_QUEUED) {
+        putDue(timeMs, job);
+      } else {
+        fail(timeMs, MailOutcome.newBuilder().setJob(job).setStatus("too many mails wait").build());
+      }
+    }
+  }
+
+  /**
+   * Whether the mail of a wish's offer has still to go out.
+   *
+   * @param orDeferred also if the relay takes other mail
+   */
+  public boolean isOfferUnsent(WishRecord wish, boolean orDeferred) {
+    return takesJobs()
+        && (wish.getOfferNumber() > cursor.get("").getLedgerNumber()
+            || waitingByBooking
+                .find(bookingKey(wish.getEventId(), wish.getWishId()))
+                .filter(mail -> mail.getJob().getKind() == MailJob.Kind.KIND_OFFER)
+                .anyMatch(mail -> orDeferred || mail.getPostponed()));
   }
 
   private void putDue(long timeMs, MailJob job) {

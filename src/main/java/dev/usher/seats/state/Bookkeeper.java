@@ -4,6 +4,8 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.mail.MailTables;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
@@ -40,12 +42,14 @@ final class Bookkeeper {
   private final EventTable events;
   private final BookingTable bookings;
   private final Ledger ledger;
+  private final Supplier<MailTables> mail;
   private final List<Consumer<BookingRecord>> observers = new ArrayList<>();
 
-  Bookkeeper(EventTable events, BookingTable bookings, Ledger ledger) {
+  Bookkeeper(EventTable events, BookingTable bookings, Ledger ledger, Supplier<MailTables> mail) {
     this.events = events;
     this.bookings = bookings;
     this.ledger = ledger;
+    this.mail = mail;
   }
 
   /** Passes each booking that is stored to a table that lists some of them. */
@@ -148,7 +152,16 @@ final class Bookkeeper {
     if (hasLedger() && !before.getInLedger() && hasHistory(before)) {
       append(index, timeMs, changed, opening(before));
     }
-    return store(index, timeMs, changed, records);
+    var after = store(index, timeMs, changed, records);
+    if (mail.get().takesJobs()) {
+      for (var record : records) {
+        mail.get()
+            .queueAll(
+                timeMs,
+                MailRules.toFormerHolders(record.setRevision(index).build(), before, after));
+      }
+    }
+    return after;
   }
 
   private static boolean hasHistory(BookingRecord booking) {
@@ -196,9 +209,10 @@ final class Bookkeeper {
             .setTimeMillis(timeMs));
   }
 
-  /** Appends a record about an event itself. */
-  void append(long index, long timeMs, EventTable.LiveEvent event, LedgerRecord.Builder record) {
+  /** Appends a record about an event itself, and returns its number. */
+  long append(long index, long timeMs, EventTable.LiveEvent event, LedgerRecord.Builder record) {
     ledger.append(index, timeMs, record.setEvent(label(event)));
+    return ledger.lastNumber();
   }
 
   /** The event as a record names it. */

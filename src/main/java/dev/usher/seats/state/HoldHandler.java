@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -541,10 +542,17 @@ final class HoldHandler {
     }
   }
 
-  /** Frees the seats of all holds with a deadline at or before {@code timeMs}. */
-  void expire(long index, long timeMs) {
+  /**
+   * Frees the seats of all holds with a deadline at or before {@code timeMs}.
+   *
+   * @param renew may give such a hold a later deadline, and says whether it has
+   */
+  void expire(long index, long timeMs, Predicate<HoldRecord> renew) {
     for (var due = holds.firstDue(timeMs); due.isPresent(); due = holds.firstDue(timeMs)) {
       var hold = due.get();
+      if (renew.test(hold)) {
+        continue;
+      }
       events.get(hold.getEventId()).seats().free(hold.getSeatIdsList(), hold.getHoldId(), index);
       holds.end(hold);
       countUnused(hold, hold.getExpireTimeMillis());

@@ -46,7 +46,7 @@ final class SeatGroupParts {
     this.ledger = new Ledger(files, ReceiptNumbers.firstSeries(group));
     this.updates = new EventUpdateHandler(events, ledger);
     this.bookings = new BookingTable(events, files);
-    this.books = new Bookkeeper(events, bookings, ledger);
+    this.books = new Bookkeeper(events, bookings, ledger, this::mail);
     this.blocks = new BlockHandler(events, tables);
     this.holds = new HoldHandler(events, bookings, blocks, tables);
     this.credits = new CreditHandler(events, books, holds.companions());
@@ -64,14 +64,19 @@ final class SeatGroupParts {
         new ScanHandler(new ScanTable(tables), events, bookings, books, transitions, ledger);
     this.cancellations =
         new EventCancellationHandler(tables, events, updates, unfinished, bookings, books, credits);
-    this.offers = new WaitlistOffers(tables, events, holds, blocks, books);
-    this.waitlist = new WaitlistHandler(events, holds.table(), unfinished, books, offers);
+    this.offers = new WaitlistOffers(tables, events, holds, blocks, books, this::mail);
     this.mail = new MailTables(tables, ledger);
+    this.waitlist = new WaitlistHandler(events, holds.table(), unfinished, books, offers, mail);
     this.transfers = new TransferHandler(events, books, holds.companions(), mail);
     this.exchanges =
         new ExchangeHandler(cancellations.locks(), books, credits, transfers, cancellations);
     this.webhooks = new WebhookCursors(tables, ledger);
     this.counter = new CounterHandler(tables, events, holds, bookings, rejections, books);
     updates.afterMove(counter::followStart);
+  }
+
+  /** For the parts that are made before it: the digest depends on the order of the tables. */
+  private MailTables mail() {
+    return mail;
   }
 }

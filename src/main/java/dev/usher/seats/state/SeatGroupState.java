@@ -116,7 +116,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     this.revision = index;
     this.timeMs = timeMs;
     parts.unfinished.expire(index, timeMs);
-    parts.holds.expire(index, timeMs);
+    parts.holds.expire(index, timeMs, hold -> parts.offers.renew(index, timeMs, hold));
     parts.counter.lapse(index, timeMs);
     parts.blocks.release(index, timeMs, event -> parts.offers.serve(index, timeMs, event));
     parts.cancellations.advance(index, timeMs);

@@ -1,6 +1,8 @@
 package dev.usher.seats.state;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.mail.MailTables;
 import dev.usher.seats.plan.WishChooser;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.JoinWaitlist;
@@ -14,6 +16,7 @@ import dev.usher.seats.room.TurnRule;
 import dev.usher.seats.state.EventTable.LiveEvent;
 import dev.usher.seats.state.SeatResourceName.ResourceKey;
 import dev.usher.seats.waitlist.WishTable;
+import java.util.List;
 import java.util.Optional;
 
 /** The commands that join and leave a waiting list. {@link WaitlistOffers} serves it. */
@@ -24,18 +27,21 @@ final class WaitlistHandler {
   private final Bookkeeper books;
   private final WaitlistOffers offers;
   private final WishTable wishes;
+  private final MailTables mail;
 
   WaitlistHandler(
       EventTable events,
       HoldTable holds,
       AttemptHandler unfinished,
       Bookkeeper books,
-      WaitlistOffers offers) {
+      WaitlistOffers offers,
+      MailTables mail) {
     this.events = events;
     this.holds = holds;
     this.unfinished = unfinished;
     this.books = books;
     this.offers = offers;
+    this.mail = mail;
     this.wishes = offers.wishes();
   }
 
@@ -71,6 +77,7 @@ final class WaitlistHandler {
     earlier.ifPresent(wishes::remove);
     wishes.put(wish);
     offers.watch(event.id());
+    mail.queueAll(timeMs, List.of(MailRules.confirmation(wish)));
     return SeatResults.done();
   }
 

@@ -2,7 +2,9 @@ package dev.usher.seats.state;
 
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.mail.MailTables;
 import dev.usher.seats.plan.WishChooser;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
  * Offers seats to the waiting lists. After every entry, no waiting wish of an event on sale fits
@@ -32,6 +35,7 @@ final class WaitlistOffers {
   private final HoldHandler holds;
   private final BlockHandler blocks;
   private final Bookkeeper books;
+  private final Supplier<MailTables> mail;
   private final WishTable wishes;
   private final RowTable<String, WaitlistOpening> openings;
   private final RowTable<String, WaitlistOpening>.Deadlines openingTimes;
@@ -42,11 +46,17 @@ final class WaitlistOffers {
   private int offeredSeats;
 
   WaitlistOffers(
-      Tables tables, EventTable events, HoldHandler holds, BlockHandler blocks, Bookkeeper books) {
+      Tables tables,
+      EventTable events,
+      HoldHandler holds,
+      BlockHandler blocks,
+      Bookkeeper books,
+      Supplier<MailTables> mail) {
     this.events = events;
     this.holds = holds;
     this.blocks = blocks;
     this.books = books;
+    this.mail = mail;
     this.wishes = new WishTable(tables, this::watch);
     this.openings =
         tables.declare(
@@ -181,19 +191,49 @@ final class WaitlistOffers {
       wishes.put(wish.setState(WishRecord.State.STATE_OVER_LIMIT).build());
       return false;
     }
-    wishes.put(wish.setState(WishRecord.State.STATE_OFFERED).build());
     var seats = new BitSet();
     fit.positions().forEach(seats::set);
     blocks.takeOut(index, event, seats);
-    long halfMs = Math.ceilDiv(EventRows.saleEndMs(event.row()) - timeMs, 2);
     holds.offer(
         index,
         timeMs,
         fit.wish(),
         fit.positions().stream().map(position -> event.plan().seat(position).getSeatId()).toList(),
-        timeMs + Math.min(halfMs, SeatLimits.MAX_OFFER_TTL.toMillis()));
+        offerEndMs(event, timeMs));
     var record = Bookkeeper.record(LedgerRecord.Type.TYPE_OFFER).setHoldId(wish.getWishId());
-    books.append(index, timeMs, event, record);
+    long number = books.append(index, timeMs, event, record);
+    wish.setState(WishRecord.State.STATE_OFFERED)
+        .setOfferNumber(mail.get().takesJobs() ? number : 0);
+    wishes.put(wish.build());
+    return true;
+  }
+
+  private static long offerEndMs(LiveEvent event, long timeMs) {
+    long halfMs = Math.ceilDiv(EventRows.saleEndMs(event.row()) - timeMs, 2);
+    return timeMs + Math.min(halfMs, SeatLimits.MAX_OFFER_TTL.toMillis());
+  }
+
+  /**
+   * Starts the time of an offer anew if it is due and its mail has not gone out. A mailbox that
+   * takes no mail gets that once, so that it cannot keep seats for days.
+   *
+   * @return false if the hold ends
+   */
+  boolean renew(long index, long timeMs, HoldRecord hold) {
+    if (hold.getOfferEndTimeMillis() == 0) {
+      return false;
+    }
+    var wish = wishes.find(hold.getEventId(), hold.getHoldId()).orElse(null);
+    long endMs = offerEndMs(events.get(hold.getEventId()), timeMs);
+    if (wish == null
+        || endMs <= timeMs
+        || !mail.get()
+            .isOfferUnsent(wish, wish.getTurnTimeMillis() == hold.getCreateTimeMillis())) {
+      return false;
+    }
+    wishes.put(wish.toBuilder().setTurnTimeMillis(timeMs).build());
+    var renewed = hold.toBuilder().setExpireTimeMillis(endMs).setOfferEndTimeMillis(endMs);
+    holds.table().put(renewed.setRevision(index).build());
     return true;
   }
 

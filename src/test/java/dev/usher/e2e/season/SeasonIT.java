@@ -193,6 +193,7 @@ class SeasonIT {
     firstSales.forEach(sale -> printed.add(sale.booking()));
     shop.joinWaitlist(pair(), HAMLET_1, "Standard", 2);
     shop.joinWaitlist(single(), HAMLET_1, "Standard", 1);
+    mail.awaitSent();
   }
 
   private static Buyer pair() {
@@ -426,7 +427,11 @@ class SeasonIT {
                 "tickets",
                 353L,
                 "refund",
-                9L,
+                10L,
+                "wish",
+                2L,
+                "sent",
+                1L,
                 "moved",
                 40L,
                 "cancelled",

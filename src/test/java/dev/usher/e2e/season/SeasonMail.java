@@ -53,6 +53,8 @@ record SeasonMail(EndToEndFixture fixture) {
     awaitSent();
     return fixture.mail().mails().stream()
         .map(Mail::id)
+        // Only a buyer who is slow gets one.
+        .filter(id -> !id.startsWith("turn."))
         .distinct()
         .collect(
             Collectors.groupingBy(id -> id.substring(0, id.indexOf('.')), Collectors.counting()));

@@ -227,6 +227,7 @@ class BookingAddressTest {
     var own = mailedLink(anna);
     buyer.ok("booking/TransferTicket", ticket(booking, "email", other));
     var friends = mailedLink(other);
+    assertThat(mailedLink(anna)).as("in the mail to the sender").isEqualTo(own);
 
     clerk.ok("booking/ReissueTicket", ticket(booking, "toBuyer", false));
     assertThat(refusalOf(friends, booking)).isEqualTo(ENDED);

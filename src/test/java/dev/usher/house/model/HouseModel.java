@@ -157,12 +157,7 @@ public final class HouseModel {
         Math.max(0, booking.total() - value),
         "what was paid for the exchange of %s",
         old.name);
-    if (booking.total() < value && old.origin.isUntouchedAtProvider()) {
-      old.mail.expect("refund", old.mail.buyer());
-    } else if (booking.total() < value) {
-      // What has gone back at the provider may cover the surplus.
-      old.mail.allow("refund", old.mail.buyer());
-    }
+    old.mail.expect("refund", old.mail.buyer());
     booking.origin = old.origin;
     booking.paidAtCounter(paid);
     return booking;

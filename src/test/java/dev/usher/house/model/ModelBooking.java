@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A booking, and the rules for what happens to it after the sale. Its changes follow each other,
@@ -207,8 +208,10 @@ public final class ModelBooking {
     if (show.wasAsked(Kind.CANCEL)) {
       // The show's cancellation may have come first, and then this changed nothing.
       mail.allow("refund", mail.buyer());
+      friendsOf(given).forEach(friend -> mail.allow("withdrawn", friend));
     } else {
       Expect.equal(amount, expected, "the credit for returning %s of %s", given, name);
+      friendsOf(given).forEach(friend -> mail.expect("withdrawn", friend));
       mail.expect("refund", mail.buyer());
     }
   }
@@ -229,10 +232,14 @@ public final class ModelBooking {
   }
 
   public void sent(List<ModelTicket> given, String friend) {
+    mail.expect("sent", mail.holderOf(given.getFirst()));
     mail.expectWhileHeld("transfer", friend, issueAnew(given, ticket -> hand(ticket, friend)));
   }
 
   public void reissued(List<ModelTicket> given, boolean toBuyer) {
+    if (toBuyer) {
+      friendsOf(given).forEach(friend -> mail.expect("withdrawn", friend));
+    }
     issueAnew(given, ticket -> hand(ticket, toBuyer ? "" : ticket.friend));
     mailHolders("reissue", given);
   }
@@ -281,6 +288,13 @@ public final class ModelBooking {
       ticket.friend = friend;
       ticket.heldSince = moments.getAsLong();
     }
+  }
+
+  private static Stream<String> friendsOf(List<ModelTicket> given) {
+    return given.stream()
+        .map(ticket -> ticket.friend)
+        .filter(friend -> !friend.isEmpty())
+        .distinct();
   }
 
   private void mailHolders(String kind, List<ModelTicket> given) {

@@ -9,6 +9,7 @@ import static dev.usher.house.people.SimulatedHouse.told;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CancelBookingRequest;
+import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListBookingsRequest;
@@ -128,6 +129,7 @@ final class TicketOwners {
     if (friend.isEmpty() && house.chance(20)) {
       caller.call(ListReceiptsRequest.newBuilder().setParent(booking.name()));
       caller.call(GetBookingPdfRequest.newBuilder().setName(booking.name()));
+      caller.call(GetBookingCalendarRequest.newBuilder().setName(booking.name()));
     }
   }
 

@@ -342,4 +342,30 @@ class BookingLettersTest {
     assertThat(box.edge.client.callExpectingError("usher." + PDF, request.build(), BOB).reason())
         .isEqualTo("RESOURCE_NOT_FOUND");
   }
+
+  @Test
+  void theTicketsMailShowsTheEventsPictureSmallAndGoesWithoutADamagedOne() throws IOException {
+    var large = ByteString.newOutput();
+    ImageIO.write(new BufferedImage(1600, 900, BufferedImage.TYPE_INT_RGB), "jpeg", large);
+    int seat = 3;
+    for (var file : List.of(large.toByteString(), large.toByteString().substring(0, 40))) {
+      var set = SeatCommand.newBuilder();
+      set.getSetEventPictureBuilder()
+          .setEventId(EVENT)
+          .getPictureBuilder()
+          .setPictureId(seat + ".jpg")
+          .setContent(file);
+      box.propose(set);
+      box.sell(ALICE, seat++);
+      drain(sender);
+    }
+
+    var mails = server.to(TO);
+    assertThat(mails)
+        .map(mail -> mail.html().contains("cid:picture.jpeg"))
+        .containsExactly(true, false);
+    assertThat(
+            TestPictures.decode(TestPdfs.attachment(mails.getFirst(), "picture.jpeg")).getWidth())
+        .isEqualTo(512);
+  }
 }

@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.house.v1.House;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.transport.Mail;
+import dev.usher.mail.transport.MailTransport.Delivery;
+import dev.usher.mail.transport.MailTransport.Verdict;
 import dev.usher.seats.proto.JoinWaitlist;
 import dev.usher.seats.proto.LeaveWaitlist;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.WishTerms;
+import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,6 +81,41 @@ class OfferMailTest {
     drain(sender);
 
     assertThat(inbox.to(ADDRESS)).isEmpty();
-    assertThat(box.progress().cursor().orElseThrow().getNoRecipientCount()).isEqualTo(1);
+    assertThat(box.progress().cursor().orElseThrow().getNoRecipientCount())
+        .as("with the confirmation")
+        .isEqualTo(2);
+  }
+
+  private boolean offerOutlasts(Duration time) {
+    box.group.advanceTime(time);
+    return box.group
+        .readStale(view -> view.hold(EVENT, "w1"))
+        .toCompletableFuture()
+        .join()
+        .isPresent();
+  }
+
+  @Test
+  void anOfferDoesNotRunOutBeforeItsMailHasGone() {
+    assertThat(offerOutlasts(Duration.ofDays(8))).as("not tried").isTrue();
+    drain(box.sender(() -> mail -> new Delivery(Verdict.LIMITED, "550 5.4.5")));
+    assertThat(offerOutlasts(Duration.ofDays(1))).as("at the quota").isTrue();
+
+    assertThat(onlyMail().text()).contains("lasts until Saturday, 10 January 2026");
+    assertThat(offerOutlasts(Duration.ofHours(12))).isFalse();
+  }
+
+  @Test
+  void aFullMailboxKeepsTheSeatsOnlyOnceMore() {
+    drain(box.sender(() -> mail -> new Delivery(Verdict.DEFERRED, "452 4.2.2")));
+
+    assertThat(offerOutlasts(Duration.ofHours(12))).isTrue();
+    assertThat(offerOutlasts(Duration.ofHours(12))).isFalse();
+  }
+
+  @Test
+  void anUnsentOfferEndsWithTheSale() {
+    assertThat(offerOutlasts(Duration.ofMillis(OutboxFixture.START_MS - box.group.time())))
+        .isFalse();
   }
 }

@@ -36,6 +36,7 @@ import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VisitorInfo;
+import dev.usher.upload.Uploads;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -139,7 +140,13 @@ final class OutboxFixture implements AutoCloseable {
     return new OutboxSender(
         edge.seats,
         transport,
-        new JobMailer(directory, links, edge.papers(), PRINTER, Environment.system()),
+        new JobMailer(
+            directory,
+            links,
+            edge.papers(),
+            PRINTER,
+            new MailPictures(Uploads.inThisProcess(), Environment.system()),
+            Environment.system()),
         maxPerMinute,
         Environment.system(() -> Instant.ofEpochMilli(group.time())));
   }

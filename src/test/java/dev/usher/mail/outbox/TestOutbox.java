@@ -4,6 +4,7 @@ import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.upload.Uploads;
 import java.security.SecureRandom;
 import java.time.Instant;
 
@@ -19,7 +20,12 @@ public final class TestOutbox {
             edge.seats,
             edge.inbox,
             new JobMailer(
-                directory, links, edge.papers(), OutboxFixture.PRINTER, Environment.system()),
+                directory,
+                links,
+                edge.papers(),
+                OutboxFixture.PRINTER,
+                new MailPictures(Uploads.inThisProcess(), Environment.system()),
+                Environment.system()),
             0,
             Environment.system(() -> Instant.ofEpochMilli(edge.first.time())));
     send();

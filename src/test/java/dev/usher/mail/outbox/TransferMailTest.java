@@ -96,10 +96,20 @@ class TransferMailTest {
     assertThat(mail.subject()).isEqualTo("Karten für Sie: Hamlet, 5. März 2027");
     assertThat(codes(mail)).containsExactly(code(1)).doesNotContain(old);
     assertThat(mail.text() + TestPdfs.text(TestPdfs.attachment(mail, ".pdf")))
-        .contains("Student")
-        .doesNotContain("€", "alice", "A-000001");
+        .contains("Student", BUYER + " hat Ihnen")
+        .doesNotContain("€", "A-000001");
     var holder = box.booking(1).getTickets(1).getHolder().substring("users/".length());
     assertThat(TestInbox.links(mail.text()).getFirst()).contains("#" + holder + ".");
+  }
+
+  @Test
+  void theSenderLearnsWhatIsVoidAndGetsWhatIsLeft() {
+    send(1, 2, FRIEND, "");
+
+    var mail = only(BUYER, "sent");
+    assertThat(mail.text())
+        .contains("Sent on: Stalls, Row F, Seat 2", "To: " + FRIEND, "no longer admits");
+    assertThat(codes(mail)).containsExactly(code(0));
   }
 
   @Test
@@ -180,7 +190,9 @@ class TransferMailTest {
             .setCancelEvent(CancelEvent.newBuilder().setEventId(EVENT).setReason("Storm")));
     IntStream.range(0, 3).forEach(i -> box.group.setTime(box.group.time()));
     assertThat(only(FRIEND, "cancelled").text()).contains("Storm").doesNotContain("€");
-    assertThat(only(FRIEND, "cancelled").attachments()).isEmpty();
+    assertThat(only(FRIEND, "cancelled").attachments())
+        .map(Mail.Attachment::fileName)
+        .containsExactly("calendar.ics");
     assertThat(only(BUYER, "cancelled").text()).contains("€57.00");
   }
 

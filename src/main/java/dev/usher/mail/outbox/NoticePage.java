@@ -1,0 +1,126 @@
+package dev.usher.mail.outbox;
+
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.WishRecord;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The next readers of a notice. A walk visits the event's bookings by id, and then its wishes by
+ * number; its positions are strings that sort in this order.
+ *
+ * @param after the position at which the page was read
+ * @param last empty if the page reaches the walk's end
+ * @param jobs by position
+ */
+record NoticePage(long revision, String after, String last, NavigableMap<String, MailJob> jobs) {
+  static final NoticePage NONE = new NoticePage(0, "", "", Collections.emptyNavigableMap());
+
+  /** Each read scans the event's archive, so a walk reads ahead. */
+  private static final int SIZE = 500;
+
+  /** Sorts behind the id of every booking. */
+  private static final String WISHES = "~";
+
+  boolean covers(MailNotice notice) {
+    var position = notice.getAfterBookingId();
+    return revision == notice.getJob().getRevision()
+        && position.compareTo(after) >= 0
+        && (last.isEmpty() || position.compareTo(last) < 0);
+  }
+
+  /**
+   * A query.
+   *
+   * @param withWishes whether all nodes know their jobs
+   */
+  static NoticePage read(SeatGroupView view, MailNotice notice, boolean withWishes) {
+    var job = notice.getJob();
+    if (notice.getAfterBookingId().startsWith(WISHES)) {
+      return ofWishes(view, notice);
+    }
+    boolean goesOn =
+        withWishes
+            && job.getKind() != MailJob.Kind.KIND_MESSAGE
+            && !view.waitlist().ofEvent(job.getEventId(), 0, 1).isEmpty();
+    return ofBookings(view, notice, goesOn ? wishPosition(0) : "");
+  }
+
+  private static NoticePage ofBookings(SeatGroupView view, MailNotice notice, String end) {
+    var job = notice.getJob();
+    var after = notice.getAfterBookingId();
+    // Some holders of the first booking may be left.
+    var firstId = after.replaceFirst("#.*", "");
+    var bookings =
+        Stream.concat(
+                view.booking(job.getEventId(), firstId).stream(),
+                view.bookingsAfter(job.getEventId(), firstId, SIZE).stream())
+            .filter(booking -> booking.getEventId().equals(job.getEventId()))
+            .toList();
+    var jobs = new TreeMap<String, MailJob>();
+    for (var booking : bookings) {
+      if (MailRules.concerns(notice, booking)) {
+        for (int issue : MailRules.readers(booking)) {
+          jobs.put(
+              position(booking, issue),
+              job.toBuilder().setBookingId(booking.getBookingId()).setIssue(issue).build());
+        }
+      }
+    }
+    var last =
+        bookings.size() < SIZE ? end : position(bookings.getLast(), TicketHolders.MAX_ISSUES + 1);
+    return new NoticePage(job.getRevision(), after, last, jobs);
+  }
+
+  private static NoticePage ofWishes(SeatGroupView view, MailNotice notice) {
+    var job = notice.getJob();
+    var after = notice.getAfterBookingId();
+    var wishes =
+        view.waitlist().ofEvent(job.getEventId(), Long.parseLong(after.substring(1)), SIZE);
+    var jobs = new TreeMap<String, MailJob>();
+    for (var wish : wishes) {
+      if (wish.getNumber() < job.getRevision() && wasOpen(view, wish, notice.getTimeMillis())) {
+        jobs.put(
+            wishPosition(wish.getNumber()),
+            job.toBuilder().setBookingId(wish.getWishId()).setForWish(true).build());
+      }
+    }
+    var last = wishes.size() < SIZE ? "" : wishPosition(wishes.getLast().getNumber());
+    return new NoticePage(job.getRevision(), after, last, jobs);
+  }
+
+  /** The owner of a booked offer is told as a buyer. */
+  private static boolean wasOpen(SeatGroupView view, WishRecord wish, long timeMs) {
+    if (wish.getState() != WishRecord.State.STATE_OFFERED) {
+      return wish.getState() == WishRecord.State.STATE_WAITING;
+    }
+    return switch (view.holdStatus(wish.getEventId(), wish.getWishId(), wish.getUserId())
+        .orElse(null)) {
+      case HoldStatus.Live live -> true;
+      case HoldStatus.Booked booked -> false;
+      case HoldStatus.Ended(var hold) -> hold.getExpireTimeMillis() >= timeMs;
+      case null -> wish.getTurnTimeMillis() + SeatLimits.MAX_OFFER_TTL.toMillis() >= timeMs;
+    };
+  }
+
+  /** The booking's id for its buyer. Those of its holders sort between that and the next id. */
+  private static String position(BookingRecord booking, int issue) {
+    return issue == 0
+        ? booking.getBookingId()
+        : String.format(Locale.ROOT, "%s#%04d", booking.getBookingId(), issue);
+  }
+
+  private static String wishPosition(long number) {
+    return String.format(Locale.ROOT, "%s%019d", WISHES, number);
+  }
+}
