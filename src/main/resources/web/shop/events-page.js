@@ -34,7 +34,7 @@ export function EventsPage() {
   return html`
     <div class="wide season">
       <${Title}>${w.onSale}<//>
-      ${code && html`<${Lazy} module="promo-code.js" component="WhereCodeWorks" />`}
+      ${code && html`<${Lazy} module="code-events.js" component="WhereCodeWorks" />`}
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !productions && html`<${Loading} />`}
       ${productions?.length === 0 && html`<${Nothing} title=${t.comingSoon} text=${w.nothingOnSale} />`}

@@ -5,9 +5,9 @@ import { announce, Refusal } from '../shared/parts.js';
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, money, number, translated, w } from '../shared/words.js';
-import { eventsOfCode, promoCode, setPromoCode, useEventsOfCode } from './kept-code.js';
-import { addressOf, useProgramme } from './programme.js';
+import { isFree, money, number, w } from '../shared/words.js';
+import { eventsOfCode, promoCode, setPromoCode } from './kept-code.js';
+import { Lazy } from '../shared/page-loader.js';
 
 /** @import { PromoCodeOfferJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
@@ -19,9 +19,6 @@ const t = ownWords({
     apply: 'Apply',
     named: (/** @type {string} */ code) => `Code ${code}`,
     remove: 'Remove the code',
-    worksFor: 'works for:',
-    worksElsewhere: 'is for other events:',
-    worksNowhere: 'cannot be used at the moment.',
     percentOff: (/** @type {string} */ rate) => `${rate}% off each ticket.`,
     amountOff: (/** @type {string} */ amount) => `${amount} off each ticket.`,
     feeStays: 'The fee stays the same.',
@@ -35,9 +32,6 @@ const t = ownWords({
     apply: 'Einlösen',
     named: (code) => `Code ${code}`,
     remove: 'Code entfernen',
-    worksFor: 'gilt für:',
-    worksElsewhere: 'gilt für andere Veranstaltungen:',
-    worksNowhere: 'lässt sich zurzeit nicht einlösen.',
     percentOff: (rate) => `${rate} % Rabatt auf jede Karte.`,
     amountOff: (amount) => `${amount} Rabatt auf jede Karte.`,
     feeStays: 'Die Gebühr bleibt gleich.',
@@ -91,7 +85,7 @@ export const priceWith = (sale, seat, offer) =>
 export function CodeNote({ sale, promo: { code, offer, error } }) {
   if (!offer && !error) return null;
   if (Object(error).reason === 'PROMO_CODE_UNKNOWN')
-    return html`<div class="wide code-note"><${WhereCodeWorks} isElsewhere /></div>`;
+    return html`<div class="wide code-note"><${Lazy} module="code-events.js" component="WhereCodeWorks" props=${{ isElsewhere: true }} /></div>`;
   const { discount: { percent, amount } = {}, opensPresale, openedSeats = [] } = offer ?? {};
   const off = percent ? t.percentOff(number(percent)) : amount && t.amountOff(money(amount));
   const effects = [
@@ -106,27 +100,6 @@ export function CodeNote({ sale, promo: { code, offer, error } }) {
       <${AppliedCode} code=${offer?.promoCode ?? code} onRemove=${() => setPromoCode('')}>
         ${effects.filter(Boolean).join(' ')}
       <//>
-      ${error && html`<${Refusal} error=${error} />`}
-    </div>`;
-}
-
-/**
- * Names the productions at which the tab's code works.
- *
- * @param {{ isElsewhere?: boolean }} props
- */
-export function WhereCodeWorks({ isElsewhere }) {
-  const { code, events, error } = useEventsOfCode();
-  const { productions } = useProgramme();
-  if (!error && !(events && productions)) return null;
-  const links = (productions ?? [])
-    .map((production) => ({ ...production, dates: production.dates.filter(({ name = '' }) => events?.has(name)) }))
-    .filter(({ dates }) => dates.length > 0)
-    .map((each, i) => html`${i > 0 ? ', ' : ' '}<a href=${addressOf(each)}><bdi>${translated(each.name)}</bdi></a>`);
-  const text = links.length === 0 ? t.worksNowhere : isElsewhere ? t.worksElsewhere : t.worksFor;
-  return html`
-    <div class="code-note">
-      <${AppliedCode} code=${code} onRemove=${() => setPromoCode('')}>${!error && text}${links}<//>
       ${error && html`<${Refusal} error=${error} />`}
     </div>`;
 }
