@@ -143,6 +143,7 @@ final class AuthErrors {
   private static Refused of(ProposalOutcome.Reason reason) {
     return switch (reason) {
       case NO_LEADER -> noLeader();
+      case NOT_READY -> olderNodes();
       case OVERLOADED -> overloaded();
       case DISK_FULL ->
           new Refused(

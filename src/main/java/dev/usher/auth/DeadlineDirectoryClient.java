@@ -6,7 +6,7 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -53,19 +53,18 @@ record DeadlineDirectoryClient(
                         }));
   }
 
-  /** Whether all nodes know the commands of {@link ClusterVersion#V3}. */
   boolean hasAccountCommands() {
-    return directory.replica().clusterVersion() >= ClusterVersion.V3;
+    return ClusterFeature.ACCOUNT_MANAGEMENT.isOn(directory.replica());
   }
 
   /** Whether all nodes know guests, languages and mailed links. */
   boolean hasContactCommands() {
-    return directory.replica().clusterVersion() >= ClusterVersion.V5;
+    return ClusterFeature.GUESTS.isOn(directory.replica());
   }
 
   /** Whether all nodes tell proved addresses from others, and keep those of bookings. */
   boolean hasAddressRules() {
-    return directory.replica().clusterVersion() >= ClusterVersion.V6;
+    return ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica());
   }
 
   void requireContactCommands() {

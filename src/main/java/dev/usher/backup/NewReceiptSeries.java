@@ -2,7 +2,7 @@ package dev.usher.backup;
 
 import dev.usher.raft.Bytes;
 import dev.usher.raft.log.SnapshotWriter;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.proto.SnapshotHeader;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateDigest;
@@ -39,7 +39,7 @@ final class NewReceiptSeries {
     if (!end.hasLedgerEnd()) {
       writer.write(SnapshotContent.lengthPrefixed(last));
     }
-    if (header.getClusterVersion() >= ClusterVersion.V5) {
+    if (ClusterFeature.LEDGER.isOn(header.getClusterVersion())) {
       var receipt = end.getLedgerEndBuilder().getLastReceiptBuilder();
       var digest =
           new StateDigest()

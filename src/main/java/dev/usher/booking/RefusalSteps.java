@@ -5,7 +5,7 @@ import dev.usher.booking.BookingOrder.BookingIntent;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatOutcome.Applied;
 import dev.usher.seats.proto.BookingRecord;
@@ -75,7 +75,7 @@ final class RefusalSteps {
         () ->
             steps.propose(
                 "refuse/",
-                steps.clusterVersion() >= ClusterVersion.V5
+                ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion())
                     ? order.refuseCommand(intent, refusal)
                     : order.fenceCommand()),
         outcome ->
@@ -168,7 +168,7 @@ final class RefusalSteps {
    * that fails, the hold ends when the payment would have timed out.
    */
   SagaStep restoreHoldBefore(BookingIntent intent, SagaStep then) {
-    return intent.holdExtended() && steps.clusterVersion() >= ClusterVersion.V2
+    return intent.holdExtended() && ClusterFeature.SHORTENED_HOLDS.isOn(steps.clusterVersion())
         ? steps.step(
             StepKind.RESTORE_HOLD,
             then.interim(),

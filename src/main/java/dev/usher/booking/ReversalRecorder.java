@@ -5,7 +5,7 @@ import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.Reversal;
 import dev.usher.payment.Reversal.Kind;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -62,7 +62,7 @@ public final class ReversalRecorder {
 
   /** False while a seat group has members of a release that cannot record reversals. */
   public boolean isSupported() {
-    return seats.all().stream().allMatch(group -> group.clusterVersion() >= ClusterVersion.V5);
+    return ClusterFeature.REVERSALS.isOn(seats.all());
   }
 
   /** Records the reversals of a payment, if it is a booking's. Makes two requests. */

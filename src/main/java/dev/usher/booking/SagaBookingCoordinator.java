@@ -6,7 +6,7 @@ import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingCoordinator.Unavailable;
 import dev.usher.booking.BookingOrder.BookingIntent;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
@@ -84,7 +84,7 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
   @Override
   public CompletionStage<Result> book(BookingRequest request, Duration timeout) {
     if (!request.kindIds().isEmpty()
-        && seats.groupOf(request.eventId()).clusterVersion() < ClusterVersion.V5) {
+        && !ClusterFeature.TICKET_LINES.isOn(seats.groupOf(request.eventId()))) {
       return done(NOT_READY);
     }
     var sagaTimeout =
@@ -192,8 +192,8 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
   private CompletionStage<Result> proposeCancellation(
       CancellationRequest request, Duration timeout) {
     int version = seats.groupOf(request.eventId()).clusterVersion();
-    if ((!request.staffReason().isEmpty() && version < ClusterVersion.V2)
-        || (request.unfinishedOnly() && version < ClusterVersion.V5)) {
+    if ((!request.staffReason().isEmpty() && !ClusterFeature.STAFF_CANCELLATIONS.isOn(version))
+        || (request.unfinishedOnly() && !ClusterFeature.FINAL_REFUSALS.isOn(version))) {
       return done(NOT_READY);
     }
     // Idempotent, so it needs no request key.

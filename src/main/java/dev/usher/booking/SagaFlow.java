@@ -31,7 +31,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ProposalOutcome.Reason;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.SeatOutcome.Applied;
@@ -443,7 +443,7 @@ public final class SagaFlow {
 
     /** Before cluster version 5 the log knows no attempts, and only the hold is extended. */
     private SagaStep recordAttempt(BookingIntent intent, SagaStep then, Duration pause) {
-      boolean hasAttempts = steps.clusterVersion() >= ClusterVersion.V5;
+      boolean hasAttempts = ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion());
       if (!hasAttempts && order.holdId().isEmpty()) {
         return then;
       }

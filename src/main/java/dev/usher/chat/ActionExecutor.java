@@ -22,7 +22,7 @@ import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.HouseSettings;
 import dev.usher.error.ErrorReason;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
@@ -191,7 +191,7 @@ public final class ActionExecutor {
                   catalog(groups.stream().flatMap(group -> group.events().stream()).toList()),
                   plans,
                   known,
-                  sendsMail && directory.replica().clusterVersion() >= ClusterVersion.V5);
+                  sendsMail && ClusterFeature.GUESTS.isOn(directory.replica()));
             });
   }
 

@@ -2,6 +2,7 @@ package dev.usher.directory;
 
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.CommandVersions;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
@@ -59,14 +60,15 @@ public final class AccountDirectoryClient {
   public CompletionStage<AccountDirectoryOutcome> propose(
       String requestKey, Bytes fingerprint, DirectoryCommand command, Duration timeout) {
     var proposal = new Proposal(requestKey, fingerprint, Bytes.wrap(command.toByteArray()));
-    return replica.propose(proposal, timeout).thenApply(AccountDirectoryClient::decode);
+    return CommandVersions.propose(replica, command, proposal, timeout)
+        .thenApply(AccountDirectoryClient::decode);
   }
 
   /** For a command that may be applied more than once; see {@link Proposal#idempotent}. */
   public CompletionStage<AccountDirectoryOutcome> proposeIdempotent(
       DirectoryCommand command, Duration timeout) {
-    return replica
-        .propose(Proposal.idempotent(Bytes.wrap(command.toByteArray())), timeout)
+    return CommandVersions.propose(
+            replica, command, Proposal.idempotent(Bytes.wrap(command.toByteArray())), timeout)
         .thenApply(AccountDirectoryClient::decode);
   }
 

@@ -21,6 +21,7 @@ import dev.usher.directory.till.ShiftTable;
 import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.statemachine.StateDigest;
@@ -206,10 +207,10 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   @Override
   public void clusterVersion(int version) {
     clusterVersion = version;
-    if (version >= ClusterVersion.V3) {
+    if (ClusterFeature.JOURNAL_LIMIT.isOn(version)) {
       journal.limitExpiring();
     }
-    if (version >= ClusterVersion.V6) {
+    if (ClusterFeature.PROVED_ADDRESSES.isOn(version)) {
       contacts.endLinks();
       rooms.countAddresses(userId -> users.find(userId).map(AccountDirectoryView.User::email));
     }

@@ -15,7 +15,7 @@ import dev.usher.directory.proto.JournalRowState;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.SaveSnapshot;
 import dev.usher.error.ErrorReason;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import java.time.Duration;
@@ -655,7 +655,7 @@ final class JournalTable implements AccountDirectoryView.JournalView {
     void digest(StateDigest digest, int clusterVersion) {
       digest.add(actors.size());
       var ordered = new ArrayList<>(actors.values());
-      if (clusterVersion >= ClusterVersion.V5) {
+      if (ClusterFeature.ROW_TABLES.isOn(clusterVersion)) {
         // Converted snapshots do not have the order of actors that became empty at the same time.
         ordered.sort(Comparator.comparingLong(EmptyActor::sinceMs).thenComparing(EmptyActor::id));
       }

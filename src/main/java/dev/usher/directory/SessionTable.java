@@ -10,7 +10,7 @@ import dev.usher.directory.proto.RenewSessions;
 import dev.usher.directory.proto.SessionState;
 import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import java.util.Comparator;
@@ -300,7 +300,7 @@ final class SessionTable {
           .add(row.tokenSha256())
           .add(session.createTimeMs())
           .add(session.expireTimeMs());
-      if (clusterVersion >= ClusterVersion.V3) {
+      if (ClusterFeature.ACCOUNT_MANAGEMENT.isOn(clusterVersion)) {
         digest.add(session.idleLifetimeMs()).add(session.lastUseMs());
       }
     }

@@ -13,6 +13,7 @@ import dev.usher.directory.proto.SetTotp;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.UserState;
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
@@ -558,7 +559,7 @@ final class UserTable {
           .add(user.roles().size());
       user.roles().forEach(digest::add);
       digest.add(user.createTimeMs()).add(user.loginFailures()).add(user.lockedUntilMs());
-      if (clusterVersion >= ClusterVersion.V3) {
+      if (ClusterFeature.ACCOUNT_MANAGEMENT.isOn(clusterVersion)) {
         digest.add(user.account());
       }
     }

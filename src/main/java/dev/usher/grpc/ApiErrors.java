@@ -108,10 +108,26 @@ public final class ApiErrors {
         });
   }
 
+  /**
+   * For a call that reads, or does something before its command, which would be refused by itself.
+   */
+  public static void requireSupported(boolean isSupported) {
+    if (!isSupported) {
+      throw olderNodes();
+    }
+  }
+
+  private static CallException olderNodes() {
+    return of(
+        ErrorReason.NOT_READY,
+        "Some nodes run an older version that cannot do this. Upgrade them first.");
+  }
+
   /** The proposal was not made. */
   static CallException rejected(ProposalOutcome.Reason reason, Optional<NodeId> leader) {
     return switch (reason) {
       case NO_LEADER -> noLeader(leader);
+      case NOT_READY -> olderNodes();
       case OVERLOADED -> overloaded();
       case DISK_FULL ->
           of(

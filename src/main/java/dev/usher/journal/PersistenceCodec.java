@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.JournalValue;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.upgrade.OldJournalValues;
 import java.util.HashMap;
 import java.util.List;
@@ -151,7 +151,7 @@ final class PersistenceCodec {
       throw new IllegalArgumentException(
           object.getClass().getName() + " has no name in usher.stored-types; add it there");
     }
-    return clusterVersion.getAsInt() >= ClusterVersion.V5
+    return ClusterFeature.ROW_TABLES.isOn(clusterVersion.getAsInt())
         ? name
         : OldJournalValues.version4Manifest(name);
   }

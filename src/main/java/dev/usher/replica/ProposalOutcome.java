@@ -27,6 +27,8 @@ public sealed interface ProposalOutcome {
     OVERLOADED,
     /** The leader's disk is full. */
     DISK_FULL,
+    /** A member runs a release that does not know the command. The proposer finds that itself. */
+    NOT_READY,
     /** The request key was used before with other parameters. */
     REQUEST_ID_REUSED
   }

@@ -3,6 +3,7 @@ package dev.usher.seats;
 import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Batcher;
+import dev.usher.replica.CommandVersions;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
@@ -37,6 +38,7 @@ public final class SeatGroups {
 
   private record CaptureRequest(RecordCapture capture, Duration timeout) {}
 
+  private final SeatCommandOptions options = new SeatCommandOptions();
   private final List<Replica<SeatGroupView>> groups;
 
   /** One for each group: a capture's record shares its entry with others made meanwhile. */
@@ -97,18 +99,17 @@ public final class SeatGroups {
    * Proposes a command to the group of its event or venue. The command's digest is the proposal's
    * fingerprint.
    *
-   * @param requestKey see {@link Proposal}. Not used for commands that {@linkplain #isIdempotent
-   *     are idempotent}
+   * @param requestKey see {@link Proposal}. Not used for commands that are declared idempotent
    */
   public CompletionStage<SeatOutcome> propose(
       String requestKey, SeatCommand command, Duration timeout) {
     if (command.hasRecordCapture()) {
-      var batcher = captures.get(indexOf(targetId(command)));
+      var batcher = captures.get(indexOf(options.targetId(command)));
       var capture = new CaptureRequest(command.getRecordCapture(), timeout);
       return TraceContext.waitFor("raft propose", "batch", () -> batcher.submit(capture))
           .exceptionally(failure -> new SeatOutcome.Unknown());
     }
-    return propose(groupOf(targetId(command)), requestKey, command, timeout);
+    return propose(groupOf(options.targetId(command)), requestKey, command, timeout);
   }
 
   /** The same for a command that names no event or venue. */
@@ -116,15 +117,13 @@ public final class SeatGroups {
       Replica<SeatGroupView> group, String requestKey, SeatCommand command, Duration timeout) {
     byte[] bytes = command.toByteArray();
     var proposal =
-        isIdempotent(command.getCommandCase())
-                || command.getMail().hasStart()
-                || command.getMail().hasAdvance()
+        SeatCommandOptions.isIdempotent(command)
             ? Proposal.idempotent(Bytes.wrap(bytes))
             : new Proposal(requestKey, fingerprint(command, bytes), Bytes.wrap(bytes));
-    return group.propose(proposal, timeout).thenApply(SeatGroups::decode);
+    return CommandVersions.propose(group, command, proposal, timeout).thenApply(SeatGroups::decode);
   }
 
-  /** Proposes an {@linkplain #isIdempotent idempotent} command to one of {@link #all}. */
+  /** Proposes an idempotent command to one of {@link #all}. */
   public CompletionStage<SeatOutcome> proposeTo(
       Replica<SeatGroupView> group, SeatCommand command, Duration timeout) {
     return propose(group, "", command, timeout);
@@ -162,133 +161,6 @@ public final class SeatGroups {
                 outcome instanceof SeatOutcome.Applied(var revision, var done)
                     ? done.getCapturesList().stream().map(one -> decode(revision, one)).toList()
                     : Collections.nCopies(requests.size(), outcome));
-  }
-
-  /**
-   * Whether the state of the booking decides the result, so that a command can be applied again and
-   * no result has to be kept for it.
-   */
-  private static boolean isIdempotent(SeatCommand.CommandCase command) {
-    return switch (command) {
-      case COMMIT_BOOKING,
-          RECORD_CAPTURE,
-          RECORD_CAPTURES,
-          COPY_VENUE_DETAILS,
-          USE_VENUE,
-          SELL_TICKETS,
-          PAY_BOOKING,
-          RECORD_PAYOUT,
-          FENCE_SHIFT,
-          SET_EVENT_ROOM,
-          RECORD_VOID,
-          RECORD_REFUND,
-          CANCEL_BOOKING,
-          FENCE,
-          RECORD_ATTEMPT,
-          REFUSE_BOOKING,
-          RELEASE_UNPAID,
-          ADOPT_HOLDS,
-          APPLY_SCANS,
-          TRANSFER_TICKETS,
-          EXCHANGE,
-          SHORTEN_HOLD,
-          RECORD_FAILED_REFUND,
-          RECORD_REVERSALS,
-          WEBHOOK_CURSOR,
-          WRITE_OFF_SETTLEMENT ->
-          true;
-      case CREATE_VENUE,
-          CREATE_EVENT,
-          PUBLISH_EVENT,
-          UPDATE_EVENT,
-          SET_EVENT_PICTURE,
-          DELETE_EVENT,
-          UPDATE_VENUE,
-          DELETE_VENUE,
-          CANCEL_EVENT,
-          BLOCK_SEATS,
-          UNBLOCK_SEATS,
-          JOIN_WAITLIST,
-          LEAVE_WAITLIST,
-          SET_PROMO_CODE,
-          DELETE_PROMO_CODE,
-          CREATE_HOLD,
-          HOLD_AT_COUNTER,
-          UPDATE_HOLD,
-          EXTEND_HOLD,
-          DELETE_HOLD,
-          UNDO_REDEMPTION,
-          REDEEM_TICKET,
-          REISSUE_TICKETS,
-          REDIRECT_TICKETS,
-          MOVE_TICKETS,
-          MAIL,
-          RETURN_TICKETS,
-          CREDIT_TICKETS,
-          COMMAND_NOT_SET ->
-          false;
-    };
-  }
-
-  private static String targetId(SeatCommand command) {
-    return switch (command.getCommandCase()) {
-      case CREATE_VENUE -> command.getCreateVenue().getVenueId();
-      case CREATE_EVENT -> command.getCreateEvent().getEventId();
-      case PUBLISH_EVENT -> command.getPublishEvent().getEventId();
-      case UPDATE_EVENT -> command.getUpdateEvent().getEventId();
-      case SET_EVENT_PICTURE -> command.getSetEventPicture().getEventId();
-      case SET_EVENT_ROOM -> command.getSetEventRoom().getEventId();
-      case DELETE_EVENT -> command.getDeleteEvent().getEventId();
-      case UPDATE_VENUE -> command.getUpdateVenue().getVenueId();
-      case USE_VENUE -> command.getUseVenue().getVenueId();
-      case DELETE_VENUE -> command.getDeleteVenue().getVenueId();
-      case CANCEL_EVENT -> command.getCancelEvent().getEventId();
-      case BLOCK_SEATS -> command.getBlockSeats().getEventId();
-      case UNBLOCK_SEATS -> command.getUnblockSeats().getEventId();
-      case JOIN_WAITLIST -> command.getJoinWaitlist().getEventId();
-      case LEAVE_WAITLIST -> command.getLeaveWaitlist().getEventId();
-      case SET_PROMO_CODE -> command.getSetPromoCode().getCode().getEventId();
-      case DELETE_PROMO_CODE -> command.getDeletePromoCode().getEventId();
-      case CREATE_HOLD -> command.getCreateHold().getEventId();
-      case DELETE_HOLD -> command.getDeleteHold().getEventId();
-      case UPDATE_HOLD -> command.getUpdateHold().getEventId();
-      case EXTEND_HOLD -> command.getExtendHold().getEventId();
-      case ADOPT_HOLDS -> command.getAdoptHolds().getEventId();
-      case SHORTEN_HOLD -> command.getShortenHold().getEventId();
-      case COMMIT_BOOKING -> command.getCommitBooking().getEventId();
-      case RECORD_CAPTURE -> command.getRecordCapture().getEventId();
-      case HOLD_AT_COUNTER -> command.getHoldAtCounter().getEventId();
-      case SELL_TICKETS -> command.getSellTickets().getSeats().getEventId();
-      case PAY_BOOKING -> command.getPayBooking().getEventId();
-      case RECORD_PAYOUT -> command.getRecordPayout().getEventId();
-      case RECORD_VOID -> command.getRecordVoid().getEventId();
-      case CANCEL_BOOKING -> command.getCancelBooking().getEventId();
-      case RETURN_TICKETS -> command.getReturnTickets().getEventId();
-      case CREDIT_TICKETS -> command.getCreditTickets().getEventId();
-      case RECORD_REFUND -> command.getRecordRefund().getEventId();
-      case RECORD_FAILED_REFUND -> command.getRecordFailedRefund().getEventId();
-      case RECORD_REVERSALS -> command.getRecordReversals().getEventId();
-      case WRITE_OFF_SETTLEMENT -> command.getWriteOffSettlement().getEventId();
-      case RECORD_ATTEMPT -> command.getRecordAttempt().getOrder().getEventId();
-      case REFUSE_BOOKING -> command.getRefuseBooking().getOrder().getEventId();
-      case FENCE -> command.getFence().getEventId();
-      case RELEASE_UNPAID -> command.getReleaseUnpaid().getEventId();
-      case EXCHANGE -> command.getExchange().getBooking().getEventId();
-      case MOVE_TICKETS -> command.getMoveTickets().getEventId();
-      case TRANSFER_TICKETS -> command.getTransferTickets().getEventId();
-      case REISSUE_TICKETS -> command.getReissueTickets().getEventId();
-      case REDIRECT_TICKETS -> command.getRedirectTickets().getEventId();
-      case APPLY_SCANS -> command.getApplyScans().getEventId();
-      case UNDO_REDEMPTION -> command.getUndoRedemption().getEventId();
-      case REDEEM_TICKET -> command.getRedeemTicket().getEventId();
-      case RECORD_CAPTURES,
-          FENCE_SHIFT,
-          MAIL,
-          WEBHOOK_CURSOR,
-          COPY_VENUE_DETAILS,
-          COMMAND_NOT_SET ->
-          throw new IllegalArgumentException("no command for one group: " + command);
-    };
   }
 
   private static SeatOutcome decode(ProposalOutcome outcome) {

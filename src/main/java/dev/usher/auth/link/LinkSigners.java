@@ -5,7 +5,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.CreateLinkSecret;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ public final class LinkSigners {
    * linearizable read does.
    */
   public CompletionStage<Optional<LinkSigner>> get(Duration timeout) {
-    if (known.isPresent() || directory.replica().clusterVersion() < ClusterVersion.V5) {
+    if (known.isPresent() || !ClusterFeature.GUESTS.isOn(directory.replica())) {
       return CompletableFuture.completedStage(known);
     }
     return directory

@@ -3,7 +3,7 @@ package dev.usher.booking.recovery;
 import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.raft.NodeId;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -120,7 +120,7 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
 
   /** Nodes of earlier releases leave all refunds to the leader. */
   private static boolean isDivided(Replica<?> group, Set<NodeId> live) {
-    return group.clusterVersion() >= ClusterVersion.V6 && !live.isEmpty();
+    return ClusterFeature.DIVIDED_REFUNDS.isOn(group) && !live.isEmpty();
   }
 
   /** {@code ShardedEntities.nodeByHash} would give one of three nodes half of the refunds. */

@@ -8,7 +8,7 @@ import dev.usher.directory.proto.DirectoryRefusal;
 import dev.usher.directory.proto.WebhookCommand;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.error.ErrorReason;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ public final class WebhookTable {
 
   /** Empty if the command was applied. */
   public Optional<DirectoryRefusal> apply(long timeMs, WebhookCommand command, int clusterVersion) {
-    boolean tracksTypes = clusterVersion >= ClusterVersion.V6;
+    boolean tracksTypes = ClusterFeature.WEBHOOK_TYPE_HISTORY.isOn(clusterVersion);
     if (command.getEndpointId().isEmpty() || command.getSerializedSize() > MAX_COMMAND_BYTES) {
       return malformed("webhook: needs an id, and at most " + MAX_COMMAND_BYTES + " bytes");
     }

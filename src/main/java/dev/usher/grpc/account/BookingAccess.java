@@ -10,7 +10,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.BookingCallers;
 import dev.usher.grpc.CallContext;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
@@ -129,7 +129,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     return call.user()
         .filter(
             user ->
-                user.emailConfirmed() && directory.replica().clusterVersion() >= ClusterVersion.V6)
+                user.emailConfirmed() && ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica()))
         .map(User::email);
   }
 
@@ -209,7 +209,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     if (guest == null
         || email.isEmpty()
         || email.equals(guest.email())
-        || directory.replica().clusterVersion() < ClusterVersion.V6) {
+        || !ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica())) {
       return CompletableFuture.completedStage(List.of());
     }
     // One more than there is room for, so that the log refuses instead of leaving some out.

@@ -14,7 +14,7 @@ import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import java.security.SecureRandom;
@@ -49,10 +49,7 @@ public final class CustomerGrpcService implements CustomerServicePowerApi {
   private CompletionStage<ImportCustomersResponse> importCustomers(
       ImportCustomersRequest in, CallContext call) {
     var emails = parse(in.getEmailsList());
-    if (directory.replica().clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(directory.replica()));
     var all =
         emails.stream()
             .map(email -> accounts.create(email, in.getCreateSessions(), call.timeout()))

@@ -19,7 +19,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.GuestLimiter;
 import dev.usher.mail.AccountMails;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.holder.TicketHolders;
@@ -90,7 +90,7 @@ public final class LinkMailer {
 
   /** Whether links can be mailed, and guests can therefore buy. */
   public boolean isAvailable() {
-    return mails.isOn() && directory.replica().clusterVersion() >= ClusterVersion.V5;
+    return mails.isOn() && ClusterFeature.GUESTS.isOn(directory.replica());
   }
 
   public void requireAvailable() {
@@ -99,15 +99,12 @@ public final class LinkMailer {
           ErrorReason.MAIL_UNAVAILABLE,
           "This shop sends no mail, so it has no guests and no mailed links. Use an account.");
     }
-    if (!isAvailable()) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(isAvailable());
   }
 
   /** Whether an account can confirm its address, and is asked to. */
   boolean provesAddresses() {
-    return mails.isOn() && directory.replica().clusterVersion() >= ClusterVersion.V6;
+    return mails.isOn() && ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica());
   }
 
   /** Older nodes would erase a guest who only waits. */

@@ -17,11 +17,12 @@ import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,11 +68,8 @@ record AddressRpcHandler(
     var email = BuyerRpcHandler.email(in.getEmail());
     var group = seats.groupOf(name.eventId());
     mails.requireAvailable();
-    if (Math.min(group.clusterVersion(), directory.replica().clusterVersion())
-        < ClusterVersion.V6) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(
+        ClusterFeature.PROVED_ADDRESSES.isOn(List.of(group, directory.replica())));
     var key = RequestIds.idempotencyKey(call.userId(), "RedirectBooking", requestId);
     return group
         .read(view -> view.booking(name.eventId(), name.id()), call.timeout())

@@ -9,13 +9,11 @@ import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.booking.v1.SeatSelector;
 import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.auth.Role;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatBlock;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
@@ -134,11 +132,6 @@ final class BlockRpcHandler {
   private CompletionStage<BlockChange> propose(
       String eventId, SeatCommand command, String key, CallContext call) {
     var group = seats.groupOf(eventId);
-    if (group.clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which cannot block seats. Upgrade them first.");
-    }
     return seats
         .propose(key, command, call.timeout())
         .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()))

@@ -66,7 +66,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -319,20 +319,9 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     hold.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), violations));
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    if (hold.getBest().getAccessible()
-        && seats.groupOf(eventId).clusterVersion() < ClusterVersion.V3) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which does not support accessible seats. Upgrade them"
-              + " first.");
-    }
-    if (hold.getKindIdsCount() > 0) {
-      requireKinds(eventId);
-    }
-    boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
-    StandingRequests.requireAllowed(in.getStandingList(), isV5, call);
-    PromoCodeRpcHandler.requireSupported(hold.getPromoKey(), seats, eventId);
-    hold.setByStaff(isV5 && call.has(Role.BOX_OFFICE));
+    boolean hasLines = ClusterFeature.TICKET_LINES.isOn(seats.groupOf(eventId));
+    StandingRequests.requireAllowed(in.getStandingList(), call);
+    hold.setByStaff(hasLines && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
     return SeatRequests.spell(hold, seats, call)
         .thenCompose(spelled -> proposeHold(spelled.toBuilder(), seatCount, requestId, call));
@@ -403,7 +392,6 @@ public final class BookingGrpcService implements BookingServicePowerApi {
     }
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    requireKinds(name.eventId());
     var command = SeatCommand.newBuilder().setUpdateHold(update).build();
     return buyers
         .tryCode(
@@ -411,14 +399,6 @@ public final class BookingGrpcService implements BookingServicePowerApi {
             call,
             () -> propose(call, "UpdateHold", requestId, name.eventId(), command))
         .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
-  }
-
-  private void requireKinds(String eventId) {
-    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no kinds of ticket. Upgrade them first.");
-    }
   }
 
   @Override
@@ -593,7 +573,7 @@ public final class BookingGrpcService implements BookingServicePowerApi {
           "This ticket is for " + event + ", not for " + ResourceNames.event(admittedEvent) + ".",
           Map.of("name", name, "event", event));
     }
-    boolean hasIssues = seats.groupOf(ticket.eventId()).clusterVersion() >= ClusterVersion.V5;
+    boolean hasIssues = ClusterFeature.TICKET_LINES.isOn(seats.groupOf(ticket.eventId()));
     var command =
         SeatCommand.newBuilder()
             .setRedeemTicket(

@@ -20,7 +20,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.payment.PaymentProvider.CardUse;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
@@ -126,9 +126,10 @@ public final class BookingRpcHandler {
       violations.add("promo_code", "must be empty with hold; UpdateHold sets the code of a hold");
     }
     violations.check();
-    boolean isV5 = seats.groupOf(eventId).clusterVersion() >= ClusterVersion.V5;
-    StandingRequests.requireAllowed(in.getStandingList(), isV5, call);
-    PromoCodeRpcHandler.requireSupported(promoKey, seats, eventId);
+    boolean hasLines = ClusterFeature.TICKET_LINES.isOn(seats.groupOf(eventId));
+    StandingRequests.requireAllowed(in.getStandingList(), call);
+    // Before the card is authorized.
+    ApiErrors.requireSupported(hasLines || (promoKey.isEmpty() && in.getStandingCount() == 0));
     return new BookingCoordinator.BookingRequest(
         call.principal(),
         requestId,
@@ -143,7 +144,7 @@ public final class BookingRpcHandler {
         cardUse(in),
         kindIds,
         standing,
-        isV5 && call.has(Role.BOX_OFFICE),
+        hasLines && call.has(Role.BOX_OFFICE),
         promoKey);
   }
 

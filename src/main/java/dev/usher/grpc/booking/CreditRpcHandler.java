@@ -16,7 +16,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -141,10 +141,7 @@ public final class CreditRpcHandler {
   private CompletionStage<Done> run(
       String eventId, SeatCommand command, boolean validateOnly, String key, CallContext call) {
     var group = seats.groupOf(eventId);
-    if (group.clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     if (validateOnly) {
       long nowMs = environment.millis();
       return group

@@ -20,7 +20,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.receipt.ReceiptParties;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
@@ -84,10 +84,7 @@ public final class PdfRpcHandler {
     var language = violations.limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
     violations.check();
     var group = seats.groupOf(name.eventId());
-    if (group.clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
     return group
         .read(view -> PapersReader.find(view, name.eventId(), name.id()), call.timeout())

@@ -13,14 +13,12 @@ import dev.usher.api.booking.v1.ListPromoCodesResponse;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
@@ -77,15 +75,6 @@ final class PromoCodeRpcHandler {
     return key;
   }
 
-  /** Older nodes halt on a command with a code. */
-  static void requireSupported(String key, SeatGroups seats, String eventId) {
-    if (!key.isEmpty() && seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no promo codes. Upgrade them first.");
-    }
-  }
-
   CompletionStage<PromoCode> create(CreatePromoCodeRequest in, CallContext call) {
     return set(in.getParent(), in.getPromoCode(), in.getRequestId(), false, call);
   }
@@ -134,7 +123,6 @@ final class PromoCodeRpcHandler {
     }
     var requestId = requestIds.orRandom(givenId, violations);
     violations.check();
-    requireSupported(key, seats, eventId);
     return propose(
         eventId,
         SeatCommand.newBuilder().setSetPromoCode(command).build(),
@@ -173,7 +161,6 @@ final class PromoCodeRpcHandler {
     var key = requiredKey(in.getPromoCode(), violations);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    requireSupported(key, seats, eventId);
     var command = DeletePromoCode.newBuilder().setEventId(eventId).setKey(key);
     return propose(
         eventId,

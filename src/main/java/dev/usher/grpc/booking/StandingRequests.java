@@ -49,15 +49,7 @@ final class StandingRequests {
     return standing.stream().mapToInt(Places::count).sum();
   }
 
-  /**
-   * @param isSupported whether all nodes know standing areas
-   */
-  static void requireAllowed(List<StandingPlaces> standing, boolean isSupported, CallContext call) {
-    if (!standing.isEmpty() && !isSupported) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no standing areas. Upgrade them first.");
-    }
+  static void requireAllowed(List<StandingPlaces> standing, CallContext call) {
     if (!call.has(Role.BOX_OFFICE)
         && standing.stream().anyMatch(places -> !places.getBlock().isEmpty())) {
       throw ApiErrors.of(

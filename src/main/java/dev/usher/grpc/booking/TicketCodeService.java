@@ -20,7 +20,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
@@ -186,10 +186,6 @@ public final class TicketCodeService {
     var violations = new Violations();
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    if (directory.replica().clusterVersion() < ClusterVersion.V3) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
     var expireMs =
         in.getRevokeOldKeys()
             ? CompletableFuture.completedStage(0L)
@@ -240,10 +236,6 @@ public final class TicketCodeService {
               var old = keys.map(AccountDirectoryView.TicketKeys::old).orElse(List.of());
               if (old.stream().allMatch(key -> key.expireTimeMs() >= endMs)) {
                 return CompletableFuture.completedStage(null);
-              }
-              if (directory.replica().clusterVersion() < ClusterVersion.V5) {
-                throw ApiErrors.of(
-                    ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
               }
               var extend = ExtendTicketKeys.newBuilder().setExpireTimeMillis(endMs);
               return directory
@@ -316,7 +308,7 @@ public final class TicketCodeService {
         .readStale(AccountDirectoryView::ticketKeys)
         .thenCompose(
             found ->
-                found.isPresent() || directory.replica().clusterVersion() < ClusterVersion.V3
+                found.isPresent() || !ClusterFeature.TICKET_KEYS.isOn(directory.replica())
                     ? CompletableFuture.completedStage(found.map(this::remember))
                     : create(timeout));
   }

@@ -19,7 +19,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.holder.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
@@ -135,10 +135,7 @@ public record TransferRpcHandler(
   }
 
   private void requireVersion(String eventId) {
-    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.TICKET_LINES.isOn(seats.groupOf(eventId)));
   }
 
   private CompletionStage<BookingRecord> propose(

@@ -23,13 +23,12 @@ import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.booking.TicketCodeService;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -128,12 +127,9 @@ public final class CounterGrpcService implements CounterServicePowerApi {
   }
 
   private CallContext requireCounter(CallContext call) {
-    if (directory.replica().clusterVersion() < ClusterVersion.V5
-        || seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no counter. Upgrade them first.");
-    }
+    ApiErrors.requireSupported(
+        ClusterFeature.BOX_OFFICE.isOn(directory.replica())
+            && ClusterFeature.BOX_OFFICE.isOn(seats.all()));
     return call;
   }
 }

@@ -5,7 +5,6 @@ import dev.usher.api.exchange.v1.ExchangeServicePowerApi;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
@@ -13,7 +12,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.HolderViews;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.SeatCommand;
@@ -50,10 +49,7 @@ public final class ExchangeGrpcService implements ExchangeServicePowerApi {
   }
 
   private CallContext requireVersion(CallContext call) {
-    if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(seats.all()));
     return call;
   }
 

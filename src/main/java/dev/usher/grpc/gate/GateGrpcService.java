@@ -16,7 +16,6 @@ import dev.usher.api.gate.v1.ScanResult;
 import dev.usher.api.gate.v1.ScanTicketRequest;
 import dev.usher.api.gate.v1.UndoScanRequest;
 import dev.usher.environment.Environment;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
@@ -26,7 +25,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.KeptScan;
 import dev.usher.ticket.QrCode;
@@ -179,10 +178,6 @@ public final class GateGrpcService implements GateServicePowerApi {
   }
 
   private void requireGates(String eventId) {
-    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version. Upgrade them first, or use RedeemTicket.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(seats.groupOf(eventId)));
   }
 }

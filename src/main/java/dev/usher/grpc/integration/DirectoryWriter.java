@@ -4,11 +4,9 @@ import com.google.protobuf.Message;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import java.util.HexFormat;
 import java.util.concurrent.CompletionStage;
@@ -27,10 +25,6 @@ record DirectoryWriter(
   /** Applies the command, then runs the query. */
   <R> CompletionStage<R> apply(
       DirectoryCommand.Builder command, Function<AccountDirectoryView, R> query) {
-    if (directory.replica().clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
     // The fingerprint is the request's: the command has a new secret each time.
     return directory
         .propose(

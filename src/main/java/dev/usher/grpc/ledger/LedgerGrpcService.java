@@ -14,12 +14,11 @@ import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import java.time.ZoneId;
 import java.util.concurrent.CompletionStage;
@@ -83,11 +82,7 @@ public final class LedgerGrpcService implements LedgerServicePowerApi {
 
   /** An empty ledger would say that nothing was sold. */
   public static CallContext requireLedger(SeatGroups seats, CallContext call) {
-    if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which keeps no ledger. Upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(seats.all()));
     return call;
   }
 }

@@ -20,7 +20,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
 import dev.usher.receipt.ReceiptDocument;
 import dev.usher.receipt.ReceiptParties;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -118,10 +118,7 @@ final class ReceiptRpcHandler {
     var buyer = parseBuyer(in, violations).setEventId(name.eventId()).setBookingId(name.id());
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    if (directory.replica().clusterVersion() < ClusterVersion.V6) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(directory.replica()));
     return seats
         .groupOf(name.eventId())
         .read(view -> bookingOf(view, name.eventId(), name.id(), call), call.timeout())

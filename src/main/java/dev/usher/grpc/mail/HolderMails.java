@@ -13,7 +13,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.mail.outbox.JobMailer;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
@@ -202,9 +202,6 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
   }
 
   private static void requireVersion(Replica<SeatGroupView> group) {
-    if (group.clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
   }
 }

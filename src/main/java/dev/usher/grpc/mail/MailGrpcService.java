@@ -28,7 +28,7 @@ import dev.usher.mail.AccountMails;
 import dev.usher.mail.outbox.MailProgress;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.raft.NodeId;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -167,10 +167,7 @@ public final class MailGrpcService implements MailServicePowerApi {
   }
 
   private void requireVersion6() {
-    if (seats.all().stream().anyMatch(group -> group.clusterVersion() < ClusterVersion.V6)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(ClusterFeature.MAIL_QUARANTINE.isOn(seats.all()));
   }
 
   private CompletionStage<MailStatus> resendFailed(ResendFailedMailRequest in, CallContext call) {

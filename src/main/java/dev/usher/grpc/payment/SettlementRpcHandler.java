@@ -5,13 +5,11 @@ import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
@@ -139,11 +137,6 @@ public final class SettlementRpcHandler {
     }
     violations.check();
     var group = seats.groupOf(name.eventId());
-    if (group.clusterVersion()
-        < (in.getRefundNumber() == 0 ? ClusterVersion.V2 : ClusterVersion.V5)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
     var command =
         SeatCommand.newBuilder()
             .setWriteOffSettlement(

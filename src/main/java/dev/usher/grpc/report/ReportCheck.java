@@ -7,7 +7,7 @@ import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.grpc.CallContext;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -37,8 +37,7 @@ public final class ReportCheck {
 
   /** Describes each difference. Blocks. Without a ledger there is nothing to check. */
   public static List<String> run(ReportSources sources, Instant now, CallContext call) {
-    if (sources.seats().all().stream()
-        .anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
+    if (!ClusterFeature.LEDGER.isOn(sources.seats().all())) {
       return List.of();
     }
     var reports = new SalesReports(sources, Integer.MAX_VALUE);

@@ -34,7 +34,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.room.WaitingRooms;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -45,7 +45,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Announces, enters, reads and ends waiting rooms. */
@@ -95,11 +94,9 @@ public final class RoomGrpcService implements RoomServicePowerApi {
   }
 
   private void requireVersion() {
-    if (Stream.concat(Stream.of(rooms.directory().replica()), rooms.seats().all().stream())
-        .anyMatch(group -> group.clusterVersion() < ClusterVersion.V5)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
+    ApiErrors.requireSupported(
+        ClusterFeature.WAITING_ROOMS.isOn(rooms.directory().replica())
+            && ClusterFeature.WAITING_ROOMS.isOn(rooms.seats().all()));
   }
 
   private CompletionStage<Void> checkEvents(RoomTerms terms, CallContext call) {

@@ -26,7 +26,6 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
 import dev.usher.picture.PictureUse;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroups;
 import java.time.ZoneId;
@@ -197,11 +196,6 @@ final class HouseGrpcService implements HouseServicePowerApi {
 
   private CompletionStage<House> propose(
       String method, String requestId, UpdateHouse update, CallContext call) {
-    boolean needsV6 = update.getFieldsList().stream().anyMatch(HouseSettings.SINCE_V6::contains);
-    if (directory.replica().clusterVersion() < (needsV6 ? ClusterVersion.V6 : ClusterVersion.V5)) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first.");
-    }
     Bytes fingerprint = new StateDigest().add(update).finish();
     return directory
         .propose(

@@ -96,7 +96,7 @@ import dev.usher.grpc.report.ReportSources;
 import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import java.util.HashMap;
 import java.util.Map;
@@ -222,7 +222,7 @@ final class ServiceHandlers {
                 requestIds,
                 limits,
                 buyerLimits,
-                () -> deps.payments().directory().replica().clusterVersion() >= ClusterVersion.V5),
+                () -> ClusterFeature.GUESTS.isOn(deps.payments().directory().replica())),
             ChatbotServicePowerApiHandlerFactory::create));
     handlers.put(
         ClusterService.name, serve(cluster(), ClusterServicePowerApiHandlerFactory::create));

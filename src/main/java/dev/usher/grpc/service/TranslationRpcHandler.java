@@ -16,7 +16,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.plan.SeatPlan;
@@ -166,11 +165,6 @@ record TranslationRpcHandler(
   }
 
   UpdateHouse parse(SetTranslationsRequest in, Violations violations) {
-    if (directory.replica().clusterVersion() < ClusterVersion.V6) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no translations. Upgrade them first.");
-    }
     var language = language(in.getLanguageCode());
     if (in.getTranslationsCount() == 0 || in.getTranslationsCount() > HouseTranslations.MAX_COUNT) {
       throw ApiErrors.invalidField(

@@ -19,7 +19,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -65,7 +65,7 @@ final class VenueRpcHandler {
   }
 
   private boolean canChange() {
-    return seats.all().stream().allMatch(group -> group.clusterVersion() >= ClusterVersion.V5);
+    return ClusterFeature.CATALOG_CHANGES.isOn(seats.all());
   }
 
   private void requireVersionEverywhere(SeatCommand command) {

@@ -13,7 +13,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.LinkMailer;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -49,7 +48,6 @@ final class WishCommands {
     var terms = WishMapper.terms(in.getWish(), violations);
     var requestId = requestIds.orRandom(in.getRequestId(), violations);
     violations.check();
-    requireSupported(eventId);
     requireReachable(call);
     return join(eventId, terms, call.userId(), requestId, call);
   }
@@ -131,7 +129,6 @@ final class WishCommands {
     var name = ResourceNames.parseEventResource(wishName, "wishes", "name", violations);
     var requestId = requestIds.orRandom(givenId, violations);
     violations.check();
-    requireSupported(name.eventId());
     var leave =
         LeaveWaitlist.newBuilder()
             .setEventId(name.eventId())
@@ -149,13 +146,5 @@ final class WishCommands {
 
   private SeatOutcome.Applied requireApplied(String eventId, SeatOutcome outcome) {
     return ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader());
-  }
-
-  private void requireSupported(String eventId) {
-    if (seats.groupOf(eventId).clusterVersion() < ClusterVersion.V5) {
-      throw ApiErrors.of(
-          ErrorReason.NOT_READY,
-          "Some nodes run an older version, which has no waiting list. Upgrade them first.");
-    }
   }
 }

@@ -3,7 +3,7 @@ package dev.usher.mail.outbox;
 import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 
 import dev.usher.environment.Environment;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -80,7 +80,7 @@ final class GroupOutbox {
     this.onSinceMs = environment.millis();
     this.guard =
         new CrashGuard(
-            () -> group.clusterVersion() >= ClusterVersion.V6,
+            () -> ClusterFeature.MAIL_QUARANTINE.isOn(group),
             job -> await(group.readStale(view -> view.mail().timesBegun(job))),
             begun -> propose(MailCommand.newBuilder().setBegin(begun)));
   }
@@ -90,7 +90,7 @@ final class GroupOutbox {
     if (!group.isLeader()) {
       guard.follows();
     }
-    if (group.clusterVersion() < ClusterVersion.V5 || group.leader().isEmpty()) {
+    if (!ClusterFeature.LEDGER.isOn(group) || group.leader().isEmpty()) {
       return false;
     }
     if (!isStarted) {
@@ -194,7 +194,7 @@ final class GroupOutbox {
 
   private boolean sendNotice(MailNotice notice) {
     if (!readAhead.covers(notice)) {
-      boolean withWishes = group.clusterVersion() >= ClusterVersion.V6;
+      boolean withWishes = ClusterFeature.MAIL_TO_ALL_CONCERNED.isOn(group);
       readAhead = await(group.readStale(view -> NoticePage.read(view, notice, withWishes)));
     }
     var left = List.copyOf(readAhead.jobs().tailMap(notice.getAfterBookingId(), false).entrySet());

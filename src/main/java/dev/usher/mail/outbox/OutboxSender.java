@@ -5,7 +5,7 @@ import dev.usher.environment.Environment;
 import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.mail.transport.MailTransport.RelayException;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.retry.Backoff;
 import dev.usher.room.TurnReminders;
@@ -223,7 +223,7 @@ public final class OutboxSender implements AutoCloseable {
 
   private static MailOutcome knownTo(Replica<SeatGroupView> group, MailOutcome outcome) {
     return outcome.getResult() == Result.RESULT_POSTPONED
-            && group.clusterVersion() < ClusterVersion.V6
+            && !ClusterFeature.MAIL_RETRIES.isOn(group)
         ? outcome.toBuilder().setResult(Result.RESULT_DEFERRED).build()
         : outcome;
   }

@@ -6,7 +6,7 @@ import dev.usher.raft.Input;
 import dev.usher.raft.Message;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.core.RaftCore;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.peer.KnownNodes;
 import java.io.IOException;
 import java.util.Optional;
@@ -109,7 +109,7 @@ final class HistoryGuard {
       return Optional.empty();
     }
     return core.status().role() == RaftStatus.Role.LEADER
-            && nodes.clusterVersion() >= ClusterVersion.V2
+            && ClusterFeature.HISTORY_GUARD.isOn(nodes.clusterVersion())
         ? Optional.of(new Input.RecordHistory(new HistoryId(UUID.randomUUID().toString())))
         : Optional.empty();
   }

@@ -76,6 +76,7 @@ final class PeerCodec {
   private static ForwardedProposalResult.Outcome outcome(ProposalOutcome.Reason reason) {
     return switch (reason) {
       case NO_LEADER -> ForwardedProposalResult.Outcome.OUTCOME_NOT_LEADER;
+      case NOT_READY -> throw new IllegalArgumentException("a leader does not read commands");
       case OVERLOADED -> ForwardedProposalResult.Outcome.OUTCOME_OVERLOADED;
       case DISK_FULL -> ForwardedProposalResult.Outcome.OUTCOME_DISK_FULL;
       case REQUEST_ID_REUSED -> ForwardedProposalResult.Outcome.OUTCOME_REQUEST_ID_REUSED;

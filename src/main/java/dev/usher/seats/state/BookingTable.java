@@ -2,7 +2,7 @@ package dev.usher.seats.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView.SoldBooking;
@@ -635,7 +635,7 @@ final class BookingTable {
             row -> {
               add(digest, row.key());
               digest.add(row.encoded()).add(row.open().purgeMs()).add(row.open().pendingSinceMs());
-              if (clusterVersion >= ClusterVersion.V5) {
+              if (ClusterFeature.FINAL_REFUSALS.isOn(clusterVersion)) {
                 // Its message has the wording of the release that applied the entry.
                 row.open().refusal().map(Refusal::getReason).ifPresent(digest::add);
               } else {

@@ -2,7 +2,7 @@ package dev.usher.seats.state;
 
 import com.google.protobuf.ByteString;
 import dev.usher.error.ErrorReason;
-import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView;
@@ -600,7 +600,7 @@ final class EventTable {
       if (isUpdated()) {
         event.setRow(row);
       }
-      if (clusterVersion >= ClusterVersion.V4) {
+      if (ClusterFeature.EARLY_ARCHIVE.isOn(clusterVersion)) {
         event.setSeatsOfArchivedBookings(
             ByteString.copyFrom(seats.seatsOfArchivedBookings().toByteArray()));
       }

@@ -116,7 +116,7 @@ class CatalogServiceTest {
         .addSeatsBuilder()
         .setAccess(SeatAccess.SEAT_ACCESS_WHEELCHAIR);
     assertThatThrownBy(() -> CatalogProposer.requireVersion(command.build(), ClusterVersion.V2))
-        .hasMessageContaining("wheelchair");
+        .hasMessageContaining("PlanSeat.access");
     CatalogProposer.requireVersion(command.build(), ClusterVersion.V3);
     var without = SeatCommand.newBuilder().setCreateVenue(CreateVenue.getDefaultInstance());
     CatalogProposer.requireVersion(without.build(), ClusterVersion.V1);

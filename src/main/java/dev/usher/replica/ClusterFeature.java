@@ -1,0 +1,80 @@
+package dev.usher.replica;
+
+import java.util.List;
+
+/**
+ * What a group does only from some {@link ClusterVersion} on. Code asks for a feature, and compares
+ * no versions. A new command or field needs none, since its proto declares its version; a new
+ * decision or a new way to store does.
+ */
+public enum ClusterFeature {
+  /** A user can hold a limited number of seats at a time. */
+  HELD_SEAT_LIMIT(ClusterVersion.V2),
+  ARCHIVE(ClusterVersion.V2),
+  HISTORY_GUARD(ClusterVersion.V2),
+  SHORTENED_HOLDS(ClusterVersion.V2),
+  STAFF_CANCELLATIONS(ClusterVersion.V2),
+  /** The limit on held and booked seats together, and the quota of unused holds. */
+  BUYER_LIMITS(ClusterVersion.V3),
+  RACE_REPORTS(ClusterVersion.V3),
+  /** Changed passwords and roles, second factors, and sessions that end when idle. */
+  ACCOUNT_MANAGEMENT(ClusterVersion.V3),
+  TICKET_KEYS(ClusterVersion.V3),
+  JOURNAL_LIMIT(ClusterVersion.V3),
+  /** Bookings are archived before their event when there are many. */
+  EARLY_ARCHIVE(ClusterVersion.V4),
+  /** Snapshots have declared tables, and the journal has stable names and order. */
+  ROW_TABLES(ClusterVersion.V5),
+  /** With the receipts, reports, mail and webhooks that follow it. */
+  LEDGER(ClusterVersion.V5),
+  /**
+   * The log has unfinished payments, and neither a refused order nor an ended hold is booked later.
+   */
+  FINAL_REFUSALS(ClusterVersion.V5),
+  /** The log has money that moves at the provider. */
+  REVERSALS(ClusterVersion.V5),
+  /** Each ticket has a kind, a price and a code of its own, and may be a standing place. */
+  TICKET_LINES(ClusterVersion.V5),
+  COMPANION_RULE(ClusterVersion.V5),
+  /** Events and venues change and are deleted, and best seats follow the positions. */
+  CATALOG_CHANGES(ClusterVersion.V5),
+  /** With languages, mailed links and imported customers. */
+  GUESTS(ClusterVersion.V5),
+  /** Counter, exchanges and gates. */
+  BOX_OFFICE(ClusterVersion.V5),
+  WAITING_ROOMS(ClusterVersion.V5),
+  /** A booking has its own address and a link that can end, and an account proves its address. */
+  PROVED_ADDRESSES(ClusterVersion.V6),
+  MAIL_QUARANTINE(ClusterVersion.V6),
+  /** An endpoint knows since when it takes each type of message. */
+  WEBHOOK_TYPE_HISTORY(ClusterVersion.V6),
+  /** A hold can be paid after the sale has closed. */
+  HONOURED_HOLDS(ClusterVersion.V6),
+  /** Mail waits out a quota, and what has failed can be sent again. */
+  MAIL_RETRIES(ClusterVersion.V6),
+  /** Those who wait, have sent tickets on or lose them get mail too. */
+  MAIL_TO_ALL_CONCERNED(ClusterVersion.V6),
+  /** All live nodes send refunds, not only the leader. */
+  DIVIDED_REFUNDS(ClusterVersion.V6),
+  /** A lost dispute counts with what the bank has kept. */
+  CORRECTED_LOSSES(ClusterVersion.V6),
+  RECEIPT_BUYERS(ClusterVersion.V6);
+
+  private final int since;
+
+  ClusterFeature(int since) {
+    this.since = since;
+  }
+
+  public boolean isOn(int clusterVersion) {
+    return clusterVersion >= since;
+  }
+
+  public boolean isOn(Replica<?> group) {
+    return isOn(group.clusterVersion());
+  }
+
+  public boolean isOn(List<? extends Replica<?>> groups) {
+    return groups.stream().allMatch(this::isOn);
+  }
+}

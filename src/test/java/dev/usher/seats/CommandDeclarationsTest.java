@@ -1,0 +1,53 @@
+package dev.usher.seats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.raft.GroupId;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.CommandVersions;
+import dev.usher.replica.ProposalOutcome;
+import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.state.SeatGroupState;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class CommandDeclarationsTest {
+  private final SeatCommand.Builder command = SeatCommand.newBuilder();
+
+  @Test
+  void aCommandIsNotProposedToMembersThatWouldHaltAtIt() {
+    var group =
+        new LocalReplica<>(
+            new GroupId("seats-0"), new SeatGroupState(), () -> {}, ClusterVersion.V5);
+    long before = group.readStale(SeatGroupView::revision).toCompletableFuture().join();
+    command.getCreateEventBuilder().getOtherFieldsBuilder().getVenueBuilder().setBestSeatId("a-1");
+
+    var outcome = SeatGroups.propose(group, "key", command.build(), Duration.ofSeconds(30));
+
+    assertThat(outcome)
+        .isCompletedWithValue(new SeatOutcome.Rejected(ProposalOutcome.Reason.NOT_READY));
+    assertThat(group.readStale(SeatGroupView::revision)).isCompletedWithValue(before);
+  }
+
+  @Test
+  void clearingAFieldNeedsItsVersionToo() {
+    command.getUpdateVenueBuilder().addFields("city");
+    assertThat(CommandVersions.isKnown(command.build(), ClusterVersion.V5)).isTrue();
+
+    command.getUpdateVenueBuilder().addFields("best_seat_id");
+    assertThat(CommandVersions.isKnown(command.build(), ClusterVersion.V5)).isFalse();
+  }
+
+  @Test
+  void theProtoSaysWhereACommandGoesAndWhetherItCanBeRepeated() {
+    command.getRefuseBookingBuilder().getOrderBuilder().setEventId("hamlet");
+    assertThat(new SeatCommandOptions().targetId(command.build())).isEqualTo("hamlet");
+    assertThat(SeatCommandOptions.isIdempotent(command.build())).isTrue();
+
+    command.getMailBuilder().getAdvanceBuilder();
+    assertThat(SeatCommandOptions.isIdempotent(command.build())).isTrue();
+    command.getMailBuilder().getQueueTicketsBuilder();
+    assertThat(SeatCommandOptions.isIdempotent(command.build())).isFalse();
+  }
+}
