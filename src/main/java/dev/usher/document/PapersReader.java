@@ -4,7 +4,7 @@ import dev.usher.directory.HouseSettings;
 import dev.usher.receipt.ReceiptDocument;
 import dev.usher.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PlanSeat;
 import java.time.Duration;

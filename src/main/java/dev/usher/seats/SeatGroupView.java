@@ -1,12 +1,8 @@
 package dev.usher.seats;
 
 import com.google.protobuf.ByteString;
-import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.event.EventRows;
-import dev.usher.seats.exchange.ExchangeView;
-import dev.usher.seats.gate.ScanView;
 import dev.usher.seats.ledger.LedgerView;
-import dev.usher.seats.mail.MailView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
@@ -29,7 +25,6 @@ import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.proto.WishTerms;
-import dev.usher.seats.waitlist.WaitlistView;
 import java.time.ZoneId;
 import java.util.BitSet;
 import java.util.List;
@@ -189,7 +184,7 @@ public interface SeatGroupView {
    */
   CancellationPreview previewCancellation(CancelEvent command, String afterBookingId, long nowMs);
 
-  /** Bookings with {@link BookingMoney#open open reversals}, by event and id. */
+  /** Bookings with {@code BookingMoney.open}, by event and id. */
   List<BookingRecord> withOpenReversals(int limit);
 
   /** All pending settlements by kind; a kind without any is absent. */

@@ -13,7 +13,7 @@ import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.HeldProposals;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.booking.recovery.ExchangeRecovery;
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.BookingRef;

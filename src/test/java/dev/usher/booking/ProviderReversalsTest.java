@@ -13,7 +13,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.receipt.LedgerSums;
-import dev.usher.seats.BookingMoney;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.lang.reflect.Proxy;

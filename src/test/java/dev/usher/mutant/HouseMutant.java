@@ -24,12 +24,12 @@ enum HouseMutant {
       "long base = priceMinor;",
       "seats.state.PromoCodeHandlerTest"),
   THE_COUNTER_CHARGES_THE_FEE(
-      "seats/state/CounterSeats",
+      "seats/counter/CounterSeats",
       "online.lines().stream().map(CounterMoney::withoutFee).toList()",
       "online.lines()",
       "seats.state.CounterHandlerTest"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(
-      "seats/state/CreditHandler",
+      "seats/refund/CreditHandler",
       "getKeepFeeOnReturn() && !isReturnableAfterMove(timeMs, booking)",
       "getKeepFeeOnReturn()",
       "seats.state.CreditHandlerTest"),
@@ -39,22 +39,22 @@ enum HouseMutant {
       "amountMinor",
       "seats.state.CreditHandlerTest"),
   A_REFUND_FORGETS_A_LOST_DISPUTE(
-      "seats/BookingMoney",
+      "seats/booking/BookingMoney",
       "- refundedOrPending(booking) - sum(booking, State.STATE_DISPUTE_LOST);",
       "- refundedOrPending(booking);",
       "seats.state.ReversalHandlerTest"),
   EXCHANGED_TICKETS_ARE_REFUNDED_TOO(
-      "seats/BookingMoney",
+      "seats/booking/BookingMoney",
       "- Exchanges.carriedOut(booking) - outstandingMinor(booking)",
       "- outstandingMinor(booking)",
       "seats.state.ExchangeHandlerTest"),
   A_CAPTURE_IS_RECORDED_TWICE(
-      "seats/state/BookingTransitions",
+      "seats/sale/BookingTransitions",
       "if (booking.getCapturedMinor() == capturedMinor) {",
       "if (false) {",
       "seats.state.BookingSettlementTest"),
   A_REJECTED_BOOKING_IS_NOT_VOIDED(
-      "seats/state/BookingRejections",
+      "seats/sale/BookingRejections",
       ".setVoidPending(!order.getPaymentId().isEmpty())",
       "",
       "seats.state.CommitBookingHandlerTest"),
@@ -64,34 +64,34 @@ enum HouseMutant {
       "params, bookingId + \"/refund/1\"",
       "grpc.booking.ReturnTicketsTest#aRepeatedRequestGivesMoneyBackOnce"),
   A_HOLD_IS_BOOKED_AT_THE_NEW_PRICE(
-      "seats/state/CommitBookingHandler",
+      "seats/sale/CommitBookingHandler",
       "event.priceList(hold.getPriceList())",
       "event.priceList()",
       "booking.PriceChangeTest#theLastHoldBeforeARiseIsPaidAtItsOwnPrice"),
 
   // Limits.
   A_CODE_ADDED_TO_A_HOLD_COUNTS_ONE_TICKET(
-      "seats/state/HoldHandler",
+      "seats/hold/HoldHandler",
       "promoKey, timeMs, hold.getSeatIdsCount())",
       "promoKey, timeMs, 1)",
       limits("CODE at CHANGE_OF_HOLD")),
   A_BUYER_GETS_ONE_SEAT_TOO_MANY(
-      "seats/state/HoldHandler",
+      "seats/hold/HoldHandler",
       "has + wanted <= limit",
       "has + wanted <= limit + 1",
       limits("BUYER at HOLD")),
   A_BOOKING_WITHOUT_A_HOLD_NEEDS_NO_TURN(
-      "seats/state/CommitBookingHandler",
+      "seats/sale/CommitBookingHandler",
       "command.getHasTurn() || command.getByStaff()",
       "true",
       limits("TURN at BOOKING")),
   AN_OFFER_IGNORES_THE_LIMITS(
-      "seats/state/WaitlistOffers",
+      "seats/waitlist/WaitlistOffers",
       "if (checkLimits(event, fit.wish()).isPresent() ||",
       "if (",
       limits("BUYER at OFFER")),
   A_LOGIN_IGNORES_THE_BUYERS_LIMIT(
-      "seats/state/GuestHolds",
+      "seats/sale/GuestHolds",
       "holds.checkAllSeats(event, userId, hold.getSeatIdsCount()).isEmpty() &&",
       "",
       limits("BUYER at LOGIN")),
@@ -101,7 +101,7 @@ enum HouseMutant {
       ".setTtlMillis(HOLD_TTL.toMillis()).setByStaff(true)",
       limits("at ASSISTANT")),
   A_COMPANION_SEAT_IS_SENT_ON_ALONE(
-      "seats/state/TransferHandler",
+      "seats/ticket/TransferHandler",
       ".or(() -> companions.checkTransfer(event, booking, sender, seatIds))",
       "",
       limits("COMPANION at TRANSFER")),
@@ -118,12 +118,12 @@ enum HouseMutant {
       "mentionedEvents(request).anyMatch(",
       access("ExchangeTickets")),
   ANYBODY_RETURNS_A_TICKET(
-      "seats/state/CreditHandler",
+      "seats/refund/CreditHandler",
       "|| (!command.hasStaff() && !booking.getUserId().equals(command.getUserId()))",
       "",
       access("ReturnTickets")),
   ANYBODY_CHANGES_A_HOLD(
-      "seats/state/HoldHandler",
+      "seats/hold/HoldHandler",
       "!hold.getUserId().equals(command.getUserId()) || hold.getAtCounter()",
       "hold.getAtCounter()",
       access("UpdateHold")),
@@ -138,7 +138,7 @@ enum HouseMutant {
       "isStaff || booking.getUserId().equals(call.userId()) || booking.getIssuesCount() > 0",
       access("ListReceipts")),
   A_FRIEND_SENDS_ON_THE_BUYERS_TICKET(
-      "seats/state/TransferHandler",
+      "seats/ticket/TransferHandler",
       ".or(() -> checkSender(booking, seatIds, sender))",
       "",
       access("TransferTicket")),

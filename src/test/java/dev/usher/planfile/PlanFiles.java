@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.planfile.PlanImport.Faulty;
 import dev.usher.planfile.PlanImport.Imported;
-import dev.usher.seats.state.SeatCommandChecks;
+import dev.usher.seats.core.SeatCommandChecks;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -3,7 +3,7 @@ package dev.usher.auth.link;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.raft.Bytes;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

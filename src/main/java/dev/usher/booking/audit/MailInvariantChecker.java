@@ -2,7 +2,7 @@ package dev.usher.booking.audit;
 
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
-import dev.usher.seats.mail.MailRules;
+import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailCursor;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.usher.booking.exchange;
 
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeCommand;

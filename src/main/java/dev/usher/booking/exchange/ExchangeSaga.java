@@ -2,7 +2,7 @@ package dev.usher.booking.exchange;
 
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.AcceptHandBack;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;

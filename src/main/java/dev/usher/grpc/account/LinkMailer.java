@@ -22,7 +22,7 @@ import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingNumber;

@@ -6,7 +6,7 @@ import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Optional;
 

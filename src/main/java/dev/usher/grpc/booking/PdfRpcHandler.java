@@ -22,7 +22,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.receipt.ReceiptParties;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Map;
 import java.util.Optional;

@@ -21,7 +21,7 @@ import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;

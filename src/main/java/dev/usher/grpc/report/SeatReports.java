@@ -6,10 +6,10 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.counter.CounterItems;
-import dev.usher.seats.counter.CounterView;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.concurrent.CompletionStage;
 

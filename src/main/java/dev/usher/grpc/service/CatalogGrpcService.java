@@ -45,7 +45,7 @@ import java.util.function.Function;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Venues and events. */
-final class CatalogGrpcService implements CatalogServicePowerApi {
+public final class CatalogGrpcService implements CatalogServicePowerApi {
   private final CallAuthorizer authorizer;
   private final SeatGroups seats;
   private final VenueRpcHandler venues;
@@ -57,7 +57,7 @@ final class CatalogGrpcService implements CatalogServicePowerApi {
   /**
    * @param clock in the cluster's zone
    */
-  CatalogGrpcService(
+  public CatalogGrpcService(
       CallAuthorizer authorizer,
       SeatGroups seats,
       RequestIds requestIds,

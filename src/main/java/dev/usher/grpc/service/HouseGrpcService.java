@@ -38,7 +38,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** The settings of the house, and its logo. */
-final class HouseGrpcService implements HouseServicePowerApi {
+public final class HouseGrpcService implements HouseServicePowerApi {
   /** They decide where mailed links lead, and who gets the mails that bounce. */
   private static final Set<String> OPERATOR_SETTINGS = Set.of("shop_uri", "mail_sender");
 
@@ -49,7 +49,7 @@ final class HouseGrpcService implements HouseServicePowerApi {
   private final UploadCalls uploads;
   private final TranslationRpcHandler translations;
 
-  HouseGrpcService(
+  public HouseGrpcService(
       CallAuthorizer authorizer,
       AccountDirectoryClient directory,
       RequestIds requestIds,
@@ -209,7 +209,7 @@ final class HouseGrpcService implements HouseServicePowerApi {
   }
 
   /** Finds the logo or the picture of an event, also one that has not reached this node yet. */
-  static CompletionStage<Optional<ByteString>> findPicture(
+  public static CompletionStage<Optional<ByteString>> findPicture(
       AccountDirectoryClient directory, SeatGroups seats, String pictureId) {
     return directory
         .house()

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param clock in the cluster's zone
  */
-record PublicCatalog(SeatGroups seats, AccountDirectoryClient directory, Clock clock)
+public record PublicCatalog(SeatGroups seats, AccountDirectoryClient directory, Clock clock)
     implements ShopCatalog {
   @Override
   public CompletionStage<House> house() {

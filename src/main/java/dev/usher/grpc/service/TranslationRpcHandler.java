@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 /**
  * Lists the texts that the house has written with their translations, and reads new translations.
  */
-record TranslationRpcHandler(
+public record TranslationRpcHandler(
     SeatGroups seats, AccountDirectoryClient directory, InstantSource clock) {
   /** After an event, buyers still look at their tickets for a while. */
   private static final Duration AFTER_EVENT = Duration.ofDays(30);

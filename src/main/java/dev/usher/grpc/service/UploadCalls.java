@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
  * Reads the files in requests. A file that is refused is an invalid field, which no client repeats
  * at another node. A reader that is unavailable is OVERLOADED.
  */
-record UploadCalls(Uploads uploads) {
+public record UploadCalls(Uploads uploads) {
   CompletionStage<PlanImport.Result> plan(ByteString file, PlanOptions options) {
     return uploads.plan(file, options).exceptionally(failure -> fail("seating_plan", failure));
   }

@@ -2,7 +2,7 @@ package dev.usher.mail.outbox;
 
 import dev.usher.mail.transport.MailTransport.Delivery;
 import dev.usher.mail.transport.MailTransport.Verdict;
-import dev.usher.seats.mail.MailTables;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.MailOutcome.Result;
 import java.time.Duration;
 import java.time.InstantSource;

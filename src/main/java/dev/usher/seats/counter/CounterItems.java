@@ -1,5 +1,7 @@
 package dev.usher.seats.counter;
 
+import dev.usher.seats.CounterView;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CounterItem;
 import dev.usher.seats.table.RowTable;

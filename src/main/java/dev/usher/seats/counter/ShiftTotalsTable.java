@@ -1,5 +1,6 @@
 package dev.usher.seats.counter;
 
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.ShiftRef;
 import dev.usher.seats.proto.ShiftTotals;

@@ -1,7 +1,6 @@
 /**
- * Sales at the counter in a seat group: their money, reservations, payouts, and the totals of
- * shifts. Start with {@link dev.usher.seats.counter.CounterMoney}; {@code CounterHandler} in {@code
- * seats.state} applies the commands. Depends on the seat messages and tables.
+ * Sales at the counter: reservations, payouts, and the totals of shifts. Start with {@link
+ * dev.usher.seats.counter.CounterModule}.
  */
 @NullMarked
 package dev.usher.seats.counter;

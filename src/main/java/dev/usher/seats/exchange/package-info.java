@@ -1,8 +1,6 @@
 /**
- * What seat moves and exchanges do to a booking. Start with {@link
- * dev.usher.seats.exchange.SeatMove} or {@link dev.usher.seats.exchange.Exchanges}.
- *
- * <p>Depends on the lines, holders and tables; {@code seats.state} applies the results.
+ * Exchanges of tickets for others, which may be in another group. Start with {@link
+ * dev.usher.seats.exchange.ExchangeModule}.
  */
 @NullMarked
 package dev.usher.seats.exchange;

@@ -1,5 +1,6 @@
 package dev.usher.seats.gate;
 
+import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.proto.ApplyScans;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.KeptScan;

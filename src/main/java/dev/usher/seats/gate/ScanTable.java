@@ -1,5 +1,6 @@
 package dev.usher.seats.gate;
 
+import dev.usher.seats.ScanView;
 import dev.usher.seats.proto.KeptScan;
 import dev.usher.seats.proto.ScanEnd;
 import dev.usher.seats.proto.UnlistedScans;

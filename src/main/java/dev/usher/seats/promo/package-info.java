@@ -1,7 +1,6 @@
 /**
  * The promo codes of events, and who may use one. Start with {@link
- * dev.usher.seats.promo.PromoCodeTable}; the discount is computed in {@code seats.price}. Depends
- * on the seat messages, limits and tables.
+ * dev.usher.seats.promo.PromoModule}; the discount is computed in {@code seats.price}.
  */
 @NullMarked
 package dev.usher.seats.promo;

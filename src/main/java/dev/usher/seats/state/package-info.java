@@ -1,9 +1,9 @@
 /**
- * The replicated state of a seat group: {@link dev.usher.seats.state.SeatGroupState} applies the
- * commands of {@code seat_command.proto} to a table for each kind of record. Start there.
+ * The state machine of a seat group, made of {@code seats.core} and the modules. Start with {@link
+ * dev.usher.seats.state.SeatGroupState}.
  *
- * <p>The state depends on the log alone: no clocks or random numbers here, and no files but the
- * scratch files of the archive.
+ * <p>The state depends on the log alone: no clocks or random numbers, and no files but the scratch
+ * files of archive and ledger.
  */
 @NullMarked
 package dev.usher.seats.state;

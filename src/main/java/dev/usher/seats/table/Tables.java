@@ -6,10 +6,11 @@ import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.TableRows;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,10 +35,29 @@ public final class Tables {
     }
   }
 
-  private final Map<String, RowTable<?, ?>> tables = new LinkedHashMap<>();
+  /**
+   * Snapshots and digests have the tables of cluster version 5 in this order, and then the later
+   * ones by name.
+   */
+  private static final List<String> VERSION_5_ORDER =
+      List.of(
+"""
+venues price_lists attempts blocks holds ended_holds unused_holds promo_codes pictures
+scans unlisted_scans cancellation_walks exchange_locks wishes waitlist_openings
+mail_cursor mail_notices mail_waiting mail_failures webhook_cursors reservations
+payouts_due shift_totals
+"""
+              .split("\\s+"));
+
+  private final Map<String, RowTable<?, ?>> tables =
+      new TreeMap<>(Comparator.comparingInt(Tables::rank).thenComparing(Comparator.naturalOrder()));
+
+  private static int rank(String name) {
+    return VERSION_5_ORDER.contains(name) ? VERSION_5_ORDER.indexOf(name) : Integer.MAX_VALUE;
+  }
 
   /**
-   * Declares a table. Tables are restored in the order of their declarations.
+   * Declares a table.
    *
    * @param name stored in snapshots, and the label of metrics; never change it
    */

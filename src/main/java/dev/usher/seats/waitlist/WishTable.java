@@ -1,5 +1,6 @@
 package dev.usher.seats.waitlist;
 
+import dev.usher.seats.WaitlistView;
 import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.proto.WishTerms;
 import dev.usher.seats.table.RowTable;

@@ -1,6 +1,6 @@
 /**
- * The wishes on the waiting lists of events. Start with {@link dev.usher.seats.waitlist.WishTable};
- * {@code seats.state.WaitlistHandler} makes the offers. Depends on the seat messages and tables.
+ * The wishes on waiting lists, and their offers. Start with {@link
+ * dev.usher.seats.waitlist.WaitlistModule}.
  */
 @NullMarked
 package dev.usher.seats.waitlist;

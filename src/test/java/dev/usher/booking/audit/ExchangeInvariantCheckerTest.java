@@ -3,7 +3,7 @@ package dev.usher.booking.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;

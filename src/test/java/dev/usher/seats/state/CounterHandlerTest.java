@@ -15,9 +15,9 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.CounterView.Page;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.counter.CounterItems;
-import dev.usher.seats.counter.CounterView.Page;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.LedgerRecord;

@@ -5,12 +5,13 @@ import static dev.usher.seats.state.TestCounter.TILL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.BookingMoney;
+import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
-import dev.usher.seats.counter.CounterMoney;
-import dev.usher.seats.counter.CounterView;
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;

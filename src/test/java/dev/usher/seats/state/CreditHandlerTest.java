@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView.SeatState;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord.State;

@@ -4,7 +4,8 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.BookingMoney;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.PlanSeat;

@@ -4,9 +4,9 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.BookingMoney;
-import dev.usher.seats.counter.CounterMoney;
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;

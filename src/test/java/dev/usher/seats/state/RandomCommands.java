@@ -5,11 +5,12 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
 
 import dev.usher.booking.exchange.TestExchanges;
-import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.counter.CounterMoney;
-import dev.usher.seats.exchange.Exchanges;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;

@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.BookingMoney;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;

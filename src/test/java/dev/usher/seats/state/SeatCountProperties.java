@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatBlock;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.storage.ScratchFile;

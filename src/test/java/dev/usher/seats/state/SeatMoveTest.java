@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatState;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.TicketLine;

@@ -3,9 +3,10 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.BookingMoney;
-import dev.usher.seats.exchange.Exchanges;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CancelBooking;

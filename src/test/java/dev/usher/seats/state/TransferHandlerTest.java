@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.holder.TicketHolders;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.ReversalRecord;

@@ -20,7 +20,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.exchange.Exchanges;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.LedgerRecord;

@@ -1,0 +1,35 @@
+package dev.usher.seats;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.ShiftTotals;
+import java.util.List;
+
+/** Read access to a seat group's counter. Use it only inside a query of a {@code Replica}. */
+public interface CounterView {
+  /**
+   * The hold that these seats would be at a time, without an id unless they name one; or the
+   * refusal.
+   *
+   * @param revision the group's, as is the time
+   */
+  SeatResult quote(CreateHold seats, long revision, long nowMs);
+
+  /** The reservations that are not paid yet. */
+  List<BookingRecord> reservations(Page page);
+
+  /** The bookings that are owed money at the counter. */
+  List<BookingRecord> payoutsDue(Page page);
+
+  /** All amounts are 0 if the group has no money of the shift, or has forgotten it. */
+  ShiftTotals shift(String tillId, long number);
+
+  /**
+   * Bookings in the order of their {@code CounterItems.position}.
+   *
+   * @param eventId empty for all events
+   * @param after a position; empty for the beginning
+   */
+  record Page(String eventId, String after, int size) {}
+}

@@ -1,0 +1,92 @@
+package dev.usher.seats.booking;
+
+import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingNumber;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Reads a booking's part in exchanges. An <em>old</em> booking gives tickets and their value to a
+ * <em>new</em> one, and a booking can be both. Amounts are in minor units.
+ */
+public final class Exchanges {
+  private Exchanges() {}
+
+  public static BookingRef ref(String eventId, String bookingId) {
+    return BookingRef.newBuilder().setEventId(eventId).setBookingId(bookingId).build();
+  }
+
+  public static BookingRef refOf(BookingRecordOrBuilder booking) {
+    return ref(booking.getEventId(), booking.getBookingId());
+  }
+
+  public static String name(BookingRef booking) {
+    return "events/" + booking.getEventId() + "/bookings/" + booking.getBookingId();
+  }
+
+  /** The numbers of the bookings that these exchanges have made, for a sentence. */
+  public static String newNumbers(List<ExchangeRecord> exchanges) {
+    return exchanges.stream()
+        .map(ExchangeRecord::getNewBooking)
+        .map(booking -> BookingNumber.of(booking.getEventId(), booking.getBookingId()))
+        .collect(Collectors.joining(", "));
+  }
+
+  public static Optional<ExchangeRecord> find(BookingRecordOrBuilder old, BookingRef newBooking) {
+    return old.getExchangesList().stream()
+        .filter(exchange -> exchange.getNewBooking().equals(newBooking))
+        .findFirst();
+  }
+
+  /** The old booking's lines of the exchanged tickets. */
+  public static List<TicketLine> lines(BookingRecordOrBuilder old, ExchangeRecord exchange) {
+    return old.getLinesList().stream()
+        .filter(line -> exchange.getSeatIdsList().contains(line.getSeatId()))
+        .toList();
+  }
+
+  /** Whether the booking has ended because all its tickets were exchanged. */
+  public static boolean isExchanged(BookingRecordOrBuilder booking) {
+    int count = booking.getExchangesList().stream().mapToInt(ExchangeRecord::getSeatIdsCount).sum();
+    return count > 0 && count == booking.getLinesCount() && !hasLock(booking);
+  }
+
+  public static boolean hasLock(BookingRecordOrBuilder booking) {
+    return booking.getExchangesList().stream().anyMatch(ExchangeRecord::getLocked);
+  }
+
+  public static boolean isLocked(BookingRecordOrBuilder booking, String seatId) {
+    return booking.getExchangesList().stream()
+        .anyMatch(exchange -> exchange.getLocked() && exchange.getSeatIdsList().contains(seatId));
+  }
+
+  /** What new bookings have of this one's money, and have not handed back. */
+  public static long carriedOut(BookingRecordOrBuilder booking) {
+    return booking.getExchangesList().stream()
+        .mapToLong(exchange -> exchange.getCarriedMinor() - exchange.getHandedBackMinor())
+        .sum();
+  }
+
+  /** What old tickets have paid of a booking. */
+  public static long carriedIn(BookingRecordOrBuilder booking) {
+    return booking.getCounter().getPaymentsList().stream()
+        .filter(payment -> payment.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE)
+        .mapToLong(MoneyMovement::getAmountMinor)
+        .sum();
+  }
+
+  /** A new booking's refunds to the old one that are in this state. */
+  public static List<RefundRecord> handBacks(
+      BookingRecordOrBuilder booking, RefundRecord.State state) {
+    return booking.getRefundsList().stream()
+        .filter(refund -> refund.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE)
+        .filter(refund -> refund.getState() == state)
+        .toList();
+  }
+}

@@ -1,0 +1,554 @@
+package dev.usher.seats.core;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.SeatGroupView.SoldBooking;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.proto.ArchivedBooking;
+import dev.usher.seats.proto.ArchivedBookings;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.TicketIssue;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.proto.TicketRedemption;
+import dev.usher.seats.storage.HashIndex;
+import dev.usher.seats.storage.ScratchFile;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+
+/**
+ * Settled bookings on disk, in blocks of up to {@link #MAX_BLOCK_BOOKINGS} of one event. A block is
+ * kept as the bytes that it has in snapshots, so it is encoded once. The indexes point to blocks
+ * and are on disk too; a booking takes about one byte of heap.
+ *
+ * <p>Blocks never change. A booking that changes is kept in {@link BookingTable} again, which then
+ * takes precedence. If it is archived again, the later block takes precedence.
+ */
+public final class BookingArchive {
+  /** Limits the work for one log entry. */
+  public static final int MAX_BLOCK_BOOKINGS = 32;
+
+  /** Multiplier of Fibonacci hashing, which moves similar hashes far apart. */
+  private static final int HASH_SPREAD = 0x9E3779B9;
+
+  /**
+   * A booking whose seats were sold.
+   *
+   * @param soldRevision revision at which the seats were booked
+   */
+  public record Sold(BookingRecord booking, long soldRevision) {
+    public ResourceKey key() {
+      return BookingTable.keyOf(booking);
+    }
+
+    /**
+     * Drops the fields that a past event does not need: a repeated commit finds the booking by its
+     * id, and a ticket that was redeemed stays redeemed.
+     */
+    Sold trimmed() {
+      var trimmed = booking.toBuilder().clearOrderDigest().clearHoldId().clearRefundFailed();
+      trimmed.getRedemptionsBuilderList().forEach(each -> each.clearRedemptionId().clearOrigin());
+      return new Sold(trimmed.build(), soldRevision);
+    }
+  }
+
+  private final EventTable events;
+  private final ScratchFile blocks;
+  private final ScratchFile indexPages;
+  private final HashIndex byId;
+
+  /**
+   * By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. Lists
+   * buyers, and those to whom tickets were sent.
+   */
+  private final HashIndex byUser;
+
+  private final HashIndex byEvent;
+  private final HashIndex bySeat;
+  private final TreeSet<String> eventIds = new TreeSet<>();
+  private Bytes digest = Bytes.EMPTY;
+  private int count;
+
+  // Of the creation times of all bookings, in days since 1970.
+  private int firstDay = Integer.MAX_VALUE;
+  private int lastDay;
+
+  BookingArchive(EventTable events, ScratchFile.Factory files) {
+    this.events = events;
+    this.blocks = new ScratchFile(files);
+    this.indexPages = new ScratchFile(files);
+    this.byId = new HashIndex(indexPages);
+    this.byUser = new HashIndex(indexPages);
+    this.byEvent = new HashIndex(indexPages);
+    this.bySeat = new HashIndex(indexPages);
+  }
+
+  /** Adds a block of settled bookings of one event. */
+  void add(EventTable.LiveEvent event, List<Sold> settled) {
+    var block = ArchivedBookings.newBuilder().setEventId(event.id());
+    settled.forEach(sold -> block.addBookings(Codec.encode(event, sold)));
+    var piece = SeatSnapshotPiece.newBuilder().setArchivedBookings(block).build();
+    addPiece(Bytes.wrap(piece.toByteArray()), piece.getArchivedBookings());
+    flush();
+  }
+
+  /** Adds the snapshot piece that contains this block. Call {@link #flush} after the last one. */
+  public void addPiece(Bytes piece, ArchivedBookings block) {
+    if (block.getBookingsCount() > MAX_BLOCK_BOOKINGS) {
+      throw new IllegalArgumentException(block.getBookingsCount() + " bookings in a block");
+    }
+    var event = events.get(block.getEventId());
+    int address = blocks.append(piece);
+    byEvent.add(event.id().hashCode(), address);
+    for (var booking : block.getBookingsList()) {
+      byId.add(booking.getBookingId().hashCode(), address);
+      int day = dayOf(booking.getCreateTimeMillis());
+      byUser.add(userHash(booking.getUserId()) + day, address);
+      recipients(booking).forEach(id -> byUser.add(userHash(Codec.encodeId(id)) + day, address));
+      firstDay = Math.min(firstDay, day);
+      lastDay = Math.max(lastDay, day);
+      if (!event.isArchived()) {
+        booking.getSeatsList().forEach(seat -> bySeat.add(seatHash(event.id(), seat), address));
+      }
+    }
+    eventIds.add(event.id());
+    digest = new StateDigest().add(digest).add(piece).finish();
+    count += block.getBookingsCount();
+  }
+
+  private static Stream<String> recipients(ArchivedBooking booking) {
+    return booking.getIssuesList().stream()
+        .filter(issue -> !issue.getByStaff())
+        .map(TicketIssue::getHolderId);
+  }
+
+  Stream<Sold> sentTo(String userId) {
+    int[] addresses =
+        blocksOf(Codec.encodeId(userId), firstDay).values().stream()
+            .flatMapToInt(Arrays::stream)
+            .sorted()
+            .distinct()
+            .toArray();
+    return read(addresses, booking -> recipients(booking).anyMatch(userId::equals));
+  }
+
+  public Stream<BookingRecord> withReversals(ArchivedBookings block) {
+    return block.getBookingsList().stream()
+        .filter(booking -> booking.getReversalsCount() > 0)
+        .map(booking -> Codec.decode(events.get(block.getEventId()), booking).booking());
+  }
+
+  /** Similar event ids are far apart, and the seats of one event share few pages of the index. */
+  private static int seatHash(String eventId, int position) {
+    return eventId.hashCode() * HASH_SPREAD + position;
+  }
+
+  /** Halved, so that adding a day does not overflow. */
+  private static int userHash(ByteString userId) {
+    return userId.hashCode() * HASH_SPREAD / 2;
+  }
+
+  private static int dayOf(long timeMs) {
+    return Math.clamp(TimeUnit.MILLISECONDS.toDays(timeMs), 0, Integer.MAX_VALUE / 2);
+  }
+
+  void flush() {
+    indexes().forEach(HashIndex::flush);
+  }
+
+  private Stream<HashIndex> indexes() {
+    return Stream.of(byId, byUser, byEvent, bySeat);
+  }
+
+  public Optional<Sold> find(ResourceKey key) {
+    return eventIds.contains(key.eventId())
+        ? withId(key.id()).filter(sold -> sold.key().equals(key)).findFirst()
+        : Optional.empty();
+  }
+
+  /** The bookings with this id, at any event. */
+  Stream<Sold> withId(String id) {
+    var encoded = Codec.encodeId(id);
+    return read(byId.find(encoded.hashCode()), booking -> booking.getBookingId().equals(encoded));
+  }
+
+  /**
+   * Includes every archived booking of the query's page. Reads the user's blocks of one event, or
+   * day by day until the page is full. Of the user's other days, only the index entries are read.
+   */
+  Stream<Sold> candidates(UserBookingsQuery query) {
+    if (!query.eventId().isEmpty()) {
+      return ofUser(query.userId(), query.eventId());
+    }
+    var user = Codec.encodeId(query.userId());
+    var days = blocksOf(user, dayOf(query.afterTimeMs()));
+    var found = new ArrayList<Sold>();
+    for (var blocksOfDay :
+        (query.order() == UserBookingsQuery.Order.OLDEST_FIRST ? days : days.reversed())
+            .entrySet()) {
+      int day = blocksOfDay.getKey() - userHash(user);
+      read(
+              blocksOfDay.getValue(),
+              booking ->
+                  booking.getUserId().equals(user) && dayOf(booking.getCreateTimeMillis()) == day)
+          .filter(sold -> query.matches(sold.booking()))
+          .forEach(found::add);
+      if (found.size() >= query.limit()) {
+        break;
+      }
+    }
+    return found.stream();
+  }
+
+  /** Addresses of the blocks that may have bookings of a user, by their hash in the index. */
+  private NavigableMap<Integer, int[]> blocksOf(ByteString userId, int fromDay) {
+    int from = Math.max(fromDay, firstDay);
+    return from > lastDay
+        ? Collections.emptyNavigableMap()
+        : byUser.findRange(userHash(userId) + from, userHash(userId) + lastDay);
+  }
+
+  Stream<Sold> ofUser(String userId, String eventId) {
+    var encoded = Codec.encodeId(userId);
+    int[] ofEvent = byEvent.find(eventId.hashCode());
+    int[] ofBoth =
+        blocksOf(encoded, firstDay).values().stream()
+            .flatMapToInt(Arrays::stream)
+            .filter(address -> Arrays.binarySearch(ofEvent, address) >= 0)
+            .sorted()
+            .distinct()
+            .toArray();
+    return read(ofBoth, booking -> booking.getUserId().equals(encoded))
+        .filter(sold -> sold.booking().getEventId().equals(eventId));
+  }
+
+  /** The archived booking to which a seat was sold last. It misses a ticket moved there since. */
+  public Optional<Sold> holderOf(EventTable.LiveEvent event, String seatId) {
+    int position = event.plan().requirePosition(seatId);
+    return read(
+            bySeat.find(seatHash(event.id(), position)),
+            booking -> booking.getSeatsList().contains(position))
+        .filter(sold -> sold.booking().getEventId().equals(event.id()))
+        .max(Comparator.comparingLong(Sold::soldRevision));
+  }
+
+  /** The last archived state of each matching booking in these blocks. */
+  private Stream<Sold> read(int[] addresses, Predicate<ArchivedBooking> matches) {
+    var found = new LinkedHashMap<ResourceKey, Sold>();
+    for (int address : addresses) {
+      var block = readBlock(address);
+      block.getBookingsList().stream()
+          .filter(matches)
+          .map(booking -> Codec.decode(events.get(block.getEventId()), booking))
+          .forEach(sold -> found.put(sold.key(), sold));
+    }
+    return found.values().stream();
+  }
+
+  /** The next bookings of the same event, by id. Reads all blocks of the event. */
+  Stream<Sold> pageAfter(ResourceKey key, int limit) {
+    var page = new TreeMap<String, ArchivedBooking>();
+    Arrays.stream(byEvent.find(key.eventId().hashCode()))
+        .mapToObj(this::readBlock)
+        .filter(block -> block.getEventId().equals(key.eventId()))
+        .flatMap(block -> block.getBookingsList().stream())
+        .forEachOrdered(
+            booking -> {
+              var id = Codec.decodeId(booking.getBookingId());
+              if (id.compareTo(key.id()) > 0) {
+                page.put(id, booking);
+              }
+              if (page.size() > limit) {
+                page.pollLastEntry();
+              }
+            });
+    return page.values().stream().map(booking -> Codec.decode(events.get(key.eventId()), booking));
+  }
+
+  /** Reads the blocks lazily and uses no other state, so another thread may use the stream. */
+  Stream<SoldBooking> soldBookings(String eventId) {
+    return Arrays.stream(byEvent.find(eventId.hashCode()))
+        .mapToObj(this::readBlock)
+        .filter(block -> block.getEventId().equals(eventId))
+        .flatMap(block -> block.getBookingsList().stream())
+        .map(each -> new SoldBooking(each.getSoldRevision(), Codec.decodeId(each.getBookingId())));
+  }
+
+  /** Includes the blocks of events whose ids have the same hash. */
+  public int blockCount(String eventId) {
+    return byEvent.find(eventId.hashCode()).length;
+  }
+
+  /**
+   * The event's bookings in one of its blocks.
+   *
+   * @param number below {@link #blockCount}, in the order of archiving
+   */
+  public List<ResourceKey> keysInBlock(String eventId, int number) {
+    var block = readBlock(byEvent.find(eventId.hashCode())[number]);
+    return block.getEventId().equals(eventId)
+        ? block.getBookingsList().stream()
+            .map(booking -> new ResourceKey(eventId, Codec.decodeId(booking.getBookingId())))
+            .toList()
+        : List.of();
+  }
+
+  /** The first event from this one on that has archived bookings. */
+  Optional<String> nextEvent(String eventId) {
+    return Optional.ofNullable(eventIds.ceiling(eventId));
+  }
+
+  private ArchivedBookings readBlock(int address) {
+    try {
+      return SeatSnapshotPiece.parseFrom(blocks.read(address).unsafeArray()).getArchivedBookings();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("unreadable block of archived bookings", e);
+    }
+  }
+
+  /** A booking that was archived repeatedly is counted each time. */
+  public int size() {
+    return count;
+  }
+
+  public long heapBytes() {
+    return blocks.heapBytes()
+        + indexPages.heapBytes()
+        + indexes().mapToLong(HashIndex::heapBytes).sum();
+  }
+
+  public long diskBytes() {
+    return blocks.diskBytes() + indexPages.diskBytes();
+  }
+
+  /** Throws if a read or a snapshot has encountered a damaged file. */
+  public void requireIntact() {
+    blocks.requireIntact();
+    indexPages.requireIntact();
+  }
+
+  /** The blocks so far, read lazily. Fails after {@link #close}. */
+  public Stream<Bytes> snapshot() {
+    return StreamSupport.stream(
+        Spliterators.spliteratorUnknownSize(blocks.records(), Spliterator.ORDERED), false);
+  }
+
+  /** A running hash of all blocks, so nothing is read from disk. */
+  public Bytes digest() {
+    return digest;
+  }
+
+  void close() {
+    blocks.close();
+    indexPages.close();
+  }
+
+  /** See {@code ArchivedBooking} in seat_snapshot.proto. */
+  private static final class Codec {
+    private static final Pattern HEX_ID = Pattern.compile("[a-z][0-9a-f]{32}");
+    private static final int HEX_ID_BYTES = 17;
+    private static final HexFormat HEX = HexFormat.of();
+
+    private Codec() {}
+
+    static ArchivedBooking encode(EventTable.LiveEvent event, Sold sold) {
+      var booking = sold.booking();
+      var archived =
+          ArchivedBooking.newBuilder()
+              .setBookingId(encodeId(booking.getBookingId()))
+              .setUserId(encodeId(booking.getUserId()))
+              .setPaymentId(booking.getPaymentId())
+              .setTotalMinor(booking.getTotalMinor())
+              .setUncapturedMinor(booking.getTotalMinor() - booking.getCapturedMinor())
+              .setRefundedMinor(booking.getRefundedMinor())
+              .setCreateTimeMillis(booking.getCreateTimeMillis())
+              .setOrderDigest(booking.getOrderDigest())
+              .setRefundFailed(booking.getRefundFailed())
+              .setWrittenOffMinor(booking.getWrittenOffMinor())
+              .addAllStaffActions(booking.getStaffActionsList())
+              .addAllReversals(booking.getReversalsList())
+              .setPriceList(booking.getPriceList())
+              .addAllKindIds(booking.getKindIdsList())
+              .addAllRefunds(booking.getRefundsList())
+              .addAllReceipts(booking.getReceiptsList())
+              .addAllIssues(booking.getIssuesList())
+              .addAllExchanges(booking.getExchangesList())
+              .setInLedger(booking.getInLedger())
+              .setPromoId(booking.getPromoId())
+              .setPromoSpelling(booking.getPromoSpelling())
+              .setSoldRevision(sold.soldRevision())
+              .setRevision(booking.getRevision());
+      switch (booking.getState()) {
+        case STATE_CONFIRMED -> {}
+        case STATE_CANCELLED -> archived.setCancelled(true);
+        case STATE_RELEASED -> archived.setReleased(true);
+        case STATE_COMMITTED,
+            STATE_RESERVED,
+            STATE_FENCED,
+            STATE_REJECTED,
+            STATE_UNSPECIFIED,
+            UNRECOGNIZED ->
+            throw new IllegalStateException(
+                SeatResourceName.booking(sold.key()) + " cannot be archived: " + booking);
+      }
+      booking.getSeatIdsList().forEach(id -> archived.addSeats(event.plan().requirePosition(id)));
+      if (!hasLinesAsSold(event, booking)) {
+        archived.addAllLines(booking.getLinesList());
+      }
+      if (!booking.getHoldId().isEmpty()) {
+        archived.setHoldId(encodeId(booking.getHoldId()));
+      }
+      if (booking.hasCounter()) {
+        archived.setCounter(booking.getCounter());
+      }
+      if (booking.getRedemptionsCount() > 0) {
+        encodeRedemptions(booking, archived);
+      }
+      return archived.build();
+    }
+
+    /** One with reversals keeps its lines: a restore reads it before the price lists. */
+    private static boolean hasLinesAsSold(EventTable.LiveEvent event, BookingRecord booking) {
+      return booking.getInLedger()
+          && booking.getReversalsCount() == 0
+          && booking.getIssuesList().stream().allMatch(each -> each.getPreviousSeatIdsCount() == 0)
+          && booking.getLinesCount() == booking.getSeatIdsCount()
+          && booking.getLinesList().equals(Bookkeeper.linesAsSold(event, booking));
+    }
+
+    /** With the seats of returned tickets. */
+    private static List<String> soldSeats(BookingRecordOrBuilder booking) {
+      return booking.getLinesCount() == 0
+          ? booking.getSeatIdsList()
+          : booking.getLinesList().stream().map(TicketLine::getSeatId).toList();
+    }
+
+    private static void encodeRedemptions(BookingRecord booking, ArchivedBooking.Builder archived) {
+      boolean hasIds =
+          booking.getRedemptionsList().stream().anyMatch(each -> !each.getRedemptionId().isEmpty());
+      boolean hasOrigins =
+          booking.getRedemptionsList().stream().anyMatch(TicketRedemption::hasOrigin);
+      for (var seatId : soldSeats(booking)) {
+        var redemption =
+            booking.getRedemptionsList().stream()
+                .filter(each -> each.getSeatId().equals(seatId))
+                .findFirst()
+                .orElse(TicketRedemption.getDefaultInstance());
+        archived.addRedeemTimesMillis(redemption.getTimeMillis());
+        archived.addRedeemRevisions(redemption.getRevision());
+        if (hasIds) {
+          archived.addRedemptionIds(encodeId(redemption.getRedemptionId()));
+        }
+        if (hasOrigins) {
+          archived.addRedeemOrigins(redemption.getOrigin());
+        }
+      }
+    }
+
+    static Sold decode(EventTable.LiveEvent event, ArchivedBooking archived) {
+      var booking =
+          BookingRecord.newBuilder()
+              .setEventId(event.id())
+              .setBookingId(decodeId(archived.getBookingId()))
+              .setUserId(decodeId(archived.getUserId()))
+              .setPaymentId(archived.getPaymentId())
+              .setState(
+                  archived.getCancelled()
+                      ? State.STATE_CANCELLED
+                      : archived.getReleased() ? State.STATE_RELEASED : State.STATE_CONFIRMED)
+              .setTotalMinor(archived.getTotalMinor())
+              .setCurrency(event.currency())
+              .setCapturedMinor(archived.getTotalMinor() - archived.getUncapturedMinor())
+              .setRefundedMinor(archived.getRefundedMinor())
+              .setOrderDigest(archived.getOrderDigest())
+              .setRefundFailed(archived.getRefundFailed())
+              .setWrittenOffMinor(archived.getWrittenOffMinor())
+              .addAllStaffActions(archived.getStaffActionsList())
+              .setCreateTimeMillis(archived.getCreateTimeMillis())
+              .addAllReversals(archived.getReversalsList())
+              .setPriceList(archived.getPriceList())
+              .addAllKindIds(archived.getKindIdsList())
+              .addAllLines(archived.getLinesList())
+              .addAllRefunds(archived.getRefundsList())
+              .addAllReceipts(archived.getReceiptsList())
+              .addAllIssues(archived.getIssuesList())
+              .addAllExchanges(archived.getExchangesList())
+              .setInLedger(archived.getInLedger())
+              .setPromoId(archived.getPromoId())
+              .setPromoSpelling(archived.getPromoSpelling())
+              .setRevision(archived.getRevision());
+      if (!archived.getHoldId().isEmpty()) {
+        booking.setHoldId(decodeId(archived.getHoldId()));
+      }
+      if (archived.hasCounter()) {
+        booking.setCounter(archived.getCounter());
+      }
+      for (int position : archived.getSeatsList()) {
+        booking.addSeatIds(event.plan().seat(position).getSeatId());
+      }
+      if (archived.getInLedger() && archived.getLinesCount() == 0) {
+        booking.addAllLines(Bookkeeper.linesAsSold(event, booking));
+      }
+      var soldSeats = soldSeats(booking);
+      IntStream.range(0, archived.getRedeemTimesMillisCount())
+          .filter(i -> archived.getRedeemRevisions(i) > 0)
+          .mapToObj(i -> decodeRedemption(archived, i, soldSeats.get(i)))
+          .sorted(Comparator.comparingLong(TicketRedemption::getRevision))
+          .forEach(booking::addRedemptions);
+      return new Sold(booking.build(), archived.getSoldRevision());
+    }
+
+    private static TicketRedemption decodeRedemption(
+        ArchivedBooking archived, int i, String seatId) {
+      var redemption =
+          TicketRedemption.newBuilder()
+              .setSeatId(seatId)
+              .setTimeMillis(archived.getRedeemTimesMillis(i))
+              .setRevision(archived.getRedeemRevisions(i));
+      if (archived.getRedemptionIdsCount() > 0) {
+        redemption.setRedemptionId(decodeId(archived.getRedemptionIds(i)));
+      }
+      if (archived.getRedeemOriginsCount() > 0
+          && archived.getRedeemOrigins(i).getSerializedSize() > 0) {
+        redemption.setOrigin(archived.getRedeemOrigins(i));
+      }
+      return redemption.build();
+    }
+
+    static ByteString encodeId(String id) {
+      if (HEX_ID.matcher(id).matches()) {
+        return ByteString.copyFromUtf8(id.substring(0, 1))
+            .concat(ByteString.copyFrom(HEX.parseHex(id, 1, id.length())));
+      }
+      return ByteString.copyFrom(new byte[1]).concat(ByteString.copyFromUtf8(id));
+    }
+
+    static String decodeId(ByteString id) {
+      return id.byteAt(0) == 0
+          ? id.substring(1).toStringUtf8()
+          : (char) id.byteAt(0) + HEX.formatHex(id.toByteArray(), 1, HEX_ID_BYTES);
+    }
+  }
+}

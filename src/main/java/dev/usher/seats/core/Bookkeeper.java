@@ -1,0 +1,300 @@
+package dev.usher.seats.core;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.BookingReceipt;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.LedgerEvent;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.LedgerRefund;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Stores each change of a booking together with its records in the ledger, so that a booking is the
+ * sum of its records (G13). Before cluster version 5 it only stores the booking.
+ *
+ * <p>Older bookings are not migrated in bulk. They are {@linkplain #upgraded upgraded} when they
+ * are read, and get an opening record when they first change.
+ */
+public final class Bookkeeper {
+  public interface RecordObserver {
+    void recorded(long timeMs, LedgerRecord record, BookingRecord before, BookingRecord after);
+  }
+
+  private final EventTable events;
+  private final BookingTable bookings;
+  private final Ledger ledger;
+  private final List<RecordObserver> recordObservers = new ArrayList<>();
+  private final List<Consumer<BookingRecord>> observers = new ArrayList<>();
+
+  Bookkeeper(EventTable events, BookingTable bookings, Ledger ledger) {
+    this.events = events;
+    this.bookings = bookings;
+    this.ledger = ledger;
+  }
+
+  /** Passes each booking that is stored to a table that lists some of them. */
+  public void afterChange(Consumer<BookingRecord> observer) {
+    observers.add(observer);
+  }
+
+  /** Passes on each record about a change of a booking. */
+  public void afterRecord(RecordObserver observer) {
+    recordObservers.add(observer);
+  }
+
+  public boolean hasLedger() {
+    return ledger.isEnabled();
+  }
+
+  public static SeatResult noLedger() {
+    return SeatResults.refused(
+        SeatResults.refusal(
+            ErrorReason.NOT_READY, "Some nodes run an older version; upgrade them first."));
+  }
+
+  /** Applies a command about a cursor on the ledger. */
+  public SeatResult ifLedger(Supplier<Optional<Refusal>> command) {
+    return hasLedger()
+        ? command.get().map(SeatResults::refused).orElseGet(SeatResults::done)
+        : noLedger();
+  }
+
+  public <C> EntryHandlers.Handler<C> needsLedger(EntryHandlers.Handler<C> handler) {
+    return (index, timeMs, command) ->
+        hasLedger() ? handler.apply(index, timeMs, command) : noLedger();
+  }
+
+  /** Passes the {@linkplain #upgraded upgraded} booking to a command, or refuses the command. */
+  public SeatResult withBooking(ResourceKey key, Function<BookingRecord, SeatResult> command) {
+    return bookings.find(key).map(this::upgraded).map(command).orElseGet(() -> notFound(key));
+  }
+
+  public static SeatResult notFound(ResourceKey key) {
+    return SeatResults.refused(SeatResults.notFound(SeatResourceName.booking(key)));
+  }
+
+  /** Adds the lines and the pending refund that a booking from before the ledger lacks. */
+  public BookingRecord upgraded(BookingRecord booking) {
+    boolean lacksLines = booking.getLinesCount() == 0 && BookingTable.isSold(booking);
+    boolean lacksRefund = booking.getRefundsCount() == 0 && booking.getRefundPending();
+    if (!hasLedger() || !(lacksLines || lacksRefund)) {
+      return booking;
+    }
+    var upgraded = booking.toBuilder();
+    if (lacksLines) {
+      for (var line : linesAsSold(events.get(booking.getEventId()), booking)) {
+        upgraded.addLines(
+            BookingTable.hasSeats(booking) ? line : TicketLines.returned(line, false));
+      }
+    }
+    if (lacksRefund) {
+      upgraded.addRefunds(RefundRules.ofOldBooking(booking));
+    }
+    return upgraded.build();
+  }
+
+  /** The lines that follow from the price list, for a booking that has returned no ticket. */
+  static List<TicketLine> linesAsSold(EventTable.LiveEvent event, BookingRecordOrBuilder booking) {
+    var prices = event.priceList(booking.getPriceList());
+    var lines = new ArrayList<TicketLine>(booking.getSeatIdsCount());
+    for (int i = 0; i < booking.getSeatIdsCount(); i++) {
+      var seatId = booking.getSeatIds(i);
+      var kindId = booking.getKindIdsCount() == 0 ? "" : booking.getKindIds(i);
+      var price =
+          TicketPrice.of(prices, categoryOf(event, seatId), kindId)
+              .orElseThrow(() -> new IllegalStateException("no price for " + booking));
+      lines.add(TicketLines.sold(seatId, price));
+    }
+    return lines;
+  }
+
+  public static String categoryOf(EventTable.LiveEvent event, String seatId) {
+    return event.plan().seat(event.plan().requirePosition(seatId)).getCategory();
+  }
+
+  /** Stores a booking that was just committed, with its lines. A free one is sold at once. */
+  public BookingRecord commit(long index, long timeMs, BookingRecord committed) {
+    var booking = upgraded(committed);
+    return store(
+        index,
+        timeMs,
+        booking.toBuilder(),
+        booking.getState() == State.STATE_CONFIRMED ? List.of(sale(booking)) : List.of());
+  }
+
+  /** Stores a change that the ledger does not record. */
+  public BookingRecord put(long index, long timeMs, BookingRecord.Builder changed) {
+    return store(index, timeMs, changed, List.of());
+  }
+
+  /**
+   * Stores a change and appends its records. One that changes the booking's value gets a receipt.
+   *
+   * @param before as {@link #upgraded} gives it
+   * @param records without event and booking
+   */
+  public BookingRecord put(
+      long index,
+      long timeMs,
+      BookingRecord before,
+      BookingRecord.Builder changed,
+      List<LedgerRecord.Builder> records) {
+    if (hasLedger() && !before.getInLedger() && hasHistory(before)) {
+      append(index, timeMs, changed, opening(before));
+    }
+    var after = store(index, timeMs, changed, records);
+    for (var record : records) {
+      var written = record.setRevision(index).build();
+      recordObservers.forEach(observer -> observer.recorded(timeMs, written, before, after));
+    }
+    return after;
+  }
+
+  private static boolean hasHistory(BookingRecord booking) {
+    return booking.getState() == State.STATE_CONFIRMED || booking.getCapturedMinor() > 0;
+  }
+
+  private BookingRecord store(
+      long index, long timeMs, BookingRecord.Builder changed, List<LedgerRecord.Builder> records) {
+    if (hasLedger()) {
+      records.forEach(record -> append(index, timeMs, changed, record));
+    }
+    var booking = changed.setRevision(index).build();
+    bookings.put(booking, timeMs);
+    observers.forEach(observer -> observer.accept(booking));
+    return booking;
+  }
+
+  private void append(
+      long index, long timeMs, BookingRecord.Builder booking, LedgerRecord.Builder record) {
+    // A fenced booking may name an event that does not exist.
+    var event =
+        events
+            .find(booking.getEventId())
+            .map(Bookkeeper::label)
+            .orElseGet(
+                () ->
+                    LedgerEvent.newBuilder()
+                        .setEventId(booking.getEventId())
+                        .setCurrency(booking.getCurrency())
+                        .build());
+    record.setEvent(event).setBookingId(booking.getBookingId());
+    if (record.getLinesCount() > 0 && record.getType() != Type.TYPE_REDEMPTION) {
+      record.setPriceList(booking.getPriceList());
+    }
+    booking.setInLedger(true);
+    long gross = TicketLines.gross(record.getLinesList());
+    if (gross == 0 || record.getType() == Type.TYPE_OPENING) {
+      ledger.append(index, timeMs, record);
+      return;
+    }
+    booking.addReceipts(
+        BookingReceipt.newBuilder()
+            .setNumber(ledger.appendWithReceipt(index, timeMs, record).getReceipt())
+            .setAmountMinor(gross)
+            .setTimeMillis(timeMs));
+  }
+
+  /** Appends a record about an event itself, and returns its number. */
+  public long append(
+      long index, long timeMs, EventTable.LiveEvent event, LedgerRecord.Builder record) {
+    ledger.append(index, timeMs, record.setEvent(label(event)));
+    return ledger.lastNumber();
+  }
+
+  /** The event as a record names it. */
+  public static LedgerEvent label(EventTable.LiveEvent event) {
+    return LedgerEvent.newBuilder()
+        .setEventId(event.id())
+        .setDisplayName(event.row().getDisplayName())
+        .setStartTimeMillis(event.row().getStartTimeMillis())
+        .setCurrency(event.currency())
+        .setTimeZone(
+            event.row().getTimeZone().isEmpty()
+                ? event.row().getVenue().getTimeZone()
+                : event.row().getTimeZone())
+        .setVenueDisplayName(event.row().getVenue().getDisplayName())
+        .build();
+  }
+
+  /** The record of a booking that is confirmed now. */
+  public LedgerRecord.Builder sale(BookingRecord booking) {
+    var record = record(Type.TYPE_SALE).setActor(LedgerRecord.Actor.ACTOR_BUYER);
+    return addMoney(
+        record.addAllLines(saleLines(booking)),
+        Method.METHOD_CARD,
+        booking.getTotalMinor(),
+        booking.getPaymentId());
+  }
+
+  private List<LedgerLine> saleLines(BookingRecord booking) {
+    return booking.getLinesList().stream()
+        .filter(line -> !line.getReturned())
+        .map(
+            line ->
+                TicketLines.sale(
+                    line, categoryOf(events.get(booking.getEventId()), line.getSeatId())))
+        .map(line -> line.toBuilder().setPromoSpelling(booking.getPromoSpelling()).build())
+        .toList();
+  }
+
+  private LedgerRecord.Builder opening(BookingRecord booking) {
+    var record = record(Type.TYPE_OPENING).addAllLines(saleLines(booking));
+    long kept =
+        booking.getCapturedMinor()
+            - booking.getRefundedMinor()
+            - BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
+    addMoney(record, Method.METHOD_CARD, kept, booking.getPaymentId());
+    return addMoney(record, Method.METHOD_OTHER, -booking.getWrittenOffMinor(), "");
+  }
+
+  public static LedgerRecord.Builder record(Type type) {
+    return LedgerRecord.newBuilder().setType(type);
+  }
+
+  /** A record about a refund or dispute. */
+  public static LedgerRecord.Builder record(Type type, int refundNumber, long amountMinor) {
+    return record(type)
+        .setRefund(LedgerRefund.newBuilder().setNumber(refundNumber).setAmountMinor(amountMinor));
+  }
+
+  public static LedgerRecord.Builder byStaff(LedgerRecord.Builder record, StaffAction staff) {
+    return record
+        .setActor(LedgerRecord.Actor.ACTOR_STAFF)
+        .setStaffUserId(staff.getUserId())
+        .setReason(staff.getReason());
+  }
+
+  /** Adds nothing for an amount of 0. */
+  public static LedgerRecord.Builder addMoney(
+      LedgerRecord.Builder record, Method method, long amountMinor, String reference) {
+    return amountMinor == 0
+        ? record
+        : record.addMoney(
+            MoneyMovement.newBuilder()
+                .setMethod(method)
+                .setAmountMinor(amountMinor)
+                .setReference(reference));
+  }
+}

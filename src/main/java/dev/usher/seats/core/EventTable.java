@@ -1,0 +1,621 @@
+package dev.usher.seats.core;
+
+import com.google.protobuf.ByteString;
+import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.replica.statemachine.TimedQueue;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.event.EventRows;
+import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.price.PriceLists;
+import dev.usher.seats.proto.CreateEvent;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.EventState;
+import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PriceRecord;
+import dev.usher.seats.proto.PromoTerms;
+import dev.usher.seats.proto.PublishEvent;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.SeatStates;
+import dev.usher.seats.table.Tables;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The events of the group with their seats. */
+public final class EventTable {
+  private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
+
+  private final GroupVersion version;
+  private final TreeMap<String, LiveEvent> events = new TreeMap<>();
+  private final SeatPlan.Plans plans;
+  private final PriceListTable priceLists;
+  private final SeatWatches watches;
+  private final TimedQueue<String> archiveQueue = new TimedQueue<>();
+
+  // While a snapshot is restored: the event of the next seats, and how many it has already.
+  private String restoredEventId = "";
+  private int restoredSeats;
+  private final List<SeatPlan> restoredPlans = new ArrayList<>();
+
+  private boolean followsFirstRelease;
+
+  EventTable(SeatPlan.Plans plans, SeatWatches watches, Tables tables, GroupVersion version) {
+    this.version = version;
+    this.priceLists = new PriceListTable(tables, this);
+    this.plans = plans;
+    this.watches = watches;
+  }
+
+  /** While this is on, sales and cancellations do not end; see {@code FirstReleaseLog}. */
+  public void followFirstRelease(boolean follows) {
+    followsFirstRelease = follows;
+  }
+
+  public boolean followsFirstRelease() {
+    return followsFirstRelease;
+  }
+
+  public SeatResult create(long index, CreateEvent command) {
+    var problem = check(command);
+    if (problem.isPresent()) {
+      return SeatResults.refused(problem.get());
+    }
+    var eventId = command.getEventId();
+    var existing = events.get(eventId);
+    if (existing != null) {
+      return existing.isDefinedBy(command, version.has(ClusterFeature.CATALOG_CHANGES))
+          ? SeatResults.done()
+          : SeatResults.refused(
+              ErrorReason.EVENT_EXISTS,
+              SeatResourceName.event(eventId),
+              SeatResourceName.event(eventId) + " already exists; use another id.");
+    }
+    if (events.size() >= SeatLimits.MAX_EVENTS_PER_GROUP) {
+      return SeatResults.refused(SeatResults.groupFull("events", SeatLimits.MAX_EVENTS_PER_GROUP));
+    }
+    var definition = command.toBuilder().clearPlan().build();
+    var row = firstRow(definition, false, index).toBuilder();
+    add(
+        definition,
+        row.setCreateRevision(version.has(ClusterFeature.CATALOG_CHANGES) ? index : 0).build(),
+        plans.share(command.getPlan()));
+    return SeatResults.done();
+  }
+
+  /** The row of an event that has never been updated. */
+  private static EventRecord firstRow(CreateEvent definition, boolean published, long revision) {
+    return EventRows.of(definition).toBuilder()
+        .setPublished(published)
+        .setRevision(revision)
+        .build();
+  }
+
+  private LiveEvent add(CreateEvent definition, EventRecord row, SeatPlan plan) {
+    var id = definition.getEventId();
+    var event =
+        new LiveEvent(
+            definition,
+            row,
+            plan,
+            position -> watches.recordChange(id, position),
+            this::followsFirstRelease,
+            () -> version.has(ClusterFeature.CATALOG_CHANGES));
+    events.put(id, event);
+    archiveQueue.add(event.archiveMs, id);
+    return event;
+  }
+
+  /** The next event whose bookings can be archived at log time {@code timeMs}. */
+  public Optional<LiveEvent> findArchivable(long timeMs) {
+    return archiveQueue.firstDue(timeMs).map(this::get);
+  }
+
+  void postponeArchive(LiveEvent event, long timeMs) {
+    archiveQueue.remove(event.archiveMs, event.id());
+    event.archiveMs = timeMs;
+    archiveQueue.add(timeMs, event.id());
+  }
+
+  /** Archives the event's seats, after its last booking. */
+  void archiveSeats(LiveEvent event) {
+    archiveQueue.remove(event.archiveMs, event.id());
+    event.isArchived = true;
+    event.seats.compactIfIdle();
+    if (!event.seats.isCompact()) {
+      throw new IllegalStateException(event.id() + " is archived while seats have holders");
+    }
+  }
+
+  /** Replaces the row of an event that is not archived. Its archive time follows its times. */
+  public void put(long index, EventRecord row) {
+    var event = get(row.getEventId());
+    long usualBeforeMs = event.usualArchiveMs();
+    event.row = row.toBuilder().setRevision(index).build();
+    if (event.usualArchiveMs() != usualBeforeMs) {
+      postponeArchive(event, event.usualArchiveMs());
+    }
+  }
+
+  /** Nothing may refer to the event. */
+  public void remove(long index, LiveEvent event) {
+    priceLists.removeAll(event);
+    events.remove(event.id());
+    if (!event.isArchived) {
+      archiveQueue.remove(event.archiveMs, event.id());
+    }
+    watches.end(event.id(), index);
+  }
+
+  /** After a restore that has taken this replica from one revision to another. */
+  public void endWatchesOfDeleted(long fromRevision, long toRevision) {
+    for (var eventId : watches.watchedEvents()) {
+      if (find(eventId).filter(e -> e.row.getCreateRevision() <= fromRevision).isEmpty()) {
+        watches.end(eventId, toRevision);
+      }
+    }
+  }
+
+  public static Optional<Refusal> check(EventRecord row) {
+    if (row.getSerializedSize() > SeatLimits.MAX_EVENT_BYTES) {
+      return SeatCommandChecks.malformed(
+          "event", "at most " + SeatLimits.MAX_EVENT_BYTES + " bytes");
+    }
+    return checkLimits(row.getSeatLimitPerBooking(), row.getSeatLimitPerUser())
+        .or(() -> SeatCommandChecks.text("display_name", row.getDisplayName()));
+  }
+
+  private static Optional<Refusal> checkLimits(int limit, int userLimit) {
+    if (limit < 0 || limit > SeatLimits.MAX_SEATS_PER_BOOKING) {
+      return SeatCommandChecks.malformed(
+          "seat_limit_per_booking", "0 to " + SeatLimits.MAX_SEATS_PER_BOOKING);
+    }
+    if (userLimit < 0 || userLimit > SeatLimits.MAX_SEATS_PER_PLAN) {
+      return SeatCommandChecks.malformed(
+          "seat_limit_per_user", "0 to " + SeatLimits.MAX_SEATS_PER_PLAN);
+    }
+    return Optional.empty();
+  }
+
+  private static Optional<Refusal> check(CreateEvent command) {
+    var limits = checkLimits(command.getSeatLimitPerBooking(), command.getSeatLimitPerUser());
+    if (limits.isPresent()) {
+      return limits;
+    }
+    if (!CURRENCY.matcher(command.getCurrency()).matches()) {
+      return SeatCommandChecks.malformed("currency", "an ISO 4217 code is needed, such as EUR");
+    }
+    return SeatCommandChecks.ids("event_id", command.getEventId(), "venue_id", command.getVenueId())
+        .or(() -> SeatCommandChecks.text("display_name", command.getDisplayName()))
+        .or(() -> SeatCommandChecks.text("venue_display_name", command.getVenueDisplayName()))
+        .or(() -> SeatCommandChecks.text("city", command.getCity()))
+        .or(() -> SeatCommandChecks.info(command.getInfo()))
+        .or(() -> check(EventRows.of(command)))
+        .or(() -> SeatCommandChecks.plan(command.getPlan()))
+        .or(() -> checkPrices(command))
+        .or(
+            () ->
+                command.hasPriceTerms()
+                    ? PriceListTable.check(
+                        PriceLists.first(command), command.getPlan().getCategoriesList())
+                    : Optional.empty());
+  }
+
+  private static Optional<Refusal> checkPrices(CreateEvent command) {
+    Set<String> missing = new HashSet<>(command.getPlan().getCategoriesList());
+    for (PriceRecord price : command.getPricesList()) {
+      if (!missing.remove(price.getCategory())) {
+        return SeatCommandChecks.malformed(
+            "prices", "'" + price.getCategory() + "' is not a category of the plan, or repeated");
+      }
+      if (price.getPriceMinor() < 0 || price.getPriceMinor() > SeatLimits.MAX_PRICE_MINOR) {
+        return SeatCommandChecks.malformed(
+            "prices", "0 to " + SeatLimits.MAX_PRICE_MINOR + " minor units");
+      }
+    }
+    return missing.stream()
+        .sorted()
+        .findFirst()
+        .map(category -> SeatResults.malformed("prices", "'" + category + "' has no price"));
+  }
+
+  public SeatResult publish(long index, PublishEvent command) {
+    var event = find(command.getEventId());
+    if (event.isEmpty()) {
+      return SeatResults.refused(
+          SeatResults.notFound(SeatResourceName.event(command.getEventId())));
+    }
+    var cancelled = event.get().checkNotCancelled();
+    if (cancelled.isPresent()) {
+      return SeatResults.refused(cancelled.get());
+    }
+    event.get().publish(index);
+    return SeatResults.done();
+  }
+
+  public PriceListTable priceLists() {
+    return priceLists;
+  }
+
+  public Optional<LiveEvent> find(String eventId) {
+    return Optional.ofNullable(events.get(eventId));
+  }
+
+  /** The event's own instance of the id string, to save memory. */
+  String sharedId(String eventId) {
+    var event = events.get(eventId);
+    return event == null ? eventId : event.id();
+  }
+
+  /** For events that must exist, because something refers to them. */
+  public LiveEvent get(String eventId) {
+    return find(eventId)
+        .orElseThrow(() -> new IllegalStateException("no " + SeatResourceName.event(eventId)));
+  }
+
+  public Collection<LiveEvent> all() {
+    return List.copyOf(events.values());
+  }
+
+  public long bytes() {
+    return events.values().stream().mapToLong(event -> event.seats().bytes()).sum();
+  }
+
+  public Stream<SeatSnapshotPiece> snapshot(int clusterVersion) {
+    IdentityHashMap<SeatPlan, Integer> planIndexes = new IdentityHashMap<>();
+    List<Stream<SeatSnapshotPiece>> pieces = new ArrayList<>();
+    for (var event : events.values()) {
+      int next = planIndexes.size();
+      int index = planIndexes.computeIfAbsent(event.plan, plan -> next);
+      if (index == next) {
+        pieces.add(
+            Stream.of(event.plan)
+                .map(p -> SeatSnapshotPiece.newBuilder().setPlan(p.definition()).build()));
+      }
+      pieces.add(event.snapshot(index, clusterVersion));
+    }
+    // flatMap is lazy: it serializes the seats of one event at a time.
+    return pieces.stream().flatMap(event -> event);
+  }
+
+  /** A plan of the events that follow. */
+  public void restore(Plan plan) {
+    restoredPlans.add(plans.share(plan));
+  }
+
+  /** The seats of the event follow. */
+  public void restore(EventState state) {
+    if (state.getPlanIndex() < 0 || state.getPlanIndex() >= restoredPlans.size()) {
+      throw new IllegalArgumentException("no plan " + state.getPlanIndex());
+    }
+    var plan = restoredPlans.get(state.getPlanIndex());
+    var row =
+        state.hasRow()
+            ? state.getRow()
+            : firstRow(state.getDefinition(), state.getPublished(), state.getRevision());
+    var event = add(state.getDefinition(), row, plan);
+    if (state.getArchiveTimeMillis() > 0) {
+      postponeArchive(event, state.getArchiveTimeMillis());
+    }
+    if (state.getArchivedSeatsRevision() > 0) {
+      archiveQueue.remove(event.archiveMs, event.id());
+      event.isArchived = true;
+      event.seats.compact(state.getArchivedSeatsRevision());
+    } else if (state.getCompactSeatsRevision() > 0) {
+      event.seats.compact(state.getCompactSeatsRevision());
+    }
+    BitSet.valueOf(state.getSeatsOfArchivedBookings().toByteArray()).stream()
+        .forEach(event.seats::restoreArchived);
+    restoredEventId = event.id();
+    restoredSeats = 0;
+  }
+
+  public void restore(SeatStates states) {
+    get(restoredEventId).seats().restore(restoredSeats, states);
+    restoredSeats += states.getChangedRevisionsCount();
+  }
+
+  /** Makes a checked list the event's current one, and reports new prices to the watches. */
+  public void reprice(long index, LiveEvent event, PriceList list) {
+    priceLists.add(index, event, list);
+    event
+        .seats
+        .positionsChangedAfter(index - 1)
+        .forEach(position -> watches.recordChange(event.id(), position));
+  }
+
+  /** After a restore: reports all seats that changed after a revision to the watches. */
+  public void markChangedAfter(long revision) {
+    events.forEach(
+        (eventId, event) ->
+            event
+                .seats()
+                .positionsChangedAfter(revision)
+                .forEach(position -> watches.recordChange(eventId, position)));
+  }
+
+  public void clear() {
+    events.clear();
+    archiveQueue.clear();
+    restoredPlans.clear();
+  }
+
+  /**
+   * @param archivedHolder see {@link SeatInventory#digest}
+   */
+  public void digest(StateDigest digest, BiFunction<LiveEvent, String, String> archivedHolder) {
+    digest.add(events.size());
+    for (var event : events.values()) {
+      event.digest(digest);
+      event.seats.digest(digest, seatId -> archivedHolder.apply(event, seatId));
+    }
+  }
+
+  public static final class LiveEvent {
+    /** The first one, without the plan. Recognizes a repeated create. */
+    private final CreateEvent definition;
+
+    private final SeatPlan plan;
+    private final List<PriceList> priceLists = new ArrayList<>(1);
+    private final SeatInventory seats;
+    private final BooleanSupplier neverEnds;
+    private EventRecord row;
+    private boolean isArchived;
+
+    /** Log time from which its settled bookings are archived. */
+    private long archiveMs;
+
+    LiveEvent(
+        CreateEvent definition,
+        EventRecord row,
+        SeatPlan plan,
+        IntConsumer changed,
+        BooleanSupplier neverEnds,
+        BooleanSupplier followsPositions) {
+      this.neverEnds = neverEnds;
+      this.definition = definition;
+      this.plan = plan;
+      this.row = row;
+      priceLists.add(PriceLists.first(definition));
+      Map<String, Long> prices = new HashMap<>();
+      definition.getPricesList().forEach(p -> prices.put(p.getCategory(), p.getPriceMinor()));
+      this.seats =
+          new SeatInventory(
+              plan,
+              prices,
+              row.getRevision(),
+              changed,
+              followsPositions,
+              () -> this.row.getVenue().getBestSeatId());
+      this.archiveMs = usualArchiveMs();
+    }
+
+    private long usualArchiveMs() {
+      long delayMs = SeatLimits.ARCHIVE_DELAY.toMillis();
+      long endMs =
+          Math.max(
+              Math.max(row.getStartTimeMillis(), row.getMoveReturnEndTimeMillis()),
+              Math.max(EventRows.saleEndMs(row), EventRows.refundEndMs(row)));
+      return Math.min(endMs, Long.MAX_VALUE - delayMs) + delayMs;
+    }
+
+    public String id() {
+      return definition.getEventId();
+    }
+
+    /** Whether the event is long past, so that its seats no longer change. */
+    public boolean isArchived() {
+      return isArchived;
+    }
+
+    public SeatPlan plan() {
+      return plan;
+    }
+
+    /** Whether its archiving has begun, or is due. */
+    public boolean isPastArchiveTime(long timeMs) {
+      return isArchived || timeMs >= usualArchiveMs();
+    }
+
+    boolean isDefinedBy(CreateEvent command, boolean ignoresVenueDetails) {
+      var other = command.toBuilder().clearPlan().build();
+      return plan.definition().equals(command.getPlan())
+          && (ignoresVenueDetails
+              ? EventRows.withoutVenueDetails(definition)
+                  .equals(EventRows.withoutVenueDetails(other))
+              : definition.equals(other));
+    }
+
+    void publish(long index) {
+      if (!row.getPublished()) {
+        row = row.toBuilder().setPublished(true).setRevision(index).build();
+      }
+    }
+
+    /** The event as it is. {@link EventTable#put} replaces it. */
+    public EventRecord row() {
+      return row;
+    }
+
+    public SeatInventory seats() {
+      return seats;
+    }
+
+    /** One of the lists that the event has had. List 0 has the prices that it was created with. */
+    public PriceList priceList(int number) {
+      return priceLists.get(number);
+    }
+
+    /** The list by which new holds and bookings are priced. */
+    public PriceList priceList() {
+      return priceLists.getLast();
+    }
+
+    /** For {@link PriceListTable}, which stores the list. */
+    void reprice(PriceList next, long revision) {
+      priceLists.add(next);
+      seats.reprice(next.getPricesList(), revision);
+    }
+
+    public String currency() {
+      return definition.getCurrency();
+    }
+
+    public static final int NO_LIMIT = Integer.MAX_VALUE;
+
+    /**
+     * Seats that one user can hold and book together. If the organizer sets no limit, one applies
+     * only where seats are free of charge, because one user could take them all.
+     */
+    public int userSeatLimit() {
+      int limit = row.getSeatLimitPerUser();
+      if (limit > 0) {
+        return limit;
+      }
+      return PriceLists.hasFreeTicket(priceList())
+          ? SeatLimits.HELD_SEATS_FACTOR * seatLimit()
+          : NO_LIMIT;
+    }
+
+    public int seatLimit() {
+      int limit = row.getSeatLimitPerBooking();
+      return limit == 0 ? SeatLimits.DEFAULT_SEATS_PER_BOOKING : limit;
+    }
+
+    /** For a new hold, or a booking without one, at log time {@code timeMs}. */
+    public Optional<Refusal> checkOnSale(long timeMs, PromoTerms promo) {
+      if (row.hasCancellation()) {
+        return checkNotCancelled();
+      }
+      return switch (EventRows.saleState(row, timeMs, promo.getOpensPresale())) {
+        case OPEN -> Optional.empty();
+        case NOT_STARTED ->
+            Optional.of(refusal(ErrorReason.SALE_NOT_STARTED, "The sale of %s has not started."));
+        case PAUSED -> Optional.of(refusal(ErrorReason.SALE_PAUSED, "The sale of %s is paused."));
+        case ENDED ->
+            neverEnds.getAsBoolean()
+                ? Optional.empty()
+                : Optional.of(refusal(ErrorReason.SALE_ENDED, "The sale of %s has ended."));
+      };
+    }
+
+    public Optional<Refusal> checkNotCancelled() {
+      return row.hasCancellation()
+          ? Optional.of(refusal(ErrorReason.EVENT_CANCELLED, "%s is cancelled."))
+          : Optional.empty();
+    }
+
+    /** Whether a hold that was given can still be paid, whatever has become of the sale. */
+    public boolean honoursHolds(long timeMs) {
+      long endMs = Math.max(row.getStartTimeMillis(), EventRows.saleEndMs(row));
+      return !row.hasCancellation() && timeMs - SeatLimits.MAX_HOLD_TTL.toMillis() < endMs;
+    }
+
+    /** For the booking of a hold, which a pause does not stop. */
+    public Optional<Refusal> checkHoldPayable(long timeMs, PromoTerms promo) {
+      return EventRows.saleState(row, timeMs, promo.getOpensPresale()) == EventRows.SaleState.PAUSED
+          ? Optional.empty()
+          : checkOnSale(timeMs, promo);
+    }
+
+    /** At log time {@code timeMs}. */
+    public Optional<Refusal> checkRefundable(long timeMs) {
+      return timeMs < EventRows.refundEndMs(row) || neverEnds.getAsBoolean()
+          ? Optional.empty()
+          : Optional.of(
+              refusal(
+                  ErrorReason.REFUND_WINDOW_CLOSED, "Bookings of %s can no longer be cancelled."));
+    }
+
+    private Refusal refusal(ErrorReason reason, String message) {
+      var name = SeatResourceName.event(definition.getEventId());
+      return SeatResults.refusal(reason, message.formatted(name), "name", name);
+    }
+
+    /** Refuses duplicates, unknown seats and too many seats; the seats may be taken. */
+    Optional<Refusal> checkSeats(List<String> seatIds, int limit) {
+      var malformed = SeatCommandChecks.seatIds(seatIds);
+      if (malformed.isPresent()) {
+        return malformed;
+      }
+      if (seatIds.size() > limit) {
+        return Optional.of(SeatResults.seatLimit(limit));
+      }
+      var unknown = seats.unknown(seatIds);
+      return unknown.isEmpty()
+          ? Optional.empty()
+          : Optional.of(SeatResults.seatsNotFound(definition.getEventId(), unknown));
+    }
+
+    public SeatGroupView.Event view() {
+      return view(row, priceList());
+    }
+
+    /** As it would be with another row and price list. */
+    public SeatGroupView.Event view(EventRecord other, PriceList prices) {
+      return new SeatGroupView.Event(
+          other, prices, seats.count(), seats.freeCount(), seats.availability());
+    }
+
+    private boolean isUpdated() {
+      return !row.equals(firstRow(definition, row.getPublished(), row.getRevision()));
+    }
+
+    /** Copies mutable state now; the pieces are serialized lazily. */
+    Stream<SeatSnapshotPiece> snapshot(int planIndex, int clusterVersion) {
+      var event =
+          EventState.newBuilder()
+              .setDefinition(definition)
+              .setPublished(row.getPublished())
+              .setRevision(row.getRevision())
+              .setPlanIndex(planIndex)
+              .setArchiveTimeMillis(archiveMs == usualArchiveMs() ? 0 : archiveMs)
+              .setArchivedSeatsRevision(isArchived ? seats.compactRevision() : 0)
+              .setCompactSeatsRevision(isArchived ? 0 : seats.compactRevision());
+      if (isUpdated()) {
+        event.setRow(row);
+      }
+      if (ClusterFeature.EARLY_ARCHIVE.isOn(clusterVersion)) {
+        event.setSeatsOfArchivedBookings(
+            ByteString.copyFrom(seats.seatsOfArchivedBookings().toByteArray()));
+      }
+      return Stream.concat(
+          Stream.of(SeatSnapshotPiece.newBuilder().setEvent(event).build()), seats.snapshot());
+    }
+
+    void digest(StateDigest digest) {
+      digest
+          .add(definition)
+          .add(plan.digest())
+          .add(row.getPublished() ? 1 : 0)
+          .add(row.getRevision());
+      if (isUpdated()) {
+        digest.add(row);
+      }
+      if (archiveMs != usualArchiveMs()) {
+        digest.add(archiveMs);
+      }
+      if (seats.isCompact() && !isArchived) {
+        digest.add("compact");
+      }
+    }
+  }
+}

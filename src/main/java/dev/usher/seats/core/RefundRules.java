@@ -1,0 +1,172 @@
+package dev.usher.seats.core;
+
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.RefundRecord.State;
+import dev.usher.seats.proto.ReversalRecord;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps a booking's refunds in step with its lines and with the provider (G9).
+ *
+ * <pre>
+ *   DUE → PENDING → MADE → FAILED      as the provider reports it, by number
+ *   DUE, FAILED → WRITTEN_OFF          by finance
+ *   AT_COUNTER → MADE, WRITTEN_OFF     by a payout, or by finance
+ *   DUE, FAILED → REPLACED             see {@link #balance}
+ * </pre>
+ *
+ * A refund that is DUE may have been made without the log knowing. So it is replaced only where the
+ * provider cannot make both it and its successor.
+ */
+public final class RefundRules {
+  /** Lower numbers may have been used before cluster version 5. */
+  private static final int FIRST_NUMBER = 3;
+
+  private RefundRules() {}
+
+  /** The pending refund of a booking from before cluster version 5, under the key it had then. */
+  static RefundRecord ofOldBooking(BookingRecord booking) {
+    return RefundRecord.newBuilder()
+        .setNumber(BookingMoney.numberOfOldRefund(booking))
+        .setAmountMinor(BookingMoney.refundable(booking))
+        .setState(booking.getRefundFailed() ? State.STATE_FAILED : State.STATE_DUE)
+        .build();
+  }
+
+  /**
+   * Makes due what the buyer has paid beyond the booking's value and has not got back. Replaces
+   * refunds that the payment no longer covers, and failed ones that staff have made again. Sets
+   * {@code refund_pending} and {@code refund_failed}.
+   *
+   * @param failedMinor this much of what is missing has failed, and is not sent again
+   */
+  public static void balance(BookingRecord.Builder booking, long timeMs, long failedMinor) {
+    booking.clearRefundPending();
+    long left = BookingMoney.leftAtProvider(booking);
+    long failed = failedMinor;
+    for (var refund : booking.getRefundsBuilderList()) {
+      if (refund.getState() == State.STATE_DUE && refund.getAmountMinor() > left) {
+        refund.setState(State.STATE_REPLACED);
+      }
+    }
+    for (var refund : booking.getRefundsBuilderList()) {
+      if (refund.getState() == State.STATE_FAILED && BookingMoney.surplus(booking) < 0) {
+        refund.setState(State.STATE_REPLACED);
+        failed += refund.getAmountMinor();
+      }
+    }
+    add(
+        booking,
+        timeMs,
+        byCard(Math.min(failed, BookingMoney.surplus(booking)), State.STATE_FAILED));
+    long due = Math.max(0, BookingMoney.surplus(booking));
+    if (booking.hasCounter()) {
+      CounterMoney.refunds(booking, due).forEach(refund -> add(booking, timeMs, refund));
+    } else {
+      add(booking, timeMs, byCard(due, State.STATE_DUE));
+    }
+    var outstanding = BookingMoney.outstanding(booking);
+    booking
+        .setRefundPending(
+            outstanding.stream().anyMatch(r -> r.getState() != State.STATE_AT_COUNTER))
+        .setRefundFailed(outstanding.stream().anyMatch(r -> r.getState() == State.STATE_FAILED));
+  }
+
+  private static RefundRecord.Builder byCard(long minor, State state) {
+    return RefundRecord.newBuilder().setAmountMinor(minor).setState(state);
+  }
+
+  private static void add(BookingRecord.Builder booking, long timeMs, RefundRecord.Builder refund) {
+    long minor = refund.getAmountMinor();
+    if (minor <= 0) {
+      return;
+    }
+    // After a restore from a backup the provider may have numbers that the log has not given.
+    int last =
+        IntStream.concat(
+                booking.getRefundsList().stream().mapToInt(RefundRecord::getNumber),
+                booking.getReversalsList().stream().mapToInt(ReversalRecord::getNumber))
+            .reduce(FIRST_NUMBER - 1, Math::max);
+    booking.addRefunds(refund.setNumber(last + 1).setCreateTimeMillis(timeMs));
+    // It pays what staff had tried to refund at the provider.
+    long covered = minor;
+    for (var reversal : booking.getReversalsBuilderList()) {
+      if (reversal.getState() == ReversalRecord.State.STATE_REFUND_FAILED
+          && !reversal.getReviewed()
+          && reversal.getAmountMinor() <= covered
+          && !BookingMoney.isOwn(booking, reversal.build())) {
+        reversal.setReviewed(true);
+        covered -= reversal.getAmountMinor();
+      }
+    }
+  }
+
+  public static Optional<RefundRecord.Builder> find(BookingRecord.Builder booking, int number) {
+    return booking.getRefundsBuilderList().stream()
+        .filter(refund -> refund.getNumber() == number)
+        .findFirst();
+  }
+
+  /** Takes over a new state of a reversal. Call {@link #balance} afterwards. */
+  public static void follow(BookingRecord.Builder booking, ReversalRecord reversal) {
+    switch (reversal.getState()) {
+      case STATE_REFUND_PENDING -> follow(booking, reversal, State.STATE_PENDING);
+      case STATE_REFUND_SUCCEEDED -> follow(booking, reversal, State.STATE_MADE);
+      case STATE_REFUND_FAILED -> follow(booking, reversal, State.STATE_FAILED);
+      case STATE_DISPUTE_LOST, STATE_DISPUTE_WON -> renew(booking);
+      case STATE_DISPUTE_OPEN, STATE_UNSPECIFIED, UNRECOGNIZED -> {}
+    }
+  }
+
+  private static void follow(BookingRecord.Builder booking, ReversalRecord reversal, State state) {
+    int number = reversal.getNumber();
+    var refund = find(booking, number).orElse(null);
+    if (refund == null) {
+      if (number > 0
+          && number < FIRST_NUMBER
+          && booking.getState() != BookingRecord.State.STATE_CONFIRMED) {
+        booking.addRefunds(
+            RefundRecord.newBuilder()
+                .setNumber(number)
+                .setAmountMinor(reversal.getAmountMinor())
+                .setState(state));
+      }
+    } else if (refund.getAmountMinor() != reversal.getAmountMinor()) {
+      // Its key is spent.
+      if (refund.getState() == State.STATE_DUE) {
+        refund.setState(State.STATE_REPLACED);
+      }
+    } else if (refund.getState() != State.STATE_WRITTEN_OFF
+        && (refund.getState() != State.STATE_REPLACED || state != State.STATE_FAILED)) {
+      refund.setState(state);
+    }
+  }
+
+  /**
+   * The provider refuses a refund during a dispute, and repeats that for the same key for a day. A
+   * refund of all that is left cannot be made twice, so it gets a new number at once.
+   */
+  private static void renew(BookingRecord.Builder booking) {
+    long left = BookingMoney.leftAtProvider(booking);
+    booking.getRefundsBuilderList().stream()
+        .filter(refund -> refund.getState() == State.STATE_DUE && refund.getAmountMinor() == left)
+        .forEach(refund -> refund.setState(State.STATE_REPLACED));
+  }
+
+  /**
+   * For commands that have only the sum of the refunds: moves the first refund of this amount.
+   *
+   * @return its number; 0 if there is none
+   */
+  public static int moveByAmount(BookingRecord.Builder booking, long minor, State from, State to) {
+    return booking.getRefundsBuilderList().stream()
+        .filter(refund -> refund.getState() == from && refund.getAmountMinor() == minor)
+        .findFirst()
+        .map(refund -> refund.setState(to).getNumber())
+        .orElse(0);
+  }
+}

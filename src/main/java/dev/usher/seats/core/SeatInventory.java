@@ -1,0 +1,586 @@
+package dev.usher.seats.core;
+
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.Availability;
+import dev.usher.seats.EventSeatList;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatGroupView.SeatMap;
+import dev.usher.seats.SeatGroupView.SeatState;
+import dev.usher.seats.plan.SeatChooser;
+import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.plan.SeatPlanGeometry;
+import dev.usher.seats.plan.StandingAreas;
+import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.PlanStandingArea;
+import dev.usher.seats.proto.PriceRecord;
+import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.SeatStates;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The seats of one event: the state, holder and last revision of each. A seat has at most one
+ * holder, a hold or a booking (G1).
+ *
+ * <pre>
+ *   FREE → HELD → FREE | BOOKED
+ *   FREE → BOOKED → FREE
+ * </pre>
+ *
+ * Any other transition throws: the command should have been refused. A seat of a block is
+ * <em>blocked</em> instead of FREE, and shown as HELD. Seats lose their holder or block only in
+ * {@link #vacate}.
+ *
+ * <p>The holder of a seat is not kept once its booking is archived. Without any other holder the
+ * inventory can be made <em>compact</em>: two bits for a seat, and one revision for all of them.
+ */
+public final class SeatInventory {
+  private static final String NO_HOLDER = "";
+  private static final int MAX_SEATS_PER_PIECE = 4096;
+
+  private final SeatPlan plan;
+  private final IntConsumer changed;
+  private final BooleanSupplier followsPositions;
+  private final Supplier<String> bestSeatId;
+
+  private Map<String, Long> priceByCategory;
+
+  /** Revision of the last change to a full price; 0 if there was none. */
+  private long repricedRevision;
+
+  // By position in the plan.
+  private String[] holders = {};
+  private long[] changedRevisions = {};
+  private final BitSet booked = new BitSet();
+  private final BitSet blocked = new BitSet();
+
+  /** The seats of each block, with or without a holder. Replaced, never changed. */
+  private Map<String, BitSet> blocks = Map.of();
+
+  // By rank, see SeatPlanGeometry.
+  private final BitSet free;
+
+  /** Of {@link #free}; absent after a change, until it is read. */
+  private @Nullable Availability availability;
+
+  private Runnable onFreed = () -> {};
+
+  /** Revision of the last change to any seat; 0 unless the inventory is compact. */
+  private long compactRevision;
+
+  /**
+   * @param revision at which the event is created
+   * @param changed called with the position of each seat that changes
+   * @param followsPositions false below cluster version 5, where rows are in the order of the plan
+   */
+  SeatInventory(
+      SeatPlan plan,
+      Map<String, Long> priceByCategory,
+      long revision,
+      IntConsumer changed,
+      BooleanSupplier followsPositions,
+      Supplier<String> bestSeatId) {
+    this.bestSeatId = bestSeatId;
+    this.followsPositions = followsPositions;
+    this.plan = plan;
+    this.priceByCategory = Map.copyOf(priceByCategory);
+    this.changed = changed;
+    this.free = plan.rows().all();
+    expand(revision);
+  }
+
+  private void expand(long revision) {
+    holders = new String[plan.count()];
+    changedRevisions = new long[plan.count()];
+    Arrays.fill(holders, NO_HOLDER);
+    Arrays.fill(changedRevisions, revision);
+    compactRevision = 0;
+  }
+
+  /** Replaces the listener that is called whenever a seat goes on sale. */
+  public void onFreed(Runnable listener) {
+    onFreed = listener;
+  }
+
+  public int count() {
+    return plan.count();
+  }
+
+  /** A reference and a revision for each seat unless compact, and two bits. Blocks take more. */
+  long bytes() {
+    return 16L * holders.length + (blocks.isEmpty() ? 2L : 3L + blocks.size()) * plan.count() / 8;
+  }
+
+  public int freeCount() {
+    return free.cardinality();
+  }
+
+  Availability availability() {
+    if (availability == null) {
+      availability = Availability.of(plan.rows(), free);
+    }
+    return availability;
+  }
+
+  /** The seats as they are now, in three bits each. Any thread may read the list. */
+  public EventSeatList all() {
+    var freeNow = (BitSet) free.clone();
+    var bookedNow = (BitSet) booked.clone();
+    var blockedNow = (BitSet) blocked.clone();
+    var blocksNow = blocks;
+    var pricesNow = priceByCategory;
+    return new EventSeatList(
+        plan,
+        rows(),
+        freeNow,
+        position ->
+            at(
+                position,
+                state(position, freeNow, bookedNow),
+                pricesNow,
+                blockedNow.get(position) ? blockOf(position, blocksNow) : ""));
+  }
+
+  Seat at(int position) {
+    return at(
+        position, state(position), priceByCategory, isBlocked(position) ? blockOf(position) : "");
+  }
+
+  private Seat at(int position, SeatState state, Map<String, Long> prices, String block) {
+    var seat = plan.seat(position);
+    return new Seat(
+        position,
+        seat.getSeatId(),
+        state,
+        seat.getSection(),
+        seat.getRow(),
+        seat.getNumber(),
+        seat.getCategory(),
+        prices.getOrDefault(seat.getCategory(), 0L),
+        seat.getX(),
+        seat.getY(),
+        seat.getAccess(),
+        StandingAreas.at(plan.definition(), position).map(PlanStandingArea::getAreaId).orElse(""),
+        block,
+        seat.getRowLabel(),
+        seat.getSeatLabel());
+  }
+
+  public SeatMap map() {
+    var held = new BitSet(plan.count());
+    IntStream.range(0, plan.count())
+        .filter(position -> state(position) == SeatState.HELD)
+        .forEach(held::set);
+    return new SeatMap(plan.id(), held, (BitSet) booked.clone());
+  }
+
+  private SeatState state(int position) {
+    return state(position, free, booked);
+  }
+
+  public boolean isFree(int position) {
+    return free.get(plan.rows().rank(position));
+  }
+
+  private SeatState state(int position, BitSet free, BitSet booked) {
+    if (free.get(plan.rows().rank(position))) {
+      return SeatState.FREE;
+    }
+    return booked.get(position) ? SeatState.BOOKED : SeatState.HELD;
+  }
+
+  /** Sets the full prices. If they differ, all seats count as changed at this revision. */
+  void reprice(List<PriceRecord> prices, long revision) {
+    var next =
+        prices.stream()
+            .collect(
+                Collectors.toUnmodifiableMap(PriceRecord::getCategory, PriceRecord::getPriceMinor));
+    if (!next.equals(priceByCategory)) {
+      priceByCategory = next;
+      repricedRevision = revision;
+    }
+  }
+
+  public Optional<Seat> find(String seatId) {
+    return Optional.ofNullable(plan.position(seatId)).map(this::at);
+  }
+
+  /** Ids without a seat. */
+  public List<String> unknown(List<String> seatIds) {
+    return seatIds.stream().filter(id -> plan.position(id) == null).toList();
+  }
+
+  /** Seats that are held or booked, or blocked unless staff ask. All ids must exist. */
+  public List<String> taken(List<String> seatIds, boolean byStaff) {
+    return seatIds.stream()
+        .filter(
+            id -> {
+              int position = plan.requirePosition(id);
+              return !isFree(position) && !(byStaff && blocked.get(position));
+            })
+        .toList();
+  }
+
+  /** A copy, by position. */
+  public BitSet freeSeats() {
+    var positions = new BitSet();
+    free.stream().forEach(rank -> positions.set(plan.rows().position(rank)));
+    return positions;
+  }
+
+  /** A copy, by rank. */
+  public BitSet freeRanks() {
+    return (BitSet) free.clone();
+  }
+
+  /** The seats of all blocks that have no holder. A copy, by position. */
+  public BitSet blockedSeats() {
+    return (BitSet) blocked.clone();
+  }
+
+  /** The seats of a block, with or without a holder. A copy, by position. */
+  public BitSet seatsOfBlock(String label) {
+    return (BitSet) blocks.getOrDefault(label, new BitSet()).clone();
+  }
+
+  public boolean isBlocked(int position) {
+    return blocked.get(position);
+  }
+
+  /** Whether the seat is in this block and has no holder. False for the empty label. */
+  boolean isBlockedAs(int position, String label) {
+    return blocked.get(position) && blockOf(position).equals(label);
+  }
+
+  /** The label of the seat's block; empty if it is in none. */
+  public String blockOf(int position) {
+    return blockOf(position, blocks);
+  }
+
+  private static String blockOf(int position, Map<String, BitSet> blocks) {
+    for (var block : blocks.entrySet()) {
+      if (block.getValue().get(position)) {
+        return block.getKey();
+      }
+    }
+    return "";
+  }
+
+  /** Replaces the seats of a block. Added seats must be in no other block. */
+  public void setBlock(String label, BitSet seats, long revision) {
+    var moved = replaceBlock(label, seats);
+    if (isCompact() && !moved.isEmpty()) {
+      expand(compactRevision);
+    }
+    moved.stream().forEach(position -> recordChange(position, revision));
+  }
+
+  public void restoreBlock(String label, BitSet seats) {
+    replaceBlock(label, seats);
+  }
+
+  /** Returns the seats whose state has changed: those without a holder. */
+  private BitSet replaceBlock(String label, BitSet seats) {
+    var different = seatsOfBlock(label);
+    different.xor(seats);
+    var moved = new BitSet();
+    different.stream().filter(i -> isFree(i) || blocked.get(i)).forEach(moved::set);
+    var next = new HashMap<>(blocks);
+    next.put(label, (BitSet) seats.clone());
+    next.values().removeIf(BitSet::isEmpty);
+    blocks = Map.copyOf(next);
+    moved.stream().forEach(this::vacate);
+    return moved;
+  }
+
+  /** Whether the seat belongs to an archived booking. */
+  public boolean isHolderArchived(String seatId) {
+    return isHolderArchived(plan.requirePosition(seatId));
+  }
+
+  private boolean isHolderArchived(int position) {
+    return booked.get(position) && (isCompact() || holders[position].equals(NO_HOLDER));
+  }
+
+  /** The id of the hold or booking that has a seat. It must not be archived. */
+  public String holder(String seatId) {
+    return holders[plan.requirePosition(seatId)];
+  }
+
+  public long changedRevision(String seatId) {
+    return isCompact() ? compactRevision : changedRevisions[plan.requirePosition(seatId)];
+  }
+
+  /** Whether the plan has a matching seat, free or not. */
+  boolean hasMatch(BestSeats request) {
+    return SeatChooser.hasMatch(plan.rows(), request);
+  }
+
+  SeatChooser.Choice best(BestSeats request) {
+    var rows = decidingRows();
+    if (followsPositions.getAsBoolean()) {
+      return SeatChooser.choose(rows, free, request);
+    }
+    var freeInRows = new BitSet();
+    free.stream().forEach(rank -> freeInRows.set(rows.rank(plan.rows().position(rank))));
+    return SeatChooser.choose(rows, freeInRows, request);
+  }
+
+  /** Like {@link #best}, but among the seats of a block that have no holder. */
+  SeatChooser.Choice bestInBlock(BestSeats request, String label) {
+    var ranks = new BitSet();
+    seatsOfBlock(label).stream().filter(blocked::get).forEach(i -> ranks.set(plan.rows().rank(i)));
+    return SeatChooser.choose(rows(), ranks, request);
+  }
+
+  /** Like {@link #best}, but never a companion seat without its wheelchair space. */
+  Optional<SeatChooser.Chosen> bestWithSpaces(BestSeats request) {
+    var rows = rows();
+    if (request.getAccessible()) {
+      return SeatChooser.chooseAdjacent(rows, free, request, plan::hasAllSpaces);
+    }
+    var ordinary = (BitSet) free.clone();
+    plan.companionSpaces().keySet().forEach(seat -> ordinary.clear(rows.rank(seat)));
+    return SeatChooser.choose(rows, ordinary, request) instanceof SeatChooser.Chosen chosen
+        ? Optional.of(chosen)
+        : Optional.empty();
+  }
+
+  private SeatPlanGeometry rows() {
+    return plan.rowsAround(bestSeatId.get());
+  }
+
+  private SeatPlanGeometry decidingRows() {
+    return followsPositions.getAsBoolean() ? rows() : plan.version4Rows();
+  }
+
+  /** Of the seats that {@link #best} has chosen, row by row. */
+  List<String> ids(BitSet ranks) {
+    return ranks.stream()
+        .mapToObj(rank -> plan.seat(decidingRows().position(rank)).getSeatId())
+        .toList();
+  }
+
+  /** Whether the seats are side by side in one row, or all in one standing area. */
+  public boolean adjacent(List<String> seatIds) {
+    var areas =
+        seatIds.stream()
+            .map(id -> StandingAreas.at(plan.definition(), plan.requirePosition(id)))
+            .distinct()
+            .toList();
+    if (areas.size() == 1 && areas.getFirst().isPresent()) {
+      return true;
+    }
+    var ranks = new BitSet();
+    seatIds.forEach(id -> ranks.set(decidingRows().rank(plan.requirePosition(id))));
+    return ranks.nextClearBit(ranks.nextSetBit(0)) == ranks.length();
+  }
+
+  /** In plan order. May include unchanged seats if the inventory was compact since then. */
+  public List<Seat> changedAfter(long revision) {
+    return positionsChangedAfter(revision).mapToObj(this::at).toList();
+  }
+
+  public IntStream positionsChangedAfter(long revision) {
+    var all = IntStream.range(0, plan.count());
+    if (repricedRevision > revision) {
+      return all;
+    }
+    if (isCompact()) {
+      return compactRevision > revision ? all : IntStream.empty();
+    }
+    return all.filter(i -> changedRevisions[i] > revision);
+  }
+
+  /** The seats stay booked, but their booking is archived now. */
+  public void forgetHolder(List<String> seatIds, String bookingId) {
+    for (var id : seatIds) {
+      int position = plan.requirePosition(id);
+      requireHolder(position, bookingId);
+      holders[position] = NO_HOLDER;
+    }
+  }
+
+  /** Makes the inventory compact if every seat is free or belongs to an archived booking. */
+  public void compactIfIdle() {
+    if (!isCompact() && Arrays.stream(holders).allMatch(NO_HOLDER::equals)) {
+      compact(Arrays.stream(changedRevisions).max().orElseThrow());
+    }
+  }
+
+  /**
+   * @param lastRevision of the last change to any seat
+   */
+  void compact(long lastRevision) {
+    compactRevision = lastRevision;
+    holders = new String[0];
+    changedRevisions = new long[0];
+  }
+
+  boolean isCompact() {
+    return compactRevision > 0;
+  }
+
+  /** Revision of the last change to any seat; 0 unless the inventory is compact. */
+  long compactRevision() {
+    return compactRevision;
+  }
+
+  public void hold(List<String> seatIds, String holdId, long revision) {
+    seatIds.forEach(id -> transition(id, NO_HOLDER, SeatState.HELD, holdId, revision));
+  }
+
+  public void book(List<String> seatIds, String bookingId, long revision) {
+    seatIds.forEach(id -> transition(id, NO_HOLDER, SeatState.BOOKED, bookingId, revision));
+  }
+
+  public void bookHeld(List<String> seatIds, String holdId, String bookingId, long revision) {
+    seatIds.forEach(id -> transition(id, holdId, SeatState.BOOKED, bookingId, revision));
+  }
+
+  public void free(List<String> seatIds, String holder, long revision) {
+    seatIds.forEach(id -> transition(id, holder, SeatState.FREE, NO_HOLDER, revision));
+  }
+
+  private void transition(String seatId, String from, SeatState to, String holder, long revision) {
+    int i = plan.requirePosition(seatId);
+    if (isCompact()) {
+      expand(compactRevision);
+    }
+    if (!isHolderArchived(i)) {
+      requireHolder(i, from);
+    } else if (to != SeatState.FREE) {
+      throw new IllegalStateException("seat " + seatId + " belongs to an archived booking");
+    }
+    set(i, to, holder);
+    recordChange(i, revision);
+  }
+
+  private void recordChange(int position, long revision) {
+    changedRevisions[position] = revision;
+    changed.accept(position);
+  }
+
+  private void requireHolder(int position, String holder) {
+    if (!holders[position].equals(holder)) {
+      throw new IllegalStateException(
+          "seat %s is held by '%s', not by '%s'"
+              .formatted(plan.seat(position).getSeatId(), holders[position], holder));
+    }
+  }
+
+  private void set(int i, SeatState state, String holder) {
+    if (!isCompact()) {
+      holders[i] = holder;
+    }
+    booked.set(i, state == SeatState.BOOKED);
+    if (state == SeatState.FREE) {
+      vacate(i);
+    } else {
+      blocked.clear(i);
+      setFree(i, false);
+    }
+  }
+
+  /** A seat without a holder goes to its block, or else on sale. */
+  private void vacate(int position) {
+    boolean isInBlock = !blockOf(position).isEmpty();
+    blocked.set(position, isInBlock);
+    setFree(position, !isInBlock);
+    if (!isInBlock) {
+      onFreed.run();
+    }
+  }
+
+  private void setFree(int position, boolean isFree) {
+    free.set(plan.rows().rank(position), isFree);
+    availability = null;
+  }
+
+  /** Copies mutable state now; the pieces are serialized lazily. None if compact. */
+  Stream<SeatSnapshotPiece> snapshot() {
+    var revisionsNow = changedRevisions.clone();
+    int pieces = (revisionsNow.length + MAX_SEATS_PER_PIECE - 1) / MAX_SEATS_PER_PIECE;
+    return IntStream.range(0, pieces).mapToObj(i -> piece(i, revisionsNow));
+  }
+
+  private static SeatSnapshotPiece piece(int number, long[] revisions) {
+    int from = number * MAX_SEATS_PER_PIECE;
+    int to = Math.min(revisions.length, from + MAX_SEATS_PER_PIECE);
+    var seats = SeatStates.newBuilder();
+    Arrays.stream(revisions, from, to).forEach(seats::addChangedRevisions);
+    return SeatSnapshotPiece.newBuilder().setSeats(seats).build();
+  }
+
+  /** Sets the last changes of the seats from position {@code from} on. */
+  void restore(int from, SeatStates states) {
+    int count = states.getChangedRevisionsCount();
+    if (count > changedRevisions.length - from) {
+      throw new IllegalArgumentException(
+          count + " seat states from position " + from + " of " + changedRevisions.length);
+    }
+    for (int i = 0; i < count; i++) {
+      changedRevisions[from + i] = states.getChangedRevisions(i);
+    }
+  }
+
+  /** Gives the seats to a restored hold or booking. */
+  public void restoreHolder(List<String> seatIds, SeatState state, String holder) {
+    for (var id : seatIds) {
+      var i = plan.position(id);
+      if (i == null || !(isFree(i) || blocked.get(i))) {
+        throw new IllegalArgumentException("seat " + id + " is missing or has two holders");
+      }
+      set(i, state, holder);
+    }
+  }
+
+  /** By position. */
+  BitSet seatsOfArchivedBookings() {
+    var archived = (BitSet) booked.clone();
+    for (int i = 0; i < holders.length; i++) {
+      archived.set(i, isHolderArchived(i));
+    }
+    return archived;
+  }
+
+  /** Gives a seat to a restored archived booking. */
+  public void restoreArchived(int position) {
+    if (position < 0 || position >= plan.count() || state(position) != SeatState.FREE) {
+      throw new IllegalArgumentException("seat " + position + " is missing or has two holders");
+    }
+    set(position, SeatState.BOOKED, NO_HOLDER);
+  }
+
+  /** Takes the seats back from a restored booking, because a later state of it follows. */
+  public void restoreFree(List<String> seatIds) {
+    seatIds.forEach(id -> set(plan.requirePosition(id), SeatState.FREE, NO_HOLDER));
+  }
+
+  /**
+   * @param archivedHolder what to add for the seat with this id, if its booking is archived
+   */
+  void digest(StateDigest digest, UnaryOperator<String> archivedHolder) {
+    if (isCompact()) {
+      digest.add(compactRevision).add(booked.cardinality());
+      booked.stream().forEach(digest::add);
+    }
+    for (int i = 0; i < holders.length; i++) {
+      var holder =
+          isHolderArchived(i) ? archivedHolder.apply(plan.seat(i).getSeatId()) : holders[i];
+      digest.add(state(i).name()).add(holder).add(changedRevisions[i]);
+    }
+  }
+}

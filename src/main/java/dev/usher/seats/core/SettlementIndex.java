@@ -1,0 +1,133 @@
+package dev.usher.seats.core;
+
+import dev.usher.seats.SeatGroupView.SettlementBacklog;
+import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.proto.BookingRecord;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * Finds the bookings of a {@link BookingTable} whose money is not settled: those with a pending
+ * capture, void or refund, and those with an open reversal.
+ */
+public final class SettlementIndex {
+  private record Pending(long sinceRevision, ResourceKey key) {}
+
+  private static final Comparator<Pending> OLDEST_FIRST =
+      Comparator.comparingLong(Pending::sinceRevision).thenComparing(Pending::key);
+
+  private final Function<ResourceKey, BookingRecord> bookingOf;
+  private final ToLongFunction<ResourceKey> pendingSinceMs;
+  private final Function<BookingRecord, ResourceKey> sharedKeyOf;
+  private final TreeSet<Pending> settlements = new TreeSet<>(OLDEST_FIRST);
+  private final TreeSet<Pending> capturesAndVoids = new TreeSet<>(OLDEST_FIRST);
+  // Includes archived bookings.
+  private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BookingTable.BY_EVENT);
+
+  SettlementIndex(
+      Function<ResourceKey, BookingRecord> bookingOf,
+      ToLongFunction<ResourceKey> pendingSinceMs,
+      Function<BookingRecord, ResourceKey> sharedKeyOf) {
+    this.bookingOf = bookingOf;
+    this.pendingSinceMs = pendingSinceMs;
+    this.sharedKeyOf = sharedKeyOf;
+  }
+
+  static Set<SettlementKind> pendingKinds(BookingRecord booking) {
+    var kinds = EnumSet.noneOf(SettlementKind.class);
+    if (booking.getCapturePending()) {
+      kinds.add(SettlementKind.CAPTURE);
+    }
+    if (booking.getVoidPending()) {
+      kinds.add(SettlementKind.VOID);
+    }
+    if (booking.getRefundPending()) {
+      kinds.add(SettlementKind.REFUND);
+    }
+    return kinds;
+  }
+
+  /**
+   * @param sinceRevision the same for each state of the booking, up to the one that is settled
+   */
+  void indexPending(long sinceRevision, ResourceKey key, BookingRecord booking) {
+    var pending = new Pending(sinceRevision, key);
+    if (BookingTable.hasPendingSettlement(booking)) {
+      settlements.add(pending);
+    } else {
+      settlements.remove(pending);
+    }
+    if (booking.getCapturePending() || booking.getVoidPending()) {
+      capturesAndVoids.add(pending);
+    } else {
+      capturesAndVoids.remove(pending);
+    }
+  }
+
+  /** Takes each state of a booking in turn; the last one counts. */
+  public void indexReversals(BookingRecord booking) {
+    if (booking.getReversalsCount() == 0) {
+      return;
+    }
+    if (BookingTable.isSold(booking) && !BookingMoney.open(booking).isEmpty()) {
+      openReversals.add(sharedKeyOf.apply(booking));
+    } else {
+      openReversals.remove(BookingTable.keyOf(booking));
+    }
+  }
+
+  /** Oldest first. */
+  List<ResourceKey> pendingKeys() {
+    return settlements.stream().map(Pending::key).toList();
+  }
+
+  /** Oldest first. */
+  public List<BookingRecord> pending(Predicate<String> except, int limit) {
+    return oldest(settlements, except, limit);
+  }
+
+  /** Oldest first. */
+  public List<BookingRecord> pendingCapturesAndVoids(Predicate<String> except, int limit) {
+    return oldest(capturesAndVoids, except, limit);
+  }
+
+  private List<BookingRecord> oldest(
+      TreeSet<Pending> pending, Predicate<String> except, int limit) {
+    return pending.stream()
+        .map(Pending::key)
+        .filter(key -> !except.test(SeatResourceName.booking(key)))
+        .limit(limit)
+        .map(bookingOf)
+        .toList();
+  }
+
+  public List<BookingRecord> withOpenReversals(int limit) {
+    return openReversals.stream().limit(limit).map(bookingOf).toList();
+  }
+
+  public Map<SettlementKind, SettlementBacklog> backlog() {
+    Map<SettlementKind, SettlementBacklog> all = new EnumMap<>(SettlementKind.class);
+    for (var pending : settlements) {
+      var one = new SettlementBacklog(1, pendingSinceMs.applyAsLong(pending.key()));
+      pendingKinds(bookingOf.apply(pending.key()))
+          .forEach(kind -> all.merge(kind, one, SettlementBacklog::plus));
+    }
+    return all;
+  }
+
+  void clear() {
+    settlements.clear();
+    capturesAndVoids.clear();
+    openReversals.clear();
+  }
+}

@@ -1,0 +1,463 @@
+package dev.usher.seats.counter;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.CounterView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResourceName;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.exchange.ExchangeSale;
+import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.CounterItem;
+import dev.usher.seats.proto.CounterTerms;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.PayBooking;
+import dev.usher.seats.proto.RecordPayout;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SellTickets;
+import dev.usher.seats.proto.ShiftRef;
+import dev.usher.seats.proto.ShiftTotals;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.sale.AttemptTable;
+import dev.usher.seats.sale.BookingRejections;
+import dev.usher.seats.table.Tables;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The commands of the counter. Each can be repeated, and one that moves money counts it in its
+ * shift in the same entry (G17). {@code CreditHandler} takes the tickets back.
+ *
+ * <pre>
+ *   no booking  sell     → CONFIRMED, RESERVED or REJECTED
+ *   RESERVED    pay      → CONFIRMED
+ *   RESERVED    deadline → CANCELLED
+ * </pre>
+ */
+final class CounterHandler implements CounterView {
+  private static final int MAX_PAYMENTS = 4;
+  private static final long MAX_PAYMENT_MINOR =
+      SeatLimits.MAX_PRICE_MINOR * SeatLimits.MAX_SEATS_PER_BOOKING;
+
+  private final EventTable events;
+  private final BookingTable bookings;
+  private final BookingRejections rejections;
+  private final Bookkeeper books;
+  private final CounterSeats seats;
+  private final CounterItems items;
+  private final ShiftTotalsTable shifts;
+
+  CounterHandler(
+      Tables tables,
+      EventTable events,
+      HoldHandler holds,
+      BookingTable bookings,
+      BookingRejections rejections,
+      Bookkeeper books) {
+    this.events = events;
+    this.bookings = bookings;
+    this.rejections = rejections;
+    this.books = books;
+    this.seats = new CounterSeats(events, holds);
+    this.items = new CounterItems(tables);
+    this.shifts = new ShiftTotalsTable(tables);
+    books.afterChange(items::update);
+  }
+
+  SeatResult hold(long index, long timeMs, CreateHold command) {
+    return seats.hold(index, timeMs, command);
+  }
+
+  SeatResult sell(long index, long timeMs, SellTickets command) {
+    var order =
+        CommitBooking.newBuilder()
+            .setEventId(command.getSeats().getEventId())
+            .setBookingId(command.getBookingId())
+            .setUserId(command.getUserId())
+            .setOrderDigest(command.getOrderDigest())
+            .build();
+    var malformed =
+        SeatCommandChecks.order(order)
+            .or(() -> SeatCommandChecks.ids("seats.user_id", command.getSeats().getUserId()))
+            .or(() -> SeatCommandChecks.text("free_reason", command.getFreeReason()))
+            .or(() -> checkPayments(command.getPaymentsList()));
+    if (malformed.isPresent()) {
+      return SeatResults.refused(malformed.get());
+    }
+    var existing = bookings.find(AttemptTable.keyOf(order));
+    if (existing.isPresent()) {
+      return repeat(existing.get(), order);
+    }
+    if (rejections.hasAttempt(order)) {
+      return SeatResults.refused(SeatResults.malformed("booking_id", "an online order has it"));
+    }
+    var found = seats.ofSale(index, timeMs, command.getSeats());
+    var hold = found.getDone().getHold();
+    var booking = draft(index, timeMs, order, hold, command);
+    var exchange =
+        Optional.of(command)
+            .filter(SellTickets::hasExchange)
+            .map(sale -> new ExchangeSale(hold, sale));
+    exchange.ifPresent(sale -> sale.reprice(booking));
+    var terms = exchange.map(ExchangeSale::terms).orElse(command);
+    var refusal =
+        found.hasRefusal()
+            ? Optional.of(found.getRefusal())
+            : exchange.flatMap(ExchangeSale::check).or(() -> check(timeMs, booking, terms));
+    if (refusal.isPresent()) {
+      rejections.reject(index, timeMs, order, List.of(), refusal.get());
+      return SeatResults.refused(refusal.get());
+    }
+    seats.book(index, hold, order.getBookingId());
+    if (command.hasPayByMillis()) {
+      return SeatResults.done(reserve(index, timeMs, booking, command.getPayByMillis()));
+    }
+    var staff =
+        StaffAction.newBuilder()
+            .setUserId(command.getSeats().getUserId())
+            .setReason(
+                exchange.isPresent() ? command.getExchange().getReason() : command.getFreeReason());
+    return confirm(index, timeMs, booking, terms.getPaymentsList(), command.getShift(), staff);
+  }
+
+  private SeatResult repeat(BookingRecord existing, CommitBooking order) {
+    var name = nameOf(existing);
+    if (existing.getState() != State.STATE_FENCED
+        && !existing.getOrderDigest().isEmpty()
+        && !existing.getOrderDigest().equals(order.getOrderDigest())) {
+      return SeatResults.refused(
+          ErrorReason.REQUEST_ID_REUSED, name, name + " already exists for another sale.");
+    }
+    return rejections
+        .refusalOf(existing)
+        .map(SeatResults::refused)
+        .orElseGet(() -> SeatResults.done(existing));
+  }
+
+  /** The booking with its seats and prices, but without a state. */
+  private static BookingRecord.Builder draft(
+      long index, long timeMs, CommitBooking order, HoldRecord hold, SellTickets command) {
+    var lines =
+        command.getFreeReason().isEmpty()
+            ? hold.getLinesList()
+            : hold.getLinesList().stream().map(CounterMoney::givenAway).toList();
+    return BookingTable.newRecord(index, timeMs, order)
+        .setHoldId(hold.getHoldId())
+        .addAllSeatIds(hold.getSeatIdsList())
+        .setPriceList(hold.getPriceList())
+        .addAllKindIds(hold.getKindIdsList())
+        .addAllLines(lines)
+        .setTotalMinor(TicketLines.left(lines))
+        .setCurrency(hold.getCurrency())
+        .setCounter(CounterTerms.newBuilder().setNoCustomer(command.getNoCustomer()));
+  }
+
+  private Optional<Refusal> check(long timeMs, BookingRecord.Builder booking, SellTickets command) {
+    if (command.hasPayByMillis()) {
+      return checkReservation(timeMs, booking.getEventId(), command.getPayByMillis());
+    }
+    if (command.getPaymentsCount() > 0 && !items.hasRoomForPayout()) {
+      return Optional.of(SeatResults.groupFull("payouts due", CounterItems.MAX_PAYOUTS_DUE));
+    }
+    return checkExpected(command.getExpected(), booking.getTotalMinor(), booking.getCurrency())
+        .or(() -> checkPaid(booking, command.getPaymentsList(), command.getShift()));
+  }
+
+  private Optional<Refusal> checkReservation(long timeMs, String eventId, long payByMs) {
+    if (!items.hasRoomForReservation()) {
+      return Optional.of(SeatResults.groupFull("reservations", CounterItems.MAX_RESERVATIONS));
+    }
+    long latestMs = startMs(eventId) + CounterItems.MAX_DEADLINE_AFTER_START.toMillis();
+    return payByMs == 0 || (payByMs > timeMs && payByMs <= latestMs)
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.FIELD_INVALID,
+                "The time to pay by must be in the future, and at most a day after the event's"
+                    + " start.",
+                "field",
+                "pay_by_time"));
+  }
+
+  private static Optional<Refusal> checkPayments(List<MoneyMovement> payments) {
+    boolean isValid =
+        payments.size() <= MAX_PAYMENTS
+            && payments.stream()
+                .allMatch(
+                    each ->
+                        CounterMoney.isAtTill(each.getMethod())
+                            && each.getAmountMinor() >= 0
+                            && each.getAmountMinor() <= MAX_PAYMENT_MINOR
+                            && each.getTillId().isEmpty()
+                            && each.getReference().length() <= SeatLimits.MAX_TEXT_LENGTH);
+    return isValid
+        ? Optional.empty()
+        : SeatCommandChecks.malformed(
+            "payments", "at most " + MAX_PAYMENTS + ", each by cash or terminal");
+  }
+
+  private static Optional<Refusal> checkExpected(
+      ExpectedAmount expected, long minor, String currency) {
+    return expected.getCurrency().isEmpty()
+            || (expected.getMinor() == minor && expected.getCurrency().equals(currency))
+        ? Optional.empty()
+        : Optional.of(SeatResults.priceChanged(minor, currency));
+  }
+
+  private Optional<Refusal> checkPaid(
+      BookingRecord.Builder booking, List<MoneyMovement> offered, ShiftRef shift) {
+    long dueMinor = BookingMoney.value(booking);
+    var payments = CounterMoney.completed(offered, dueMinor);
+    if (CounterMoney.sum(payments) != dueMinor) {
+      return Optional.of(SeatResults.priceChanged(dueMinor, booking.getCurrency()));
+    }
+    return payments.stream().anyMatch(each -> CounterMoney.isAtTill(each.getMethod()))
+        ? checkShift(shift, booking.getCurrency())
+        : Optional.empty();
+  }
+
+  private Optional<Refusal> checkShift(ShiftRef shift, String currency) {
+    var name = "tills/" + shift.getTillId() + "/shifts/" + shift.getNumber();
+    var malformed = SeatCommandChecks.ids("shift.till_id", shift.getTillId());
+    if (malformed.isPresent()) {
+      return malformed;
+    }
+    if (!shifts.isOpen(shift)) {
+      var message = name + " is closed or being closed, so no money was recorded.";
+      return Optional.of(SeatResults.refusal(ErrorReason.SHIFT_CLOSED, message, "name", name));
+    }
+    var message = "%s has %s, but the event has %s.".formatted(name, shift.getCurrency(), currency);
+    return shift.getCurrency().equals(currency)
+        ? Optional.empty()
+        : Optional.of(SeatResults.refusal(ErrorReason.SHIFT_CURRENCY, message, "name", name));
+  }
+
+  /**
+   * @param payByMs 0 for the default
+   */
+  private BookingRecord reserve(
+      long index, long timeMs, BookingRecord.Builder booking, long payByMs) {
+    long defaultMs = CounterItems.defaultDeadlineMs(startMs(booking.getEventId()), timeMs);
+    booking
+        .setState(State.STATE_RESERVED)
+        .getCounterBuilder()
+        .setFollowsStart(payByMs == 0)
+        .setPayByMillis(payByMs == 0 ? defaultMs : payByMs);
+    return books.put(index, timeMs, booking);
+  }
+
+  private SeatResult confirm(
+      long index,
+      long timeMs,
+      BookingRecord.Builder booking,
+      List<MoneyMovement> offered,
+      ShiftRef shift,
+      StaffAction.Builder staff) {
+    var unpaid = booking.build();
+    var payments =
+        shifts.count(shift, CounterMoney.completed(offered, BookingMoney.value(booking)));
+    booking.setState(State.STATE_CONFIRMED).setCapturedMinor(CounterMoney.sum(payments));
+    booking.getCounterBuilder().addAllPayments(payments);
+    var sale = Bookkeeper.byStaff(books.sale(unpaid), staff.build()).clearMoney();
+    if (unpaid.getCounter().hasOrigin()) {
+      sale.setExchangeBooking(Exchanges.name(unpaid.getCounter().getOrigin().getOldBooking()));
+    }
+    return SeatResults.done(
+        books.put(index, timeMs, unpaid, booking, List.of(sale.addAllMoney(payments))));
+  }
+
+  SeatResult pay(long index, long timeMs, PayBooking command) {
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking -> {
+          var malformed = checkRequest(command.getStaffUserId(), command.getRequestId());
+          if (malformed.isEmpty()
+              && booking.getCounter().getRequestId().equals(command.getRequestId())) {
+            return SeatResults.done(booking);
+          }
+          var paid = booking.toBuilder();
+          var payments = command.getPaymentsList();
+          long dueMinor = BookingMoney.value(booking);
+          var refusal =
+              malformed
+                  .or(() -> checkPayments(payments))
+                  .or(() -> checkReserved(booking))
+                  .or(() -> events.get(booking.getEventId()).checkNotCancelled())
+                  .or(() -> checkExpected(command.getExpected(), dueMinor, booking.getCurrency()))
+                  .or(() -> checkPaid(paid, payments, command.getShift()));
+          if (refusal.isPresent()) {
+            return SeatResults.refused(refusal.get());
+          }
+          paid.getCounterBuilder().setRequestId(command.getRequestId());
+          var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId());
+          return confirm(index, timeMs, paid, payments, command.getShift(), staff);
+        });
+  }
+
+  private static Optional<Refusal> checkRequest(String staffUserId, String requestId) {
+    return SeatCommandChecks.ids("staff_user_id", staffUserId, "request_id", requestId);
+  }
+
+  private static Optional<Refusal> checkReserved(BookingRecord booking) {
+    if (booking.getState() == State.STATE_RESERVED) {
+      return Optional.empty();
+    }
+    var state =
+        BookingTable.hasSeats(booking)
+            ? " is paid already; take no money."
+            : (booking.getCounter().getLapsed() ? " has lapsed" : " is cancelled")
+                + "; sell the seats anew.";
+    var name = nameOf(booking);
+    return Optional.of(SeatResults.refusal(ErrorReason.NOT_RESERVED, name + state, "name", name));
+  }
+
+  SeatResult payOut(long index, long timeMs, RecordPayout command) {
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking -> {
+          var malformed = checkRequest(command.getStaffUserId(), command.getRequestId());
+          if (malformed.isEmpty()
+              && booking.getRefundsList().stream()
+                  .anyMatch(refund -> refund.getPayoutId().equals(command.getRequestId()))) {
+            return SeatResults.done(booking);
+          }
+          return malformed
+              .or(() -> checkPayout(booking, command))
+              .map(SeatResults::refused)
+              .orElseGet(() -> SeatResults.done(payOut(index, timeMs, booking, command)));
+        });
+  }
+
+  private Optional<Refusal> checkPayout(BookingRecord booking, RecordPayout command) {
+    long dueMinor = CounterMoney.payoutDue(booking);
+    var name = nameOf(booking);
+    if (dueMinor == 0) {
+      var message = name + " is owed nothing at the counter; pay nothing out.";
+      return Optional.of(SeatResults.refusal(ErrorReason.NO_PAYOUT_DUE, message, "name", name));
+    }
+    if (!CounterMoney.isAtTill(command.getMoney().getMethod())) {
+      return SeatCommandChecks.malformed("money", "cash or terminal");
+    }
+    return checkPayments(List.of(command.getMoney()))
+        .or(() -> checkExpected(command.getExpected(), dueMinor, booking.getCurrency()))
+        .or(() -> checkShift(command.getShift(), booking.getCurrency()));
+  }
+
+  private BookingRecord payOut(
+      long index, long timeMs, BookingRecord booking, RecordPayout command) {
+    var paid = booking.toBuilder();
+    var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId()).build();
+    var records = new ArrayList<LedgerRecord.Builder>();
+    for (var refund : paid.getRefundsBuilderList()) {
+      if (refund.getState() == RefundRecord.State.STATE_AT_COUNTER) {
+        long minor = refund.getAmountMinor();
+        var money = command.getMoney().toBuilder().setAmountMinor(-minor).build();
+        refund
+            .setState(RefundRecord.State.STATE_MADE)
+            .setMethod(money.getMethod())
+            .setPayoutId(command.getRequestId());
+        paid.setRefundedMinor(paid.getRefundedMinor() + minor);
+        var made = Bookkeeper.record(LedgerRecord.Type.TYPE_REFUND_MADE, refund.getNumber(), minor);
+        records.add(
+            Bookkeeper.byStaff(made, staff)
+                .addAllMoney(shifts.count(command.getShift(), List.of(money))));
+      }
+    }
+    return books.put(index, timeMs, booking, paid, records);
+  }
+
+  SeatResult fence(ShiftRef shift) {
+    return SeatCommandChecks.ids("shift.till_id", shift.getTillId())
+        .map(SeatResults::refused)
+        .orElseGet(
+            () ->
+                SeatResult.newBuilder()
+                    .setDone(Done.newBuilder().setShift(shifts.fence(shift)))
+                    .build());
+  }
+
+  /** Cancels some of the reservations whose deadline has come, and frees their seats. */
+  void lapse(long index, long timeMs) {
+    for (int i = 0; i < CounterItems.MAX_LAPSED_PER_ENTRY; i++) {
+      var due = items.firstOverdue(timeMs).map(this::booking).orElse(null);
+      if (due == null) {
+        return;
+      }
+      events.get(due.getEventId()).seats().free(due.getSeatIdsList(), due.getBookingId(), index);
+      var lapsed = due.toBuilder().setState(State.STATE_CANCELLED).clearSeatIds().clearLines();
+      for (var line : due.getLinesList()) {
+        lapsed.addSeatIds(line.getSeatId()).addLines(TicketLines.returned(line, false));
+      }
+      lapsed.getCounterBuilder().setLapsed(true);
+      books.put(index, timeMs, lapsed);
+    }
+  }
+
+  /** Moves the default deadlines of an event's reservations after its start has moved. */
+  void followStart(long index, long timeMs, String eventId) {
+    long payByMs = CounterItems.defaultDeadlineMs(startMs(eventId), timeMs);
+    for (var booking : reservations(new Page(eventId, "", CounterItems.MAX_RESERVATIONS))) {
+      if (booking.getCounter().getFollowsStart()) {
+        var moved = booking.toBuilder();
+        moved.getCounterBuilder().setPayByMillis(payByMs);
+        books.put(index, timeMs, moved);
+      }
+    }
+  }
+
+  OptionalLong nextDeadlineMs() {
+    return items.nextDeadlineMs();
+  }
+
+  @Override
+  public SeatResult quote(CreateHold choice, long revision, long nowMs) {
+    return seats.ofSale(revision, nowMs, choice);
+  }
+
+  @Override
+  public List<BookingRecord> reservations(Page page) {
+    return items.reservations(page).stream().map(this::booking).toList();
+  }
+
+  @Override
+  public List<BookingRecord> payoutsDue(Page page) {
+    return items.payouts(page).stream().map(this::booking).toList();
+  }
+
+  @Override
+  public ShiftTotals shift(String tillId, long number) {
+    return shifts.get(tillId, number);
+  }
+
+  private BookingRecord booking(CounterItem item) {
+    return bookings.get(new ResourceKey(item.getEventId(), item.getBookingId()));
+  }
+
+  private long startMs(String eventId) {
+    return events.get(eventId).row().getStartTimeMillis();
+  }
+
+  private static String nameOf(BookingRecord booking) {
+    return SeatResourceName.booking(BookingTable.keyOf(booking));
+  }
+}

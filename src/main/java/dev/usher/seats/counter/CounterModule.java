@@ -1,0 +1,44 @@
+package dev.usher.seats.counter;
+
+import dev.usher.seats.CounterView;
+import dev.usher.seats.catalog.EventUpdateHandler;
+import dev.usher.seats.core.EntryHandlers;
+import dev.usher.seats.core.EntryHandlers.Stage;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatCommand.CommandCase;
+import dev.usher.seats.sale.BookingRejections;
+
+/** Sales, reservations and payouts at the counter. */
+public record CounterModule(CounterView counter) {
+  public static CounterModule declare(
+      SeatCore core,
+      EntryHandlers on,
+      HoldHandler holds,
+      BookingRejections rejections,
+      EventUpdateHandler updates) {
+    var books = core.books();
+    var counter =
+        new CounterHandler(core.tables(), core.events(), holds, core.bookings(), rejections, books);
+    on.command(
+        CommandCase.HOLD_AT_COUNTER,
+        SeatCommand::getHoldAtCounter,
+        books.needsLedger(counter::hold));
+    on.command(
+        CommandCase.SELL_TICKETS, SeatCommand::getSellTickets, books.needsLedger(counter::sell));
+    on.command(
+        CommandCase.PAY_BOOKING, SeatCommand::getPayBooking, books.needsLedger(counter::pay));
+    on.command(
+        CommandCase.RECORD_PAYOUT,
+        SeatCommand::getRecordPayout,
+        books.needsLedger(counter::payOut));
+    on.command(
+        CommandCase.FENCE_SHIFT,
+        books.needsLedger(
+            (index, timeMs, command) -> counter.fence(command.getFenceShift().getShift())));
+    on.step(Stage.LAPSE_RESERVATIONS, counter::lapse, timeMs -> counter.nextDeadlineMs());
+    updates.afterMove(counter::followStart);
+    return new CounterModule(counter);
+  }
+}

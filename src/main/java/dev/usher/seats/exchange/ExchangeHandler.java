@@ -1,0 +1,270 @@
+package dev.usher.seats.exchange;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.ExchangeView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.RefundRules;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.proto.AcceptHandBack;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.EndLock;
+import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.proto.ExchangeLock;
+import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.LockTickets;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReturnTickets;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.refund.CreditHandler;
+import dev.usher.seats.refund.EventCancellationHandler;
+import dev.usher.seats.refund.ExchangeLocks;
+import dev.usher.seats.ticket.TransferHandler;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The steps of an exchange apart from its sale, which {@code CounterHandler} makes (G16). A lock is
+ * to old tickets what an authorization is to a card: it ends only after the new booking is decided.
+ *
+ * <pre>
+ *   valid → locked → returned    the new booking is sold
+ *           locked → valid       it is rejected or fenced
+ * </pre>
+ */
+record ExchangeHandler(
+    ExchangeLocks table,
+    Bookkeeper books,
+    CreditHandler credits,
+    TransferHandler transfers,
+    EventCancellationHandler cancellations)
+    implements ExchangeView {
+
+  SeatResult apply(long index, long timeMs, ExchangeCommand command) {
+    return withBooking(
+        command,
+        booking ->
+            switch (command.getCommandCase()) {
+              case LOCK -> lock(index, timeMs, booking, command.getLock());
+              case END_LOCK -> end(index, timeMs, booking, command.getEndLock());
+              case ACCEPT_HAND_BACK -> accept(index, timeMs, booking, command.getAcceptHandBack());
+              case RECORD_HAND_BACK ->
+                  recordHandBack(
+                      index, timeMs, booking, command.getRecordHandBack().getRefundNumber());
+              case COMMAND_NOT_SET -> malformed("exchange", "missing");
+            });
+  }
+
+  @Override
+  public List<ExchangeLock> locks() {
+    return table.all();
+  }
+
+  @Override
+  public SeatResult previewLock(ExchangeCommand command) {
+    return withBooking(
+        command,
+        booking -> decide(booking, command.getLock(), locked -> SeatResults.done(locked.build())));
+  }
+
+  private SeatResult withBooking(
+      ExchangeCommand command, Function<BookingRecord, SeatResult> then) {
+    var ref = command.getBooking();
+    return books.hasLedger()
+        ? books.withBooking(new ResourceKey(ref.getEventId(), ref.getBookingId()), then)
+        : Bookkeeper.noLedger();
+  }
+
+  private SeatResult lock(long index, long timeMs, BookingRecord booking, LockTickets command) {
+    return decide(
+        booking,
+        command,
+        locked -> {
+          table.add(Exchanges.refOf(booking), command.getNewBooking(), timeMs);
+          return SeatResults.done(books.put(index, timeMs, locked));
+        });
+  }
+
+  private SeatResult decide(
+      BookingRecord booking,
+      LockTickets command,
+      Function<BookingRecord.Builder, SeatResult> then) {
+    var earlier = Exchanges.find(booking, command.getNewBooking());
+    if (earlier.isPresent()) {
+      return earlier.get().getOrderDigest().equals(command.getOrderDigest())
+          ? SeatResults.done(booking)
+          : SeatResults.refused(
+              SeatResults.refusal(
+                  ErrorReason.REQUEST_ID_REUSED,
+                  "This request id has made another exchange; use a new one."));
+    }
+    List<String> seatIds =
+        command.getSeatIdsCount() == 0 ? booking.getSeatIdsList() : command.getSeatIdsList();
+    var giveBack =
+        ReturnTickets.newBuilder()
+            .setEventId(booking.getEventId())
+            .setBookingId(booking.getBookingId())
+            .addAllSeatIds(seatIds)
+            .setStaff(StaffAction.getDefaultInstance());
+    var returned = credits.preview(0, SeatCommand.newBuilder().setReturnTickets(giveBack).build());
+    if (returned.hasRefusal()) {
+      return returned;
+    }
+    var credit = returned.getDone().getCredit();
+    var refusal =
+        check(command)
+            .or(() -> transfers.checkValid(booking, seatIds))
+            .or(() -> TransferHandler.checkNotBlocked(booking))
+            .or(() -> CreditHandler.checkNotSent(booking, seatIds))
+            .or(
+                () ->
+                    credit.getRefundMinor() < credit.getAmountMinor()
+                        ? Optional.of(refundedElsewhere(booking))
+                        : Optional.empty());
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    return then.apply(
+        booking.toBuilder()
+            .addExchanges(
+                ExchangeRecord.newBuilder()
+                    .setNewBooking(command.getNewBooking())
+                    .addAllSeatIds(seatIds)
+                    .setLocked(true)
+                    .setValueMinor(credit.getAmountMinor())
+                    .setStaffUserId(command.getStaffUserId())
+                    .setReason(command.getReason())
+                    .setOrderDigest(command.getOrderDigest())));
+  }
+
+  private Optional<Refusal> check(LockTickets command) {
+    if (table.isFull()) {
+      return Optional.of(SeatResults.groupFull("exchanges under way", ExchangeLocks.MAX_LOCKS));
+    }
+    if (command.getOrderDigest().size() > SeatLimits.MAX_ORDER_DIGEST_BYTES) {
+      return SeatCommandChecks.malformed("order_digest", "too long");
+    }
+    return SeatCommandChecks.ids(
+            "new_booking.event_id", command.getNewBooking().getEventId(),
+            "new_booking.booking_id", command.getNewBooking().getBookingId(),
+            "staff_user_id", command.getStaffUserId())
+        .or(() -> SeatCommandChecks.text("reason", command.getReason()));
+  }
+
+  private static Refusal refundedElsewhere(BookingRecord booking) {
+    var name = Exchanges.name(Exchanges.refOf(booking));
+    return SeatResults.refusal(
+        ErrorReason.TICKET_REFUNDED,
+        "Money of "
+            + name
+            + " has gone back outside Usher. Credit that amount first, or return the tickets.",
+        "name",
+        name);
+  }
+
+  private SeatResult end(long index, long timeMs, BookingRecord booking, EndLock command) {
+    var lock =
+        Exchanges.find(booking, command.getNewBooking())
+            .filter(ExchangeRecord::getLocked)
+            .orElse(null);
+    if (lock == null) {
+      return SeatResults.done(booking);
+    }
+    long carried = command.getCarriedMinor();
+    if (carried < 0 || carried > lock.getValueMinor()) {
+      return malformed("carried_minor", "at most the value of the locked tickets");
+    }
+    table.remove(Exchanges.refOf(booking), lock.getNewBooking());
+    var changed = booking.toBuilder();
+    int position = booking.getExchangesList().indexOf(lock);
+    BookingRecord ended;
+    if (command.hasCarriedMinor()) {
+      changed.getExchangesBuilder(position).clearLocked().setCarriedMinor(carried);
+      var staff =
+          StaffAction.newBuilder().setUserId(lock.getStaffUserId()).setReason(lock.getReason());
+      var record =
+          withValue(
+              Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff.build()),
+              lock.getNewBooking(),
+              -carried);
+      ended =
+          credits.returnExchanged(index, timeMs, changed.build(), lock.getSeatIdsList(), record);
+    } else {
+      ended = books.put(index, timeMs, changed.removeExchanges(position));
+    }
+    return SeatResults.done(cancellations.afterLock(index, timeMs, ended));
+  }
+
+  private SeatResult accept(
+      long index, long timeMs, BookingRecord booking, AcceptHandBack command) {
+    var exchange =
+        Exchanges.find(booking, command.getNewBooking())
+            .orElse(ExchangeRecord.getDefaultInstance());
+    if (exchange.getRefundNumbersList().contains(command.getRefundNumber())) {
+      return SeatResults.done(booking);
+    }
+    long minor = command.getAmountMinor();
+    if (minor <= 0 || minor > exchange.getCarriedMinor() - exchange.getHandedBackMinor()) {
+      return malformed("amount_minor", "more than the exchange has carried");
+    }
+    var changed = booking.toBuilder();
+    changed
+        .getExchangesBuilder(booking.getExchangesList().indexOf(exchange))
+        .addRefundNumbers(command.getRefundNumber())
+        .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
+    // It cannot be refused, so finance pays what the provider's page of refunds has no room for.
+    boolean isFull = !booking.hasCounter() && !CreditHandler.hasRoomForRefund(booking);
+    RefundRules.balance(changed, timeMs, isFull ? minor : 0);
+    var record = Bookkeeper.record(Type.TYPE_HAND_BACK);
+    for (var due :
+        changed.getRefundsList().subList(booking.getRefundsCount(), changed.getRefundsCount())) {
+      var refund = record.getRefundBuilder();
+      refund
+          .setNumber(due.getNumber())
+          .setAmountMinor(refund.getAmountMinor() + due.getAmountMinor())
+          .setPayoutMinor(CounterMoney.payoutDue(changed) - CounterMoney.payoutDue(booking));
+    }
+    withValue(record, command.getNewBooking(), minor);
+    return SeatResults.done(books.put(index, timeMs, booking, changed, List.of(record)));
+  }
+
+  private SeatResult recordHandBack(long index, long timeMs, BookingRecord booking, int number) {
+    if (Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream()
+        .noneMatch(refund -> refund.getNumber() == number)) {
+      return SeatResults.done(booking);
+    }
+    var changed = booking.toBuilder();
+    long minor =
+        RefundRules.find(changed, number)
+            .orElseThrow()
+            .setState(RefundRecord.State.STATE_MADE)
+            .getAmountMinor();
+    RefundRules.balance(changed.setRefundedMinor(booking.getRefundedMinor() + minor), timeMs, 0);
+    var record = Bookkeeper.record(Type.TYPE_REFUND_MADE, number, minor);
+    withValue(record, booking.getCounter().getOrigin().getOldBooking(), -minor);
+    return SeatResults.done(books.put(index, timeMs, booking, changed, List.of(record)));
+  }
+
+  /** Adds value that comes from the other booking of an exchange, or goes there. */
+  private static LedgerRecord.Builder withValue(
+      LedgerRecord.Builder record, BookingRef other, long minor) {
+    return Bookkeeper.addMoney(record, Method.METHOD_EXCHANGE, minor, "")
+        .setExchangeBooking(Exchanges.name(other));
+  }
+
+  private static SeatResult malformed(String field, String problem) {
+    return SeatResults.refused(SeatResults.malformed(field, problem));
+  }
+}

@@ -1,0 +1,152 @@
+package dev.usher.seats.outbox;
+
+import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailJob.Kind;
+import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.WishRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/** Which mails a record of the ledger calls for. */
+public final class MailRules {
+  private MailRules() {}
+
+  /** The mail about the record's booking. Those of a cancelled event come from its notice. */
+  public static Optional<MailJob> job(LedgerRecord record) {
+    if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
+      return Optional.empty();
+    }
+    if (isExchangeWithoutRefund(record)) {
+      return Optional.empty();
+    }
+    return switch (record.getType()) {
+      case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
+      case TYPE_SEAT_MOVE -> Optional.of(job(Kind.KIND_SEAT_MOVE, record));
+      case TYPE_OFFER ->
+          Optional.of(
+              job(Kind.KIND_OFFER, record).toBuilder().setBookingId(record.getHoldId()).build());
+      case TYPE_TRANSFER -> Optional.of(job(Kind.KIND_TRANSFER, record));
+      case TYPE_REISSUE ->
+          record.getRedirected() ? Optional.empty() : Optional.of(job(Kind.KIND_REISSUE, record));
+      case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));
+      default -> Optional.empty();
+    };
+  }
+
+  private static boolean isExchangeWithoutRefund(LedgerRecord record) {
+    return record.getType() == LedgerRecord.Type.TYPE_RETURN
+        && !record.getExchangeBooking().isEmpty()
+        && !record.hasRefund();
+  }
+
+  /**
+   * The mails to those whom a record takes tickets from, and whom its {@link #job} does not tell.
+   * The record's entry queues them, since the cursor counts one mail for a record.
+   */
+  public static List<MailJob> toFormerHolders(
+      LedgerRecord record, BookingRecord before, BookingRecord after) {
+    if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
+      return List.of();
+    }
+    if (isExchangeWithoutRefund(record)) {
+      return List.of(job(Kind.KIND_REFUND, record));
+    }
+    return switch (record.getType()) {
+      case TYPE_TRANSFER -> List.of(job(Kind.KIND_SENT, record));
+      case TYPE_RETURN -> withdrawn(record, before, line -> line.getCount() < 0);
+      case TYPE_REISSUE ->
+          withdrawn(record, before, line -> !TicketHolders.isTransferred(after, line.getSeatId()));
+      default -> List.of();
+    };
+  }
+
+  private static List<MailJob> withdrawn(
+      LedgerRecord record, BookingRecord before, Predicate<LedgerLine> isTaken) {
+    return record.getLinesList().stream()
+        .filter(isTaken)
+        .map(
+            line -> TicketHolders.issueTo(before, TicketHolders.holderOf(before, line.getSeatId())))
+        .filter(issue -> issue > 0)
+        .distinct()
+        .map(issue -> job(Kind.KIND_WITHDRAWN, record).toBuilder().setIssue(issue).build())
+        .toList();
+  }
+
+  public static MailJob confirmation(WishRecord wish) {
+    return MailJob.newBuilder()
+        .setKind(Kind.KIND_WISH)
+        .setRevision(wish.getNumber())
+        .setEventId(wish.getEventId())
+        .setBookingId(wish.getWishId())
+        .setForWish(true)
+        .build();
+  }
+
+  public static boolean isForWish(MailJob job) {
+    return job.getForWish() || job.getKind() == Kind.KIND_OFFER;
+  }
+
+  /** The mail to all holders of the record's event. */
+  public static Optional<MailNotice> notice(LedgerRecord record) {
+    Optional<Kind> kind =
+        switch (record.getType()) {
+          case TYPE_EVENT_MOVED -> Optional.of(Kind.KIND_MOVED);
+          case TYPE_EVENT_CANCELLED -> Optional.of(Kind.KIND_CANCELLED);
+          default -> Optional.empty();
+        };
+    return kind.map(
+        known ->
+            MailNotice.newBuilder()
+                .setJob(job(known, record))
+                .setTimeMillis(record.getTimeMillis())
+                .build());
+  }
+
+  private static MailJob job(Kind kind, LedgerRecord record) {
+    return MailJob.newBuilder()
+        .setKind(kind)
+        .setRevision(record.getRevision())
+        .setEventId(record.getEvent().getEventId())
+        .setBookingId(record.getBookingId())
+        .setIssue(record.getIssue())
+        .setPreviousStartTimeMillis(record.getChange().getPreviousStartTimeMillis())
+        .build();
+  }
+
+  /** Whether a booking of the notice's event gets it. */
+  public static boolean concerns(MailNotice notice, BookingRecord booking) {
+    long sinceMs = notice.getTimeMillis();
+    if (notice.getJob().getKind() != Kind.KIND_CANCELLED) {
+      return hasSeats(booking) && booking.getCreateTimeMillis() <= sinceMs;
+    }
+    // The cancellation took its tickets, or gave back a fee that an earlier return had kept.
+    return booking.getStaffActionsList().stream()
+            .anyMatch(action -> !action.getWriteOff() && action.getTimeMillis() >= sinceMs)
+        || booking.getReceiptsList().stream()
+            .anyMatch(note -> note.getAmountMinor() < 0 && note.getTimeMillis() >= sinceMs);
+  }
+
+  /** Who gets a booking's notices, as values of {@code MailJob.issue}: the buyer, then holders. */
+  public static List<Integer> readers(BookingRecord booking) {
+    var holders =
+        booking.getSeatIdsList().stream()
+            .mapToInt(id -> TicketHolders.issueTo(booking, TicketHolders.holderOf(booking, id)));
+    return IntStream.concat(IntStream.of(0), holders).distinct().sorted().boxed().toList();
+  }
+
+  public static boolean hasTickets(BookingRecord booking) {
+    return booking.getState() == State.STATE_CONFIRMED
+        || booking.getState() == State.STATE_COMMITTED;
+  }
+
+  public static boolean hasSeats(BookingRecord booking) {
+    return hasTickets(booking) || booking.getState() == State.STATE_RESERVED;
+  }
+}

@@ -1,0 +1,530 @@
+package dev.usher.seats.refund;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.RefundRules;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResourceName;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.event.EventRows;
+import dev.usher.seats.hold.CompanionRule;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.CancelBooking;
+import dev.usher.seats.proto.CreditSummary;
+import dev.usher.seats.proto.CreditTickets;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Actor;
+import dev.usher.seats.proto.LedgerRecord.Type;
+import dev.usher.seats.proto.LedgerRefund;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReturnTickets;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * Gives money back for tickets: cancellations, returns, credits, and the bookings of a cancelled
+ * event. Each only decides what becomes of the lines. {@link #plan} derives the rest without
+ * changing anything, and {@link #execute} frees the seats and stores booking, refund and record.
+ *
+ * <p>While the capture is pending, the provider may already have made it. So a void becomes
+ * pending, and a capture that is reported later turns it into a refund.
+ */
+public final class CreditHandler {
+  /**
+   * A change that has not been made yet.
+   *
+   * @param freed the seats of the tickets that are given up
+   * @param record without lines if the booking was never paid, or does not change
+   */
+  private record Plan(
+      BookingRecord before,
+      BookingRecord after,
+      List<String> freed,
+      LedgerRecord record,
+      CreditSummary summary) {}
+
+  /** The last two are kept for the cancellations of the booking and of its event. */
+  private static final int MAX_PARTIAL_REFUNDS = SeatLimits.MAX_REFUNDS - 2;
+
+  private final EventTable events;
+  private final Bookkeeper books;
+  private final CompanionRule companions;
+
+  CreditHandler(EventTable events, Bookkeeper books, CompanionRule companions) {
+    this.companions = companions;
+    this.events = events;
+    this.books = books;
+  }
+
+  /**
+   * Returns all tickets that are left. Refused once one of them was redeemed (docs/booking.md §2,
+   * row 22), and to customers when it is too late for a refund.
+   */
+  SeatResult cancel(long index, long timeMs, CancelBooking command) {
+    var all =
+        ReturnTickets.newBuilder()
+            .setEventId(command.getEventId())
+            .setBookingId(command.getBookingId())
+            .setUserId(command.getUserId());
+    if (command.hasStaff()) {
+      all.setStaff(command.getStaff());
+    }
+    return decideReturn(
+        timeMs, all.build(), false, plan -> SeatResults.done(execute(index, timeMs, plan)));
+  }
+
+  /** Executes a {@code ReturnTickets} or a {@code CreditTickets}. */
+  SeatResult apply(long index, long timeMs, SeatCommand command) {
+    return decide(
+        timeMs,
+        command,
+        plan -> {
+          var booking = execute(index, timeMs, plan);
+          var summary = plan.summary().toBuilder();
+          if (booking.getReceiptsCount() > plan.before().getReceiptsCount()) {
+            summary.setCreditNote(booking.getReceiptsList().getLast().getNumber());
+          }
+          return done(booking, summary.build());
+        });
+  }
+
+  /** What {@link #apply} would answer, with the booking as it is and without a credit note. */
+  public SeatResult preview(long timeMs, SeatCommand command) {
+    return decide(timeMs, command, plan -> done(plan.before(), plan.summary()));
+  }
+
+  /**
+   * For a cancelled event: credits all that is left of a booking in any state, with fees and
+   * redeemed tickets. Never refused. Changes nothing if nothing is left.
+   *
+   * @param staff who cancelled the event, and why
+   */
+  CreditSummary creditAll(long index, long timeMs, BookingRecord booking, StaffAction staff) {
+    var plan = planAll(timeMs, booking, staff);
+    execute(index, timeMs, plan);
+    return plan.summary();
+  }
+
+  /**
+   * Returns tickets with their fees. Refunds what the booking has not carried into their exchange.
+   *
+   * @param record says who acts, and has the value that is carried
+   */
+  public BookingRecord returnExchanged(
+      long index,
+      long timeMs,
+      BookingRecord booking,
+      List<String> seatIds,
+      LedgerRecord.Builder record) {
+    return execute(index, timeMs, plan(timeMs, booking, returning(seatIds, false), record));
+  }
+
+  private static UnaryOperator<TicketLine> returning(List<String> seatIds, boolean keepsFee) {
+    return line -> seatIds.contains(line.getSeatId()) ? TicketLines.returned(line, keepsFee) : line;
+  }
+
+  /** What {@link #creditAll} would give back. */
+  CreditSummary previewAll(BookingRecord booking) {
+    return planAll(0, booking, StaffAction.getDefaultInstance()).summary();
+  }
+
+  private Plan planAll(long timeMs, BookingRecord booking, StaffAction staff) {
+    return plan(
+        timeMs,
+        books.upgraded(booking),
+        line -> TicketLines.returned(line, false),
+        byStaff(staff).setActor(Actor.ACTOR_EVENT_CANCELLATION));
+  }
+
+  private static SeatResult done(BookingRecord booking, CreditSummary summary) {
+    return SeatResult.newBuilder()
+        .setDone(Done.newBuilder().setBooking(booking).setCredit(summary))
+        .build();
+  }
+
+  private SeatResult decide(long timeMs, SeatCommand command, Function<Plan, SeatResult> then) {
+    if (!books.hasLedger()) {
+      return Bookkeeper.noLedger();
+    }
+    return command.hasReturnTickets()
+        ? decideReturn(
+            timeMs, command.getReturnTickets(), command.getReturnTickets().hasStaff(), then)
+        : decideCredit(timeMs, command.getCreditTickets(), then);
+  }
+
+  private SeatResult decideReturn(
+      long timeMs, ReturnTickets command, boolean takesRedeemed, Function<Plan, SeatResult> then) {
+    var key = new ResourceKey(command.getEventId(), command.getBookingId());
+    return books.withBooking(
+        key,
+        booking -> {
+          if (!BookingTable.isSold(booking)
+              || (!command.hasStaff() && !booking.getUserId().equals(command.getUserId()))) {
+            return Bookkeeper.notFound(key);
+          }
+          var cause =
+              command.hasStaff()
+                  ? byStaff(command.getStaff())
+                  : LedgerRecord.newBuilder().setActor(Actor.ACTOR_BUYER);
+          if (command.getSeatIdsCount() == 0 && !BookingTable.hasSeats(booking)) {
+            return then.apply(plan(timeMs, booking, line -> line, cause));
+          }
+          List<String> seatIds =
+              command.getSeatIdsCount() == 0 ? booking.getSeatIdsList() : command.getSeatIdsList();
+          var refusal =
+              checkSeats(booking, command.getSeatIdsList())
+                  .or(() -> checkNotReturned(booking, seatIds))
+                  .or(() -> SeatResults.ticketLocked(booking, seatIds))
+                  .or(() -> command.hasStaff() ? Optional.empty() : checkNotSent(booking, seatIds))
+                  .or(() -> takesRedeemed ? Optional.empty() : checkNotRedeemed(booking, seatIds))
+                  .or(() -> checkInTime(timeMs, booking, command.hasStaff()))
+                  .or(() -> checkPartial(booking, seatIds))
+                  .or(
+                      () ->
+                          command.hasStaff()
+                              ? Optional.empty()
+                              : companions.checkReturn(
+                                  events.get(booking.getEventId()), booking, seatIds));
+          if (refusal.isPresent()) {
+            return SeatResults.refused(refusal.get());
+          }
+          boolean keepsFee =
+              booking.getState() == State.STATE_CONFIRMED
+                  && (command.hasStaff() ? command.getKeepFee() : buyerLosesFee(timeMs, booking));
+          return then.apply(plan(timeMs, booking, returning(seatIds, keepsFee), cause));
+        });
+  }
+
+  private boolean buyerLosesFee(long timeMs, BookingRecord booking) {
+    return events.get(booking.getEventId()).row().getKeepFeeOnReturn()
+        && !isReturnableAfterMove(timeMs, booking);
+  }
+
+  private boolean isReturnableAfterMove(long timeMs, BookingRecord booking) {
+    return EventRows.isReturnableAfterMove(
+        events.get(booking.getEventId()).row(), booking.getCreateTimeMillis(), timeMs);
+  }
+
+  private static LedgerRecord.Builder byStaff(StaffAction staff) {
+    return Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff);
+  }
+
+  /** No seats are valid: they stand for all. */
+  private static Optional<Refusal> checkSeats(BookingRecord booking, List<String> seatIds) {
+    if (seatIds.isEmpty()) {
+      return Optional.empty();
+    }
+    var sold = soldSeats(booking.getLinesList());
+    return SeatCommandChecks.seatIds(seatIds)
+        .or(
+            () ->
+                seatIds.stream()
+                    .filter(seatId -> !sold.contains(seatId))
+                    .findFirst()
+                    .map(seatId -> SeatResults.notFound(ticketName(booking, seatId))));
+  }
+
+  private static List<String> soldSeats(List<TicketLine> lines) {
+    return lines.stream().map(TicketLine::getSeatId).toList();
+  }
+
+  private static Optional<Refusal> checkNotReturned(BookingRecord booking, List<String> seatIds) {
+    return booking.getLinesList().stream()
+        .filter(line -> line.getReturned() && seatIds.contains(line.getSeatId()))
+        .findFirst()
+        .map(line -> ticketName(booking, line.getSeatId()))
+        .map(name -> refusal(ErrorReason.TICKET_CANCELLED, name, " was already returned."));
+  }
+
+  public static Optional<Refusal> checkNotSent(BookingRecord booking, List<String> seatIds) {
+    return seatIds.stream()
+        .filter(seatId -> TicketHolders.isTransferred(booking, seatId))
+        .findFirst()
+        .map(
+            seatId ->
+                refusal(
+                    ErrorReason.TICKET_TRANSFERRED,
+                    ticketName(booking, seatId),
+                    " was sent to somebody else, and only the box office can take it back or undo"
+                        + " that."));
+  }
+
+  private static Optional<Refusal> checkNotRedeemed(BookingRecord booking, List<String> seatIds) {
+    var redeemed =
+        booking.getRedemptionsList().stream()
+            .filter(redemption -> seatIds.contains(redemption.getSeatId()))
+            .toList();
+    if (redeemed.isEmpty()) {
+      return Optional.empty();
+    }
+    var first = redeemed.getFirst();
+    return Optional.of(
+        seatIds.size() < booking.getSeatIdsCount()
+            ? SeatResults.ticketRedeemed(ticketName(booking, first.getSeatId()), first)
+            : SeatResults.ticketsRedeemed(
+                booking.toBuilder().clearRedemptions().addAllRedemptions(redeemed).build()));
+  }
+
+  private Optional<Refusal> checkInTime(long timeMs, BookingRecord booking, boolean isStaff) {
+    var event = events.get(booking.getEventId());
+    if (!isStaff) {
+      return isReturnableAfterMove(timeMs, booking) || booking.getState() == State.STATE_RESERVED
+          ? Optional.empty()
+          : event.checkRefundable(timeMs);
+    }
+    return !event.isArchived()
+        ? Optional.empty()
+        : Optional.of(
+            refusal(
+                ErrorReason.REFUND_WINDOW_CLOSED,
+                nameOf(booking),
+                " can no longer be cancelled: its event is archived. "
+                    + (books.hasLedger()
+                        ? "Credit its tickets instead."
+                        : "Refund the payment at the payment provider.")));
+  }
+
+  private Optional<Refusal> checkPartial(BookingRecord booking, List<String> seatIds) {
+    if (seatIds.size() == booking.getSeatIdsCount()) {
+      return Optional.empty();
+    }
+    return booking.getState() == State.STATE_RESERVED
+        ? Optional.empty()
+        : checkPaid(booking).or(() -> checkLimit(booking));
+  }
+
+  private static boolean isUnpaid(BookingRecord booking) {
+    return booking.getState() == State.STATE_COMMITTED
+        || booking.getState() == State.STATE_RESERVED;
+  }
+
+  private static Optional<Refusal> checkPaid(BookingRecord booking) {
+    return !isUnpaid(booking)
+        ? Optional.empty()
+        : Optional.of(
+            refusal(
+                ErrorReason.TICKET_UNPAID,
+                nameOf(booking),
+                " is not paid yet; try again when it is confirmed, or cancel it."));
+  }
+
+  public static boolean hasRoomForRefund(BookingRecord booking) {
+    long creditNotes =
+        booking.getReceiptsList().stream().filter(each -> each.getAmountMinor() < 0).count();
+    return Math.max(creditNotes, booking.getRefundsCount()) < MAX_PARTIAL_REFUNDS;
+  }
+
+  private static Optional<Refusal> checkLimit(BookingRecord booking) {
+    int limit = MAX_PARTIAL_REFUNDS;
+    return hasRoomForRefund(booking)
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.REFUND_LIMIT,
+                nameOf(booking) + " has had " + limit + " refunds; it can only be cancelled.",
+                "name",
+                nameOf(booking),
+                "limit",
+                Integer.toString(limit)));
+  }
+
+  private SeatResult decideCredit(
+      long timeMs, CreditTickets command, Function<Plan, SeatResult> then) {
+    var key = new ResourceKey(command.getEventId(), command.getBookingId());
+    return books.withBooking(
+        key,
+        booking -> {
+          if (!BookingTable.isSold(booking)) {
+            return Bookkeeper.notFound(key);
+          }
+          List<String> seatIds =
+              command.getSeatIdsCount() == 0 ? booking.getSeatIdsList() : command.getSeatIdsList();
+          var refusal =
+              checkSeats(booking, command.getSeatIdsList())
+                  .or(() -> checkPaid(booking))
+                  .or(() -> SeatResults.ticketLocked(booking, seatIds))
+                  .or(() -> checkAmount(booking, seatIds, command))
+                  .or(() -> checkLimit(booking));
+          if (refusal.isPresent()) {
+            return SeatResults.refused(refusal.get());
+          }
+          long each = command.getAmountMinor();
+          return then.apply(
+              plan(
+                  timeMs,
+                  booking,
+                  line ->
+                      seatIds.contains(line.getSeatId())
+                          ? TicketLines.credited(line, each > 0 ? each : TicketLines.left(line))
+                          : line,
+                  byStaff(command.getStaff())));
+        });
+  }
+
+  private static Optional<Refusal> checkAmount(
+      BookingRecord booking, List<String> seatIds, CreditTickets command) {
+    long each = command.getAmountMinor();
+    if (each < 0 || (each > 0 && !command.getCurrency().equals(booking.getCurrency()))) {
+      return SeatCommandChecks.malformed("amount", "must be above 0, in " + booking.getCurrency());
+    }
+    var lines =
+        booking.getLinesList().stream().filter(line -> seatIds.contains(line.getSeatId())).toList();
+    if (TicketLines.left(lines) == 0) {
+      return Optional.of(exceedsPrice(nameOf(booking), 0, booking));
+    }
+    return lines.stream()
+        .filter(line -> TicketLines.left(line) < each)
+        .findFirst()
+        .map(
+            line ->
+                exceedsPrice(
+                    ticketName(booking, line.getSeatId()), TicketLines.left(line), booking));
+  }
+
+  private static Refusal exceedsPrice(String name, long leftMinor, BookingRecord booking) {
+    return SeatResults.refusal(
+        ErrorReason.CREDIT_EXCEEDS_PRICE,
+        leftMinor == 0
+            ? "Nothing is left to credit for these tickets of " + nameOf(booking) + "."
+            : "The amount is more than is left of the price of " + name + ".",
+        "name",
+        name,
+        "left",
+        Long.toString(leftMinor),
+        "currency",
+        booking.getCurrency());
+  }
+
+  /**
+   * @param change what becomes of each line
+   * @param record says who acts, and why
+   */
+  private Plan plan(
+      long timeMs,
+      BookingRecord before,
+      UnaryOperator<TicketLine> change,
+      LedgerRecord.Builder record) {
+    var after = before.toBuilder();
+    var summary = CreditSummary.newBuilder();
+    var freed = new ArrayList<String>();
+    for (int i = 0; i < before.getLinesCount(); i++) {
+      var line = before.getLines(i);
+      var changed = change.apply(line);
+      if (changed.equals(line)) {
+        continue;
+      }
+      after.setLines(i, changed);
+      summary.addSeatIds(line.getSeatId());
+      if (changed.getReturned() && !line.getReturned()) {
+        freed.add(line.getSeatId());
+        summary.setKeptFeeMinor(summary.getKeptFeeMinor() + TicketLines.left(changed));
+      }
+      if (!isUnpaid(before)) {
+        var category = Bookkeeper.categoryOf(events.get(before.getEventId()), line.getSeatId());
+        record.addLines(TicketLines.change(line, changed, category));
+      }
+    }
+    if (!books.hasLedger() && BookingTable.hasSeats(before)) {
+      // There are no lines yet, and the only change is a cancellation.
+      freed.addAll(before.getSeatIdsList());
+      after.setRefundPending(BookingMoney.refundable(before) > 0);
+    }
+    giveUp(timeMs, after, freed, record);
+    if (summary.getSeatIdsCount() > 0) {
+      RefundRules.balance(after, timeMs, 0);
+    }
+    if (after.getRefundsCount() > before.getRefundsCount()) {
+      // At the counter it may be two: one for money from an exchange, one for the rest.
+      var last = after.getRefundsList().getLast();
+      long minor =
+          before.hasCounter()
+              ? BookingMoney.due(after) - BookingMoney.due(before)
+              : last.getAmountMinor();
+      record.setRefund(LedgerRefund.newBuilder().setNumber(last.getNumber()).setAmountMinor(minor));
+      record
+          .getRefundBuilder()
+          .setPayoutMinor(CounterMoney.payoutDue(after) - CounterMoney.payoutDue(before));
+    }
+    summary
+        .setPayoutMinor(record.getRefund().getPayoutMinor())
+        .setAmountMinor(BookingMoney.value(before) - BookingMoney.value(after))
+        .setRefundMinor(record.getRefund().getAmountMinor());
+    record.setType(freed.isEmpty() ? Type.TYPE_CREDIT : Type.TYPE_RETURN);
+    return new Plan(before, after.build(), freed, record.build(), summary.build());
+  }
+
+  /** Takes seats from a booking. It is cancelled with the last, and then lists all that it had. */
+  private static void giveUp(
+      long timeMs, BookingRecord.Builder booking, List<String> freed, LedgerRecord.Builder cause) {
+    if (freed.isEmpty()) {
+      return;
+    }
+    var left = booking.getSeatIdsList().stream().filter(id -> !freed.contains(id)).toList();
+    if (booking.getLinesCount() > 0) {
+      booking
+          .clearSeatIds()
+          .addAllSeatIds(left.isEmpty() ? soldSeats(booking.getLinesList()) : left);
+    }
+    if (!left.isEmpty()) {
+      return;
+    }
+    booking
+        .setState(State.STATE_CANCELLED)
+        .setVoidPending(booking.getCapturePending())
+        .setCapturePending(false);
+    if (cause.getActor() != Actor.ACTOR_BUYER) {
+      booking.addStaffActions(
+          StaffAction.newBuilder()
+              .setUserId(cause.getStaffUserId())
+              .setReason(cause.getReason())
+              .setTimeMillis(timeMs));
+    }
+  }
+
+  private BookingRecord execute(long index, long timeMs, Plan plan) {
+    var before = plan.before();
+    if (plan.after().equals(before)) {
+      return before;
+    }
+    var event = events.get(before.getEventId());
+    event.seats().free(plan.freed(), before.getBookingId(), index);
+    if (event.isArchived()) {
+      event.seats().compactIfIdle();
+    }
+    return books.put(
+        index,
+        timeMs,
+        before,
+        plan.after().toBuilder(),
+        plan.record().getLinesCount() == 0 ? List.of() : List.of(plan.record().toBuilder()));
+  }
+
+  private static Refusal refusal(ErrorReason reason, String name, String predicate) {
+    return SeatResults.refusal(reason, name + predicate, "name", name);
+  }
+
+  private static String nameOf(BookingRecord booking) {
+    return SeatResourceName.booking(BookingTable.keyOf(booking));
+  }
+
+  private static String ticketName(BookingRecord booking, String seatId) {
+    return SeatResourceName.ticket(BookingTable.keyOf(booking), seatId);
+  }
+}
