@@ -1,6 +1,6 @@
 package dev.usher.auth;
 
-import dev.usher.retry.Backoff;
+import dev.usher.environment.Backoff;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;

@@ -12,7 +12,7 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
-import dev.usher.sheet.BookingRows;
+import dev.usher.document.sheet.BookingRows;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.usher.document;
 
-import dev.usher.receipt.ReceiptDocument;
+import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EventRecord;

@@ -1,8 +1,8 @@
 package dev.usher.document;
 
 import dev.usher.directory.HouseSettings;
-import dev.usher.receipt.ReceiptDocument;
-import dev.usher.receipt.ReceiptParties;
+import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;

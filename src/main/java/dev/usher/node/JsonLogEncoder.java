@@ -2,7 +2,7 @@ package dev.usher.node;
 
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
-import dev.usher.trace.TraceContext;
+import dev.usher.environment.trace.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 

@@ -1,6 +1,6 @@
 package dev.usher.payment;
 
-import dev.usher.trace.TraceContext;
+import dev.usher.environment.trace.TraceContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@
  * {@code payment.stripe} implements it, and {@code payment.sandbox} is a local server with the same
  * API.
  *
- * <p>Depends on {@code trace} only. Card numbers are never stored or logged.
+ * <p>Depends on {@code environment.trace} only. Card numbers are never stored or logged.
  */
 @NullMarked
 package dev.usher.payment;

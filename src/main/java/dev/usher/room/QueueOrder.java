@@ -1,6 +1,6 @@
 package dev.usher.room;
 
-import dev.usher.draw.Lots;
+import dev.usher.directory.draw.Lots;
 
 /** The queue of a drawn room: the sealed list by lot, then latecomers. Both count from 1. */
 public final class QueueOrder {

@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import dev.usher.environment.trace.TraceContext;
 import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Batcher;
@@ -13,7 +14,6 @@ import dev.usher.seats.proto.RecordCaptures;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
-import dev.usher.trace.TraceContext;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,9 +1,10 @@
 /**
- * What earlier releases stored and offered, and how it maps to this one. No other package knows an
- * old format or an old name; each calls one class here at the place where it reads or prints.
+ * What earlier releases stored and offered, and how it maps to this one. Other packages call one
+ * class here at the place where they read or print. Rules that differ by version stay with their
+ * feature, behind a {@code ClusterFeature}.
  *
- * <p>The releases are the commits 390c0d1, the "first release", and 93086102. Stored data is
- * converted message by message while it is read, and never rewritten in place. Start with {@link
+ * <p>The releases are the commits 390c0d1, the "first release", 93086102 and b91605c0. Stored data
+ * is converted message by message while it is read, and never rewritten in place. Start with {@link
  * dev.usher.upgrade.FirstReleaseSnapshots}.
  *
  * <p>Depends on the stored messages, not on the tables that are made of them.

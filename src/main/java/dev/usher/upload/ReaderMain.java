@@ -1,9 +1,9 @@
 package dev.usher.upload;
 
-import dev.usher.picture.PictureConverter;
-import dev.usher.picture.PictureUse;
-import dev.usher.planfile.PlanImport;
 import dev.usher.text.InvalidTextException;
+import dev.usher.upload.picture.PictureConverter;
+import dev.usher.upload.picture.PictureUse;
+import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.usher.upload;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
-import dev.usher.picture.PictureUse;
-import dev.usher.planfile.PlanImport;
 import dev.usher.text.InvalidTextException;
+import dev.usher.upload.picture.PictureUse;
+import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@
  * Reads uploaded pictures and seating plans in short-lived processes, so that no file can use up a
  * node's memory or time. Start with {@link dev.usher.upload.Uploads}.
  *
- * <p>Depends on the readers in {@code picture} and {@code planfile}.
+ * <p>Depends on the readers in {@code upload.picture} and {@code upload.planfile}.
  */
 @NullMarked
 package dev.usher.upload;

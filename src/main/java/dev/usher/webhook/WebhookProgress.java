@@ -1,7 +1,7 @@
 package dev.usher.webhook;
 
 import dev.usher.directory.proto.WebhookState;
-import dev.usher.retry.Backoff;
+import dev.usher.environment.Backoff;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.ledger.LedgerBacklog;

@@ -6,9 +6,9 @@ import com.google.protobuf.ByteString;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.HouseLogo;
 import dev.usher.directory.proto.HouseState;
-import dev.usher.picture.TestPictures;
 import dev.usher.upload.TestUploads;
 import dev.usher.upload.Uploads;
+import dev.usher.upload.picture.TestPictures;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

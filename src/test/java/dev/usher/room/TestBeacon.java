@@ -2,7 +2,7 @@ package dev.usher.room;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.usher.draw.Lots;
+import dev.usher.directory.draw.Lots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
-import dev.usher.picture.PictureUse;
-import dev.usher.picture.TestPictures;
-import dev.usher.planfile.PlanImport;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.ReaderProcesses.Budget;
+import dev.usher.upload.picture.PictureUse;
+import dev.usher.upload.picture.TestPictures;
+import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.UploadJob;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

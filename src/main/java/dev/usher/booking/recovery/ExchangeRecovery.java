@@ -1,7 +1,7 @@
 package dev.usher.booking.recovery;
 
 import dev.usher.booking.exchange.ExchangeSaga;
-import dev.usher.retry.Backoff;
+import dev.usher.environment.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.refund.ExchangeLocks;

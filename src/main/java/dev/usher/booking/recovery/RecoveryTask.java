@@ -1,6 +1,6 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.retry.Backoff;
+import dev.usher.environment.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.usher.booking.recovery;
 
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.ReversalRecorder;
+import dev.usher.environment.Backoff;
 import dev.usher.payment.Reversal.Kind;
-import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroups;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.usher.booking.recovery;
 
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.environment.Backoff;
 import dev.usher.replica.Replica;
-import dev.usher.retry.Backoff;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;

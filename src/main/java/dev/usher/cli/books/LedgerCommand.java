@@ -19,7 +19,7 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
-import dev.usher.sheet.LedgerRows;
+import dev.usher.document.sheet.LedgerRows;
 import dev.usher.text.TimeReader;
 import java.time.Duration;
 import java.time.ZoneId;

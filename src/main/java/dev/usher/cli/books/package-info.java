@@ -1,5 +1,5 @@
 /**
- * {@code usher house}, {@code receipt} and {@code ledger}. Start with {@link
+ * {@code usher house}, {@code document.receipt} and {@code ledger}. Start with {@link
  * dev.usher.cli.books.LedgerCommand}. Depends on the public API and the other parts of {@code cli}.
  */
 @NullMarked

@@ -1,7 +1,7 @@
 package dev.usher.cli.client;
 
 import com.google.protobuf.Message;
-import dev.usher.retry.Backoff;
+import dev.usher.environment.Backoff;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;

@@ -1,8 +1,8 @@
 package dev.usher.cli.command;
 
-import dev.usher.sheet.CsvSheetWriter;
-import dev.usher.sheet.CsvSheetWriter.Dialect;
-import dev.usher.sheet.SheetWriter;
+import dev.usher.document.sheet.CsvSheetWriter;
+import dev.usher.document.sheet.CsvSheetWriter.Dialect;
+import dev.usher.document.sheet.SheetWriter;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Optional;

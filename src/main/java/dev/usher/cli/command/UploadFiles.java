@@ -2,11 +2,11 @@ package dev.usher.cli.command;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
-import dev.usher.picture.PictureFormat;
-import dev.usher.picture.PictureUse;
-import dev.usher.planfile.PlanImport;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.Uploads;
+import dev.usher.upload.picture.PictureFormat;
+import dev.usher.upload.picture.PictureUse;
+import dev.usher.upload.planfile.PlanImport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,13 +1,13 @@
 package dev.usher.cli.customer;
 
-import dev.usher.planfile.sheet.CellSheet;
-import dev.usher.planfile.sheet.CellSheet.Line;
-import dev.usher.planfile.sheet.CsvSheets;
 import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.text.TextFiles;
+import dev.usher.upload.planfile.sheet.CellSheet;
+import dev.usher.upload.planfile.sheet.CellSheet.Line;
+import dev.usher.upload.planfile.sheet.CsvSheets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

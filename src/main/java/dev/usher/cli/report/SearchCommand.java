@@ -10,7 +10,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
-import dev.usher.sheet.BookingRows;
+import dev.usher.document.sheet.BookingRows;
 import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,11 +1,11 @@
 package dev.usher.cli.venue;
 
-import dev.usher.planfile.PlanBox;
 import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanPoint;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PlanStandingArea;
+import dev.usher.upload.planfile.PlanBox;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dev.usher.directory.room;
 
 import com.google.protobuf.ByteString;
+import dev.usher.directory.draw.DrawTexts;
+import dev.usher.directory.draw.Lots;
 import dev.usher.directory.proto.AdmitEntries;
 import dev.usher.directory.proto.RoomAdmission;
 import dev.usher.directory.proto.RoomPiece;
 import dev.usher.directory.proto.RoomRecord;
 import dev.usher.directory.room.RoomView.Entrant;
 import dev.usher.directory.room.RoomView.Turn;
-import dev.usher.draw.DrawTexts;
-import dev.usher.draw.Lots;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

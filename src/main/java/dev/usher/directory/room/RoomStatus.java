@@ -1,9 +1,9 @@
 package dev.usher.directory.room;
 
+import dev.usher.directory.draw.Lots;
 import dev.usher.directory.proto.RoomAdmission;
 import dev.usher.directory.proto.RoomRecord;
 import dev.usher.directory.proto.RoomTerms;
-import dev.usher.draw.Lots;
 import java.util.HexFormat;
 
 /**

@@ -4,7 +4,7 @@ import com.google.common.xml.XmlEscapers;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Wording;
-import dev.usher.receipt.ReceiptDocument;
+import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.proto.TicketLine;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.usher.document.BookingPapers;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
-import dev.usher.receipt.ReceiptDocument;
+import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.TaxedAmount;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 /**
  * LedgerService: receipts, the ledger's records and totals, and the bookings of an event. Start
  * with {@link dev.usher.grpc.ledger.LedgerGrpcService}. It only reads, and its scans run on threads
- * of their own. Depends on {@code seats}, {@code directory} and {@code receipt}.
+ * of their own. Depends on {@code seats}, {@code directory} and {@code document.receipt}.
  */
 @NullMarked
 package dev.usher.grpc.ledger;

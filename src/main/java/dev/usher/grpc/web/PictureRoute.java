@@ -1,7 +1,7 @@
 package dev.usher.grpc.web;
 
 import com.google.protobuf.ByteString;
-import dev.usher.picture.PictureFormat;
+import dev.usher.upload.picture.PictureFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

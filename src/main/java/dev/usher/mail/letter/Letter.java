@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.usher.document.Letterhead;
 import dev.usher.document.Wording;
 import dev.usher.mail.transport.Mail;
-import dev.usher.picture.PictureFormat;
+import dev.usher.upload.picture.PictureFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -2,8 +2,8 @@ package dev.usher.mail.outbox;
 
 import com.google.protobuf.ByteString;
 import dev.usher.environment.Environment;
-import dev.usher.picture.PictureUse;
 import dev.usher.upload.Uploads;
+import dev.usher.upload.picture.PictureUse;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;

@@ -1,13 +1,13 @@
 package dev.usher.mail.outbox;
 
 import dev.usher.environment.BackgroundLoop;
+import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
 import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.mail.transport.MailTransport.RelayException;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
-import dev.usher.retry.Backoff;
 import dev.usher.room.TurnReminders;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;

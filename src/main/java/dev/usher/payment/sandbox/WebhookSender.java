@@ -2,12 +2,12 @@ package dev.usher.payment.sandbox;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.usher.environment.Backoff;
 import dev.usher.payment.sandbox.FaultInjector.SandboxFault;
 import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import dev.usher.payment.stripe.StripeWebhookHandler;
-import dev.usher.retry.Backoff;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

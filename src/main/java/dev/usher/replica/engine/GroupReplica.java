@@ -1,5 +1,6 @@
 package dev.usher.replica.engine;
 
+import dev.usher.environment.trace.TraceContext;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.GroupUnavailableException;
@@ -12,7 +13,6 @@ import dev.usher.replica.engine.ReplicaCall.ReadCall;
 import dev.usher.replica.peer.ProposalAttemptResult;
 import dev.usher.replica.peer.ProposalForwarder;
 import dev.usher.replica.statemachine.EnvelopeCodec;
-import dev.usher.trace.TraceContext;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

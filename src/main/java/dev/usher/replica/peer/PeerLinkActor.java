@@ -1,8 +1,8 @@
 package dev.usher.replica.peer;
 
+import dev.usher.environment.Backoff;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.PeerAddress;
-import dev.usher.retry.Backoff;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;

@@ -2,7 +2,7 @@ package dev.usher.booking.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.retry.Backoff;
+import dev.usher.environment.Backoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,0 +1,162 @@
+package dev.usher.document.receipt;
+
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.LedgerLine;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.ReceiptNumber;
+import dev.usher.seats.proto.TaxedAmount;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Adds up records of one currency, in minor units. Opening records count only in {@link
+ * #openingMinor}, since their tickets were sold and paid at an earlier time. For one thread.
+ */
+public final class LedgerSums {
+  /**
+   * The money of one method. The amounts are usually not negative.
+   *
+   * @param refundCount less the refunds that failed after they were made
+   * @param disputedMinor lost less won back
+   */
+  public record MethodSums(
+      long paymentCount,
+      long receivedMinor,
+      long refundCount,
+      long refundedMinor,
+      long disputedMinor) {
+    static MethodSums of(LedgerRecord.Type type, long minor) {
+      if (type == LedgerRecord.Type.TYPE_DISPUTE_LOST
+          || type == LedgerRecord.Type.TYPE_DISPUTE_WON) {
+        return new MethodSums(0, 0, 0, 0, -minor);
+      }
+      return minor < 0 || type == LedgerRecord.Type.TYPE_REFUND_FAILED
+          ? new MethodSums(0, 0, -Long.signum(minor), -minor, 0)
+          : new MethodSums(1, minor, 0, 0, 0);
+    }
+
+    MethodSums plus(MethodSums other) {
+      return new MethodSums(
+          paymentCount + other.paymentCount,
+          receivedMinor + other.receivedMinor,
+          refundCount + other.refundCount,
+          refundedMinor + other.refundedMinor,
+          disputedMinor + other.disputedMinor);
+    }
+
+    /** Received less paid back. */
+    public long keptMinor() {
+      return receivedMinor - refundedMinor - disputedMinor;
+    }
+  }
+
+  /** The receipts and credit notes of one series. */
+  public record SeriesSums(
+      ReceiptNumber first, ReceiptNumber last, long receiptCount, long creditNoteCount) {
+    SeriesSums followedBy(SeriesSums later) {
+      return new SeriesSums(
+          first,
+          later.last,
+          receiptCount + later.receiptCount,
+          creditNoteCount + later.creditNoteCount);
+    }
+  }
+
+  private final Map<Integer, VatTotal> byRate = new TreeMap<>();
+  private final Map<Method, MethodSums> byMethod = new EnumMap<>(Method.class);
+  private final Map<String, SeriesSums> bySeries = new TreeMap<>();
+  private long soldCount;
+  private long returnedCount;
+  private long feesMinor;
+  private long discountsMinor;
+  private long openingMinor;
+
+  /** Whether a record has a price or money, unlike a redemption or a change of an event. */
+  public static boolean counts(LedgerRecord record) {
+    return record.getMoneyCount() > 0
+        || record.getLinesList().stream().anyMatch(LedgerLine::hasTicket);
+  }
+
+  /** Takes the records of each group in their order. */
+  public void add(LedgerRecord record) {
+    var lines = record.getLinesList();
+    if (record.getType() == LedgerRecord.Type.TYPE_OPENING) {
+      openingMinor += TicketLines.gross(lines);
+      return;
+    }
+    lines.forEach(line -> add(record.getType(), line));
+    for (var money : record.getMoneyList()) {
+      var sums = MethodSums.of(record.getType(), money.getAmountMinor());
+      byMethod.merge(money.getMethod(), sums, MethodSums::plus);
+    }
+    if (record.hasReceipt()) {
+      var number = record.getReceipt();
+      int notes = TicketLines.gross(lines) < 0 ? 1 : 0;
+      var sums = new SeriesSums(number, number, 1 - notes, notes);
+      bySeries.merge(number.getSeries(), sums, SeriesSums::followedBy);
+    }
+  }
+
+  /** Adds a line of a record that is no opening. A ticket that leaves its seat is not returned. */
+  public void add(LedgerRecord.Type type, LedgerLine line) {
+    add(line.getTicket());
+    add(line.getFee());
+    if (line.getCount() > 0 || type == LedgerRecord.Type.TYPE_SEAT_MOVE) {
+      soldCount += line.getCount();
+    } else {
+      returnedCount -= line.getCount();
+    }
+    feesMinor += line.getFee().getGrossMinor();
+    discountsMinor += line.getDiscountMinor();
+  }
+
+  private void add(TaxedAmount amount) {
+    if (amount.getGrossMinor() != 0) {
+      var total = VatTotal.of(amount);
+      byRate.merge(total.rate().orElse(-1), total, VatTotal::plus);
+    }
+  }
+
+  /** Sales less returns and credits, with fees. */
+  public long salesMinor() {
+    return byRate.values().stream().mapToLong(VatTotal::grossMinor).sum();
+  }
+
+  /** Ordered as in {@link VatTotal#of}. */
+  public List<VatTotal> vatTotals() {
+    return List.copyOf(byRate.values());
+  }
+
+  public Map<Method, MethodSums> methods() {
+    return Collections.unmodifiableMap(byMethod);
+  }
+
+  /** Ordered by series. */
+  public List<SeriesSums> series() {
+    return List.copyOf(bySeries.values());
+  }
+
+  public long soldCount() {
+    return soldCount;
+  }
+
+  public long returnedCount() {
+    return returnedCount;
+  }
+
+  public long feesMinor() {
+    return feesMinor;
+  }
+
+  public long discountsMinor() {
+    return discountsMinor;
+  }
+
+  public long openingMinor() {
+    return openingMinor;
+  }
+}

@@ -1,0 +1,18 @@
+package dev.usher.document.receipt;
+
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.ReceiptBuyer;
+
+/**
+ * What the directory knows about the receipts of one booking.
+ *
+ * @param buyer has empty fields if they name nobody
+ */
+public record ReceiptParties(HouseSettings house, ReceiptBuyer buyer) {
+  public static ReceiptParties of(AccountDirectoryView view, String eventId, String bookingId) {
+    return new ReceiptParties(
+        view.house(),
+        view.receiptBuyer(eventId, bookingId).orElse(ReceiptBuyer.getDefaultInstance()));
+  }
+}

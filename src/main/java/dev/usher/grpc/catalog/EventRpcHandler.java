@@ -1,0 +1,324 @@
+package dev.usher.grpc.catalog;
+
+import com.google.protobuf.Empty;
+import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.DeleteEventRequest;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.api.catalog.v1.ListEventsRequest;
+import dev.usher.api.catalog.v1.ListEventsResponse;
+import dev.usher.api.catalog.v1.PublishEventRequest;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.event.EventEdit;
+import dev.usher.seats.event.EventRows;
+import dev.usher.seats.event.EventTimes;
+import dev.usher.seats.price.PriceLists;
+import dev.usher.seats.proto.DeleteEvent;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PublishEvent;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.UpdateEvent;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Creates, changes and reads events. */
+final class EventRpcHandler {
+  private static final int DEFAULT_PAGE_SIZE = 50;
+  private static final int MAX_PAGE_SIZE = 500;
+
+  private final SeatGroups seats;
+  private final CatalogProposer proposer;
+  private final RequestIds requestIds;
+  private final Clock clock;
+  private final VenueRpcHandler venues;
+  private final TicketCodeService ticketCodes;
+
+  /**
+   * @param clock in the cluster's zone
+   */
+  EventRpcHandler(
+      SeatGroups seats,
+      RequestIds requestIds,
+      Clock clock,
+      VenueRpcHandler venues,
+      TicketCodeService ticketCodes) {
+    this.seats = seats;
+    this.proposer = new CatalogProposer(seats);
+    this.requestIds = requestIds;
+    this.clock = clock;
+    this.venues = venues;
+    this.ticketCodes = ticketCodes;
+  }
+
+  CompletionStage<Event> create(CreateEventRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.validateId(in.getEventId(), "event_id", violations);
+    var venueId =
+        ResourceNames.parse(in.getEvent().getVenue(), "venues", "event.venue", violations);
+    var row =
+        EventMapper.parse(in.getEvent(), EventMapper.allPaths(), violations)
+            .setEventId(eventId)
+            .setVenueId(venueId)
+            .clearMoveReturnEndTimeMillis()
+            .build();
+    var prices = EventPrices.parse(in.getEvent(), violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    return checkTimes(row, call)
+        .thenCompose(
+            checked ->
+                seats
+                    .groupOf(venueId)
+                    .read(view -> VenueWithPlan.of(view, venueId), call.timeout()))
+        .thenApply(
+            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))))
+        .thenCompose(
+            venue ->
+                proposer
+                    .propose(
+                        call,
+                        "CreateEvent",
+                        requestId,
+                        eventId,
+                        createCommand(row, prices.spelledAs(venue.venue().categories()), venue))
+                    .thenCompose(done -> attach(eventId, venue.venue(), requestId, call)))
+        .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+  }
+
+  /** Takes the new draft back if its venue was deleted meanwhile. */
+  private CompletionStage<Void> attach(
+      String eventId, SeatGroupView.Venue venue, String requestId, CallContext call) {
+    var undo =
+        SeatCommand.newBuilder().setDeleteEvent(DeleteEvent.newBuilder().setEventId(eventId));
+    return ApiErrors.readBack(venues.attach(eventId, venue, call))
+        .thenCompose(
+            exists ->
+                exists
+                    ? CompletableFuture.completedStage(null)
+                    : proposer
+                        .propose(call, "UndoCreateEvent", requestId, eventId, undo.build())
+                        .thenAccept(
+                            undone -> {
+                              throw ApiErrors.notFound(ResourceNames.venue(venue.venueId()));
+                            }));
+  }
+
+  /** The repeated create of an event that exists stays possible after its start. */
+  private CompletionStage<Void> checkTimes(EventRecord row, CallContext call) {
+    var problems = EventTimes.problems(EventRecord.getDefaultInstance(), row, clock.millis());
+    if (problems.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    return seats
+        .groupOf(row.getEventId())
+        .read(view -> view.event(row.getEventId()), call.timeout())
+        .thenAccept(
+            existing -> {
+              var violations = new Violations();
+              if (existing.isEmpty()) {
+                problems.forEach((path, problem) -> violations.add("event." + path, problem));
+              }
+              violations.check();
+            });
+  }
+
+  private record VenueWithPlan(SeatGroupView.Venue venue, Plan plan) {
+    static Optional<VenueWithPlan> of(SeatGroupView view, String venueId) {
+      return view.venue(venueId)
+          .flatMap(venue -> view.plan(venueId).map(plan -> new VenueWithPlan(venue, plan)));
+    }
+  }
+
+  private static SeatCommand createCommand(EventRecord row, EventPrices prices, VenueWithPlan at) {
+    var violations = new Violations();
+    var plan = prices.checkCategories(at.venue(), at.plan(), violations);
+    violations.check();
+    var command =
+        EventRows.definition(row.toBuilder().setVenue(at.venue().details()).build()).setPlan(plan);
+    prices.addTo(command);
+    return SeatCommand.newBuilder().setCreateEvent(command).build();
+  }
+
+  CompletionStage<Event> update(UpdateEventRequest in, CallContext call) {
+    var violations = new Violations();
+    var event = in.getEvent();
+    var eventId = ResourceNames.parse(event.getName(), "events", "event.name", violations);
+    var paths =
+        UpdateMasks.paths(
+            in.getUpdateMask(),
+            event,
+            path -> EventEdit.isEditable(path) || PriceLists.isPath(path),
+            violations);
+    var update =
+        UpdateEvent.newBuilder()
+            .setEventId(eventId)
+            .addAllFields(paths.stream().filter(EventEdit::isEditable).toList())
+            .setPrices(EventPrices.parse(event, paths, violations).update())
+            .setValues(EventMapper.parse(event, paths, violations))
+            .setRevision(Etags.parse("event.etag", event.getEtag(), violations))
+            .setWholeEvent(UpdateMasks.isWhole(in.getUpdateMask()))
+            .setStaffUserId(call.userId())
+            .build();
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    CatalogProposer.requireVersion(
+        SeatCommand.newBuilder().setUpdateEvent(update).build(),
+        seats.groupOf(eventId).clusterVersion());
+    return withCategoriesOfPlan(update, call)
+        .thenCompose(
+            spelled ->
+                in.getValidateOnly() ? preview(spelled, call) : store(spelled, requestId, call));
+  }
+
+  private CompletionStage<UpdateEvent> withCategoriesOfPlan(UpdateEvent update, CallContext call) {
+    var values = update.getPrices().getValues();
+    if (values.getPricesCount() + values.getKindsCount() == 0) {
+      return CompletableFuture.completedStage(update);
+    }
+    return seats
+        .groupOf(update.getEventId())
+        .read(view -> view.seatNames(update.getEventId()), call.timeout())
+        .thenApply(names -> names.map(SeatGroupView.SeatNames::categories).orElse(List.of()))
+        .thenApply(categories -> new EventPrices(update.getPrices()).spelledAs(categories))
+        .thenApply(prices -> update.toBuilder().setPrices(prices.update()).build());
+  }
+
+  private CompletionStage<Event> store(UpdateEvent update, String requestId, CallContext call) {
+    var eventId = update.getEventId();
+    var command = SeatCommand.newBuilder().setUpdateEvent(update).build();
+    // Before the move, in case this node stops; and after it, in case a key is replaced meanwhile.
+    return keepTicketsValid(update, call)
+        .thenCompose(kept -> proposer.propose(call, "UpdateEvent", requestId, eventId, command))
+        .thenCompose(
+            done ->
+                ApiErrors.readBack(
+                    keepTicketsValid(update.toBuilder().clearRevision().build(), call)))
+        .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+  }
+
+  /** Codes that were signed with a replaced key must last until the new start. */
+  private CompletionStage<Void> keepTicketsValid(UpdateEvent update, CallContext call) {
+    if (!update.getFieldsList().contains("start_time")) {
+      return CompletableFuture.completedStage(null);
+    }
+    long nowMs = clock.millis();
+    return seats
+        .groupOf(update.getEventId())
+        .read(view -> view.preview(update, nowMs), call.timeout())
+        .thenCompose(
+            preview ->
+                preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0
+                    ? ticketCodes.keepOldKeysFor(event.startTimeMs(), call)
+                    : CompletableFuture.completedStage(null));
+  }
+
+  CompletionStage<Empty> delete(DeleteEventRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var delete =
+        DeleteEvent.newBuilder()
+            .setEventId(eventId)
+            .setRevision(Etags.parse("etag", in.getEtag(), violations));
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var command = SeatCommand.newBuilder().setDeleteEvent(delete).build();
+    return proposer
+        .propose(call, "DeleteEvent", requestId, eventId, command)
+        .thenApply(done -> Empty.getDefaultInstance());
+  }
+
+  private CompletionStage<Event> preview(UpdateEvent update, CallContext call) {
+    long nowMs = clock.millis();
+    return seats
+        .groupOf(update.getEventId())
+        .read(view -> view.preview(update, nowMs), call.timeout())
+        .thenApply(
+            preview ->
+                switch (preview) {
+                  case SeatGroupView.Event event -> toProto(event);
+                  case SeatGroupView.Refused(var refusal) -> throw CatalogProposer.error(refusal);
+                });
+  }
+
+  CompletionStage<Event> publish(PublishEventRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    violations.check();
+    var command =
+        SeatCommand.newBuilder()
+            .setPublishEvent(PublishEvent.newBuilder().setEventId(eventId))
+            .build();
+    return proposer
+        .propose(call, "PublishEvent", requestId, eventId, command)
+        .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+  }
+
+  CompletionStage<Event> get(GetEventRequest in, CallContext call) {
+    var violations = new Violations();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    violations.check();
+    return read(eventId, call.canSeeDrafts(), call);
+  }
+
+  CompletionStage<Event> read(String eventId, boolean withDrafts, CallContext call) {
+    return seats
+        .groupOf(eventId)
+        .read(view -> view.event(eventId), call.timeout())
+        .thenApply(
+            event ->
+                event
+                    .filter(e -> e.published() || withDrafts)
+                    .map(this::toProto)
+                    .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+  }
+
+  CompletionStage<ListEventsResponse> list(ListEventsRequest in, CallContext call) {
+    boolean withDrafts = call.canSeeDrafts();
+    var violations = new Violations();
+    var isInScope = call.eventsInScope();
+    var query = EventQuery.parse(in, violations);
+    var pages =
+        new Paginator("ListEvents " + withDrafts + query.scope(), DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    violations.check();
+    Function<SeatGroupView.Event, String> position = query::position;
+    return seats
+        .readAll(SeatGroupView::events, Comparator.comparing(position), call.timeout())
+        .thenApply(
+            all ->
+                all.stream()
+                    .filter(e -> e.published() || withDrafts)
+                    .filter(e -> isInScope.test(e.eventId()))
+                    .filter(query::matches)
+                    .toList())
+        .thenApply(
+            all -> {
+              var page =
+                  pages.page(
+                      all, window, e -> position.apply(e).compareTo(window.after()) > 0, position);
+              var response = ListEventsResponse.newBuilder().setNextPageToken(page.nextToken());
+              page.items().forEach(event -> response.addEvents(toProto(event)));
+              return response.build();
+            });
+  }
+
+  private Event toProto(SeatGroupView.Event event) {
+    return EventMapper.toProto(event, clock.getZone(), clock.millis());
+  }
+}

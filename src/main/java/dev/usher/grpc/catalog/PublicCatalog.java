@@ -1,0 +1,71 @@
+package dev.usher.grpc.catalog;
+
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.house.v1.House;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.web.ShopCatalog;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Reads the house and its published events for the shop's pages.
+ *
+ * @param clock in the cluster's zone
+ */
+public record PublicCatalog(SeatGroups seats, AccountDirectoryClient directory, Clock clock)
+    implements ShopCatalog {
+  @Override
+  public CompletionStage<House> house() {
+    return directory.house().thenApply(house -> HouseMapper.toProto(house, clock.getZone(), true));
+  }
+
+  @Override
+  public CompletionStage<Optional<ListedEvent>> event(String eventId) {
+    var group = seats.groupOf(eventId);
+    Function<SeatGroupView, Optional<SeatGroupView.Event>> find =
+        view -> view.event(eventId).filter(SeatGroupView.Event::published);
+    return group
+        .readStale(find::apply)
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedStage(found)
+                    : group.read(find::apply, PictureRpcHandler.READ_TIMEOUT))
+        .thenApply(
+            found ->
+                found.map(
+                    event -> new ListedEvent(toProto(event), event.row().getVenue().getAddress())));
+  }
+
+  @Override
+  public CompletionStage<List<Event>> comingEvents() {
+    CompletionStage<Stream<SeatGroupView.Event>> all =
+        CompletableFuture.completedStage(Stream.empty());
+    for (var group : seats.all()) {
+      var events =
+          group
+              .read(SeatGroupView::events, PictureRpcHandler.READ_TIMEOUT)
+              .exceptionallyCompose(noMajority -> group.readStale(SeatGroupView::events));
+      all = all.thenCombine(events, (others, more) -> Stream.concat(others, more.stream()));
+    }
+    // Not on a replica's thread.
+    return all.thenApplyAsync(
+        events ->
+            events
+                .filter(SeatGroupView.Event::published)
+                .filter(event -> Math.max(event.startTimeMs(), event.saleEndMs()) > clock.millis())
+                .map(this::toProto)
+                .toList());
+  }
+
+  private Event toProto(SeatGroupView.Event event) {
+    return EventMapper.toProto(event, clock.getZone(), clock.millis());
+  }
+}

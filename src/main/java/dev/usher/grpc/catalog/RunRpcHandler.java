@@ -1,0 +1,153 @@
+package dev.usher.grpc.catalog;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.catalog.v1.CreateEventRequest;
+import dev.usher.api.catalog.v1.CreateRunRequest;
+import dev.usher.api.catalog.v1.CreateRunResponse;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.TimeReader;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Expands the dates of a run into events, and creates them one after the other. */
+final class RunRpcHandler {
+  private static final int MAX_EVENTS = 400;
+  private static final int MAX_RUN_ID_LENGTH = 49;
+  private static final DateTimeFormatter ID_SUFFIX = DateTimeFormatter.ofPattern("-uuuuMMdd-HHmm");
+
+  private final VenueRpcHandler venues;
+  private final EventRpcHandler events;
+
+  RunRpcHandler(VenueRpcHandler venues, EventRpcHandler events) {
+    this.venues = venues;
+    this.events = events;
+  }
+
+  CompletionStage<CreateRunResponse> create(CreateRunRequest in, CallContext call) {
+    var violations = new Violations();
+    ResourceNames.validateId(in.getRunId(), "run_id", violations);
+    violations.limited("run_id", in.getRunId(), MAX_RUN_ID_LENGTH);
+    var event = in.getEvent();
+    var venueId = ResourceNames.parse(event.getVenue(), "venues", "event.venue", violations);
+    var paths = new ArrayList<>(EventMapper.allPaths());
+    if (!event.hasStartTime()) {
+      paths.remove("start_time");
+    }
+    var ownZone = EventMapper.parse(event, paths, violations).getTimeZone();
+    if (in.getLocalStartTimesCount() == 0 || in.getLocalStartTimesCount() > MAX_EVENTS) {
+      violations.add("local_start_times", "must be 1 to " + MAX_EVENTS);
+    }
+    violations.check();
+    return venues
+        .read(venueId, call)
+        .thenApply(venue -> ownZone.isEmpty() ? venue.getTimeZone() : ownZone)
+        .thenCompose(zone -> createEach(expand(in, ZoneId.of(zone)), call));
+  }
+
+  /** Earliest first. Throws INVALID_ARGUMENT if any date is wrong. */
+  private static List<CreateEventRequest> expand(CreateRunRequest in, ZoneId zone) {
+    var violations = new Violations();
+    var starts = new TreeMap<String, Long>();
+    for (int i = 0; i < in.getLocalStartTimesCount(); i++) {
+      var field = "local_start_times[" + i + "]";
+      var start = parse(field, in.getLocalStartTimes(i), zone, violations);
+      if (start.isPresent()) {
+        var eventId = in.getRunId() + ID_SUFFIX.format(start.get());
+        if (starts.put(eventId, start.get().toInstant().toEpochMilli()) != null) {
+          violations.add(field, "is a duplicate");
+        }
+      }
+    }
+    violations.check();
+    var template = in.getEvent();
+    long templateMs =
+        template.hasStartTime()
+            ? Timestamps.toMillis(template.getStartTime())
+            : starts.firstEntry().getValue();
+    var requests = new ArrayList<CreateEventRequest>();
+    starts.forEach(
+        (eventId, startMs) -> {
+          var event = template.toBuilder().setRun(in.getRunId());
+          event.setStartTime(Timestamps.fromMillis(startMs));
+          shift(event.getDoorsOpenTime(), startMs - templateMs, event::setDoorsOpenTime);
+          shift(event.getSaleEndTime(), startMs - templateMs, event::setSaleEndTime);
+          shift(event.getRefundEndTime(), startMs - templateMs, event::setRefundEndTime);
+          requests.add(CreateEventRequest.newBuilder().setEventId(eventId).setEvent(event).build());
+        });
+    return requests;
+  }
+
+  private static void shift(Timestamp time, long shiftMs, Consumer<Timestamp> setter) {
+    if (!time.equals(Timestamp.getDefaultInstance())) {
+      setter.accept(time.toBuilder().setSeconds(time.getSeconds() + shiftMs / 1000).build());
+    }
+  }
+
+  private static Optional<ZonedDateTime> parse(
+      String field, String text, ZoneId zone, Violations violations) {
+    try {
+      return Optional.of(TimeReader.read(text, zone));
+    } catch (InvalidTextException e) {
+      violations.add(field, "cannot be read: " + e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private CompletionStage<CreateRunResponse> createEach(
+      List<CreateEventRequest> requests, CallContext call) {
+    CompletionStage<CreateRunResponse.Builder> response =
+        CompletableFuture.completedStage(CreateRunResponse.newBuilder());
+    for (var request : requests) {
+      response =
+          response.thenCompose(
+              soFar ->
+                  createOne(request, soFar.getResultsCount() == 0, call)
+                      .thenApply(soFar::addResults));
+    }
+    return response.thenApply(CreateRunResponse.Builder::build);
+  }
+
+  /** What is wrong with the first event, other than its id, is wrong with the run. */
+  private CompletionStage<CreateRunResponse.Result> createOne(
+      CreateEventRequest request, boolean isFirst, CallContext call) {
+    var result =
+        CreateRunResponse.Result.newBuilder()
+            .setName(ResourceNames.event(request.getEventId()))
+            .setStartTime(request.getEvent().getStartTime());
+    if (call.isExpired()) {
+      throw ApiErrors.outcomeUnknown();
+    }
+    return CompletableFuture.completedStage(request)
+        .thenCompose(next -> events.create(next, call))
+        .handle(
+            (created, failure) -> {
+              if (failure == null) {
+                return result.build();
+              }
+              if (ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
+                  && (!isFirst || error.reason() == ErrorReason.EVENT_EXISTS)) {
+                return result
+                    .setErrorReason(error.reason().name())
+                    .setErrorMessage(String.valueOf(error.getMessage()))
+                    .build();
+              }
+              throw new CompletionException(ExceptionMapper.unwrap(failure));
+            });
+  }
+}

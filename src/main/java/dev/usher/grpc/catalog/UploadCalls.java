@@ -1,0 +1,70 @@
+package dev.usher.grpc.catalog;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.proto.PictureRecord;
+import dev.usher.text.InvalidTextException;
+import dev.usher.upload.Uploads;
+import dev.usher.upload.picture.PictureFormat;
+import dev.usher.upload.picture.PictureUse;
+import dev.usher.upload.planfile.PlanImport;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Reads the files in requests. A file that is refused is an invalid field, which no client repeats
+ * at another node. A reader that is unavailable is OVERLOADED.
+ */
+public record UploadCalls(Uploads uploads) {
+  CompletionStage<PlanImport.Result> plan(ByteString file, PlanOptions options) {
+    return uploads.plan(file, options).exceptionally(failure -> fail("seating_plan", failure));
+  }
+
+  /** The picture to store, with an id that is derived from it. Both are empty for an empty file. */
+  CompletionStage<PictureRecord> picture(String field, ByteString file, PictureUse use) {
+    return file.isEmpty()
+        ? CompletableFuture.completedStage(PictureRecord.getDefaultInstance())
+        : uploads
+            .picture(file, use)
+            .thenApply(UploadCalls::withId)
+            .exceptionally(failure -> fail(field, failure));
+  }
+
+  /** Finds the faults that need no reader. */
+  static void checkPicture(String field, ByteString file, PictureUse use, Violations violations) {
+    int kib = use.maxBytes() >> 10;
+    if (file.size() > use.maxBytes()) {
+      var limit = kib < 1024 ? kib + " KiB" : (kib >> 10) + " MiB";
+      violations.add(field, "is larger than " + limit + "; save it smaller");
+    } else if (!file.isEmpty()) {
+      try {
+        PictureFormat.require(file);
+      } catch (InvalidTextException e) {
+        violations.add(field, String.valueOf(e.getMessage()));
+      }
+    }
+  }
+
+  private static PictureRecord withId(ByteString content) {
+    var digest = RequestIds.sha256(content.toString(StandardCharsets.ISO_8859_1));
+    var id = HexFormat.of().formatHex(digest, 0, 16) + PictureFormat.require(content).extension();
+    return PictureRecord.newBuilder().setPictureId(id).setContent(content).build();
+  }
+
+  private static <T> T fail(String field, Throwable failure) {
+    if (failure.getCause() instanceof InvalidTextException refusal) {
+      var violations = new Violations();
+      violations.add(field, String.valueOf(refusal.getMessage()));
+      violations.check();
+    }
+    throw failure.getCause() instanceof Uploads.UnavailableException
+        ? ApiErrors.overloaded()
+        : new CompletionException(failure);
+  }
+}

@@ -1,0 +1,135 @@
+package dev.usher.grpc.catalog;
+
+import dev.usher.api.catalog.v1.CreateVenueRequest;
+import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.api.catalog.v1.Venue;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.CreateVenue;
+import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.VisitorInfo;
+import dev.usher.upgrade.Version4Plans;
+import dev.usher.upload.planfile.PlanImport;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A parsed CreateVenue request.
+ *
+ * @param findings what the import has found in the seating plan
+ */
+record VenueImport(CreateVenue venue, List<String> findings) {
+  private static final int MAX_NAME_LENGTH = 200;
+
+  /**
+   * Each fault of the seating plan becomes a violation by the time the stage completes.
+   *
+   * @param hasOldNodes the cluster is below version 5
+   */
+  static CompletionStage<VenueImport> parse(
+      CreateVenueRequest in, boolean hasOldNodes, UploadCalls uploads, Violations violations) {
+    var venue = details(in, violations);
+    var options = in.getPlanOptions().toBuilder();
+    if (in.getSeatingPlan().isEmpty() && options.getStandingCount() == 0) {
+      violations.add("seating_plan", "is required, unless plan_options has a standing area");
+      return CompletableFuture.completedStage(new VenueImport(venue.build(), List.of()));
+    }
+    // A file that older nodes have imported must not be refused because of an area's text.
+    options.setNoStanding(options.getNoStanding() || hasOldNodes);
+    return uploads
+        .plan(in.getSeatingPlan(), options.build())
+        .thenApply(plan -> withPlan(venue, plan, in, violations))
+        .thenApply(parsed -> hasOldNodes ? parsed.forOldNodes() : parsed);
+  }
+
+  private static VenueImport withPlan(
+      CreateVenue.Builder venue,
+      PlanImport.Result plan,
+      CreateVenueRequest in,
+      Violations violations) {
+    return switch (plan) {
+      case PlanImport.Imported imported -> {
+        venue.setPlan(imported.plan()).addAllRepairs(imported.repairs());
+        venue.setBestSeatId(in.getVenue().getBestSeatId());
+        VenueMapper.checkBestSeat(venue.getBestSeatId(), imported.plan(), violations);
+        if (venue.getDisplayName().isEmpty()) {
+          venue.setDisplayName(
+              PlanImport.displayName(imported, in.getPlanOptions(), in.getVenueId()));
+        }
+        yield new VenueImport(venue.build(), imported.findings());
+      }
+      case PlanImport.Faulty faulty -> {
+        faulty.faults().forEach(fault -> violations.add(path(fault), fault.problem()));
+        yield new VenueImport(venue.build(), List.of());
+      }
+    };
+  }
+
+  private static CreateVenue.Builder details(CreateVenueRequest in, Violations violations) {
+    var id = ResourceNames.validateId(in.getVenueId(), "venue_id", violations);
+    var name =
+        violations.optionalName(
+            "venue.display_name", in.getVenue().getDisplayName(), MAX_NAME_LENGTH);
+    var city = violations.optionalName("venue.city", in.getVenue().getCity(), MAX_NAME_LENGTH);
+    var venue = CreateVenue.newBuilder().setVenueId(id).setDisplayName(name).setCity(city);
+    var info =
+        VisitorInfo.newBuilder()
+            .setAddress(limited("address", in.getVenue().getAddress(), violations))
+            .setAccessibility(
+                limited("accessibility", in.getVenue().getAccessibility(), violations))
+            .setParking(limited("parking", in.getVenue().getParking(), violations))
+            .build();
+    if (!info.equals(VisitorInfo.getDefaultInstance())) {
+      venue.setInfo(info);
+    }
+    return venue.setTimeZone(
+        VenueMapper.parseZone("venue.time_zone", in.getVenue().getTimeZone(), violations));
+  }
+
+  private static String limited(String field, String text, Violations violations) {
+    return violations.lines("venue." + field, text, SeatLimits.MAX_TEXT_LENGTH);
+  }
+
+  private static String path(PlanImport.Fault fault) {
+    return fault.path().isEmpty() ? "seating_plan" : "seating_plan." + fault.path();
+  }
+
+  private VenueImport forOldNodes() {
+    var plan = Version4Plans.downgrade(venue.getPlan());
+    var said = new ArrayList<>(findings);
+    said.add(
+        "Some nodes run an older version, so the file's stage, shapes, labels and standing areas"
+            + " are left out. To get them, import it after the upgrade.");
+    return new VenueImport(venue.toBuilder().setPlan(plan).build(), said);
+  }
+
+  /**
+   * Takes the plan of a venue that a release has made of the same file, so that the log sees a
+   * repeated request. Such a venue has no time zone.
+   */
+  VenueImport repeating(SeatGroupView.Venue stored, Plan plan, PlanOptions options) {
+    if (!stored.details().getTimeZone().isEmpty()
+        || options.toBuilder().clearFileName().build().getSerializedSize() > 0
+        || !Version4Plans.isOfTheSameFile(plan, venue.getPlan())) {
+      return this;
+    }
+    return new VenueImport(
+        venue.toBuilder().setPlan(plan).clearRepairs().addAllRepairs(stored.repairs()).build(),
+        List.of(
+            "An earlier version has imported this file, and the venue stays as it is. For a stage,"
+                + " shapes and labels, import it under a new id."));
+  }
+
+  /** The venue as it would be created. */
+  Venue preview(String defaultZone, boolean withPlan) {
+    var preview = VenueMapper.preview(venue, defaultZone).addAllFindings(findings);
+    if (withPlan) {
+      preview.setPlan(VenueMapper.seatingPlan("", venue.getPlan()));
+    }
+    return preview.build();
+  }
+}

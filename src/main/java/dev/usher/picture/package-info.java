@@ -1,9 +1,0 @@
-/**
- * Recognizes picture files, and converts them for storing. Start with {@link
- * dev.usher.picture.PictureConverter}, which nodes run only through {@code upload}. Depends on no
- * other package.
- */
-@NullMarked
-package dev.usher.picture;
-
-import org.jspecify.annotations.NullMarked;

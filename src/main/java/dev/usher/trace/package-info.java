@@ -1,9 +1,0 @@
-/**
- * OpenTelemetry traces of calls. Start with {@link dev.usher.trace.TraceContext}.
- *
- * <p>Depends on no other package. Like the logger, it may be used by all but the consensus core.
- */
-@NullMarked
-package dev.usher.trace;
-
-import org.jspecify.annotations.NullMarked;

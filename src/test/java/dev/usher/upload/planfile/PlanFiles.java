@@ -1,0 +1,54 @@
+package dev.usher.upload.planfile;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.upload.planfile.PlanImport.Faulty;
+import dev.usher.upload.planfile.PlanImport.Imported;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Imports files for tests. Every plan must be one that the log accepts. */
+final class PlanFiles {
+  private PlanFiles() {}
+
+  static PlanOptions.Builder options() {
+    return PlanOptions.newBuilder();
+  }
+
+  static Imported imported(String file) {
+    return imported(file, options());
+  }
+
+  static Imported imported(String file, PlanOptions.Builder options) {
+    return imported(file.getBytes(UTF_8), options);
+  }
+
+  static Imported imported(byte[] file, PlanOptions.Builder options) {
+    var result = PlanImport.read(file, options.build());
+    assertThat(result).isInstanceOf(Imported.class);
+    assertThat(SeatCommandChecks.plan(((Imported) result).plan())).isEmpty();
+    return (Imported) result;
+  }
+
+  static String faults(String file) {
+    return faults(file.getBytes(UTF_8), options());
+  }
+
+  /** A line each. */
+  static String faults(byte[] file, PlanOptions.Builder options) {
+    var result = PlanImport.read(file, options.build());
+    assertThat(result).isInstanceOf(Faulty.class);
+    return ((Faulty) result)
+        .faults().stream().map(Object::toString).collect(Collectors.joining("\n"));
+  }
+
+  /** As {@code SECTION/ROW/NUMBER}. */
+  static List<String> names(Imported imported) {
+    return imported.plan().getSeatsList().stream()
+        .map(seat -> seat.getSection() + "/" + seat.getRow() + "/" + seat.getNumber())
+        .toList();
+  }
+}
