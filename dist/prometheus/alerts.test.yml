@@ -30,6 +30,7 @@ tests:
       - { series: 'usher_mail_stopped{job="usher", instance="n1"}', values: '1x10 0x110' }
       - { series: 'usher_mail_delay_seconds{job="usher", instance="n1"}', values: '0+5x120' }
       - { series: 'usher_mail_failed{job="usher", instance="n1"}', values: '1x120' }
+      - { series: 'usher_archive_bytes{job="usher", instance="n1", group="seats-0"}', values: '600000000x120' }
       - { series: 'usher_webhook_delay_seconds{job="usher", instance="n1"}', values: '0+5x120' }
     promql_expr_test:
       - expr: ALERTS
@@ -69,6 +70,7 @@ tests:
       - { series: 'usher_mail_stopped{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_mail_delay_seconds{job="usher", instance="n1"}', values: '1800+15x120' }
       - { series: 'usher_mail_failed{job="usher", instance="n1"}', values: '5x120' }
+      - { series: 'usher_archive_bytes{job="usher", instance="n1", group="seats-0"}', values: '2200000000x120' }
       - { series: 'usher_mail_quarantined{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_webhook_switched_off{job="usher", instance="n1"}', values: '1x120' }
     promql_expr_test:
@@ -83,6 +85,7 @@ tests:
           - { labels: '{alertname="UsherLinkDown"}', value: 1 }
           - { labels: '{alertname="UsherCertificateExpires"}', value: 1 }
           - { labels: '{alertname="UsherDiskAlmostFull"}', value: 1 }
+          - { labels: '{alertname="UsherLedgerLarge"}', value: 1 }
           - { labels: '{alertname="UsherDiskSlow"}', value: 1 }
           - { labels: '{alertname="UsherHeapAlmostFull"}', value: 1 }
           - { labels: '{alertname="UsherOverloaded"}', value: 1 }

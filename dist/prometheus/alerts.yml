@@ -61,6 +61,14 @@ groups:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk free."
           runbook_url: docs/runbook.md#usherdiskalmostfull
 
+      - alert: UsherLedgerLarge
+        expr: max by (job, group) (usher_archive_bytes) > 2 * 1024 * 1024 * 1024
+        for: 5m
+        labels: { severity: ticket }
+        annotations:
+          summary: "Ledger and archive of {{ $labels.group }} have {{ $value | humanize1024 }}B."
+          runbook_url: docs/runbook.md#usherledgerlarge
+
       - alert: UsherDiskSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(usher_disk_force_seconds_bucket[5m]))) > 0.05
         for: 5m

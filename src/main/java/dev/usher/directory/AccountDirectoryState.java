@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The state of the system group. Passes each command to the table that it changes. */
@@ -467,11 +468,39 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
 
     @Override
     public Map<String, Integer> tableSizes() {
-      return Map.of(
-          "accounts", users.count(),
-          "guests", guests.count(),
-          "sessions", sessions.count(),
-          "journal", journal.rowCount());
+      return sizes().collect(Collectors.toMap(TableSize::name, TableSize::rows));
     }
+
+    @Override
+    public Map<String, Long> tableBytes() {
+      return sizes().collect(Collectors.toMap(TableSize::name, TableSize::bytes));
+    }
+  }
+
+  private record TableSize(String name, int rows, long bytes) {
+    /**
+     * @param rowBytes a rough figure for a usual row with its indexes
+     */
+    static TableSize estimate(String name, int rows, long rowBytes) {
+      return new TableSize(name, rows, rows * rowBytes);
+    }
+  }
+
+  private Stream<TableSize> sizes() {
+    return Stream.of(
+        TableSize.estimate("accounts", users.count(), 700),
+        TableSize.estimate("guests", guests.count(), 600),
+        TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
+        TableSize.estimate("receipt_buyers", receiptBuyers.all().size(), 500),
+        TableSize.estimate("sessions", sessions.count(), 700),
+        TableSize.estimate("payment_methods", paymentMethods.count(), 600),
+        TableSize.estimate("ticket_keys", ticketKeys.count(), 200),
+        TableSize.estimate("shifts", shifts.count(), 400),
+        TableSize.estimate("api_keys", apiKeys.count(), 1_000),
+        TableSize.estimate("webhook_endpoints", webhooks.count(), 1_000),
+        TableSize.estimate("rooms", rooms.count(), 2_000),
+        TableSize.estimate("room_entries", rooms.entryCount(), 150),
+        new TableSize("house", 1, house.get().state().getSerializedSize()),
+        new TableSize("journal", journal.rowCount(), journal.bytes()));
   }
 }

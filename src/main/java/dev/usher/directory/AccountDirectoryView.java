@@ -108,6 +108,9 @@ public interface AccountDirectoryView {
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();
 
+  /** Estimated heap of each table in bytes, for metrics. */
+  Map<String, Long> tableBytes();
+
   /**
    * @param email empty for a guest who has not given one
    * @param passwordHash Argon2id, encoded; empty for a guest

@@ -133,4 +133,8 @@ final class BookingAddresses {
     byEmail.clear();
     count = 0;
   }
+
+  int count() {
+    return count;
+  }
 }

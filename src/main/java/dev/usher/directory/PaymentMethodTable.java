@@ -142,4 +142,8 @@ final class PaymentMethodTable {
     digest.add(methods.size());
     methods.values().forEach(digest::add);
   }
+
+  int count() {
+    return methods.size();
+  }
 }

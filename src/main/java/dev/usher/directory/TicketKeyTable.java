@@ -139,4 +139,8 @@ final class TicketKeyTable {
     signing = CreateTicketKey.getDefaultInstance();
     old.clear();
   }
+
+  int count() {
+    return old.size() + (signing.getSerializedSize() == 0 ? 0 : 1);
+  }
 }

@@ -217,8 +217,10 @@ public final class Metrics implements AutoCloseable {
     var directory = replication.directory();
     addTables(
         rows, directory, await(directory.readStale(view -> view.tableSizes()), "table sizes"));
+    addTables(
+        bytes, directory, await(directory.readStale(view -> view.tableBytes()), "table sizes"));
     gauge("usher.table.rows", null, "Rows of a table in this node's replica.", rows);
-    gauge("usher.table", "bytes", "Estimated memory of a table of a seat group.", bytes);
+    gauge("usher.table", "bytes", "Estimated memory of a table.", bytes);
     gauge("usher.archive", "bytes", "Disk space of archived bookings and their indexes.", archives);
     gauge(
         "usher.request.table",

@@ -143,5 +143,6 @@ class GuestTableTest {
     directory.refused(ErrorReason.ACCOUNT_REQUIRED, guest(max + 1));
     directory.done(user("bea", "bea@example.org"));
     assertThat(directory.view().tableSizes()).containsEntry("guests", max);
+    assertThat(directory.view().tableBytes().get("guests")).isGreaterThan(100L * max);
   }
 }

@@ -210,4 +210,8 @@ public final class ApiKeyTable implements ApiKeyView {
   public List<ApiKeyState> all() {
     return List.copyOf(rows.values());
   }
+
+  public int count() {
+    return rows.size();
+  }
 }

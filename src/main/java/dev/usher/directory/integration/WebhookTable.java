@@ -113,4 +113,8 @@ public final class WebhookTable {
   public void clear() {
     rows.clear();
   }
+
+  public int count() {
+    return rows.size();
+  }
 }

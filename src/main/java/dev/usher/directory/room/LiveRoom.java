@@ -200,4 +200,8 @@ final class LiveRoom {
     Arrays.stream(values, from, to).forEach(piece::addPseudonyms);
     return piece.build();
   }
+
+  int entryCount() {
+    return userIds.size();
+  }
 }

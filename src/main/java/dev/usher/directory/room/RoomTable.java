@@ -331,4 +331,12 @@ public final class RoomTable implements RoomView {
     return Optional.of(
         DirectoryRefusal.newBuilder().setReason(reason.name()).setMessage(message).build());
   }
+
+  public int count() {
+    return rooms.size();
+  }
+
+  public int entryCount() {
+    return rooms.values().stream().mapToInt(LiveRoom::entryCount).sum();
+  }
 }

@@ -144,4 +144,8 @@ public final class ShiftTable implements ShiftView {
   public List<ShiftRecord> all() {
     return tills.values().stream().flatMap(shifts -> shifts.values().stream()).toList();
   }
+
+  public int count() {
+    return tills.values().stream().mapToInt(TreeMap::size).sum();
+  }
 }

@@ -195,6 +195,10 @@ public final class SeatPlan {
           .findFirst();
     }
 
+    public int size() {
+      return plans.size();
+    }
+
     public long bytes() {
       return SEAT_BYTES * plans.values().stream().mapToLong(SeatPlan::count).sum();
     }

@@ -301,6 +301,8 @@ final class SeatGroupReader implements SeatGroupView {
         Map.of(
             "events",
             core.events().all().size(),
+            "plans",
+            core.plans().size(),
             "seats",
             core.events().all().stream().mapToInt(event -> event.seats().count()).sum(),
             "bookings",
@@ -316,6 +318,8 @@ final class SeatGroupReader implements SeatGroupView {
     return joined(
         core.tables().heapBytes(),
         Map.of(
+            "events",
+            core.events().all().stream().mapToLong(event -> event.row().getSerializedSize()).sum(),
             "plans",
             core.plans().bytes(),
             "seats",

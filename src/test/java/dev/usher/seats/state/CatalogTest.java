@@ -270,4 +270,12 @@ class CatalogTest {
     past.restart();
     assertThat(past.view().events()).isEmpty();
   }
+
+  @Test
+  void everyTableShowsItsRowsAndItsBytes() {
+    var view = SeatGroupStateFixture.withEvent().view();
+
+    assertThat(view.tableBytes().keySet()).isEqualTo(view.tableSizes().keySet());
+    assertThat(view.tableBytes().get("events")).isPositive();
+  }
 }
