@@ -52,7 +52,7 @@ public final class Main {
         new ArrayList<Function<CliContext, Object>>(
             List.of(
                 DemoCommand::new,
-                DemoProgrammeCommand::new,
+                cli -> new DemoProgrammeCommand(),
                 LoadCommand::new,
                 BenchCommand::new,
                 OnSaleBenchCommand::new,

@@ -62,10 +62,6 @@ final class AccountCommands {
         order = 5)
     List<String> roles = List.of();
 
-    Register(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var parsedRoles = roles.stream().map(RoleNames::parse).toList();
@@ -113,10 +109,6 @@ final class AccountCommands {
         order = 4)
     boolean printToken;
 
-    LogIn(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       String email = credentials.email(cli);
@@ -149,10 +141,6 @@ final class AccountCommands {
 
   @Command(name = "logout", header = "Revoke the session and delete it from this machine.")
   static final class LogOut extends ApiCommand {
-    LogOut(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var saved = cli.sessions().load();

@@ -22,7 +22,6 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ErrorExplanation;
@@ -114,10 +113,6 @@ final class BookingCommands {
     boolean unattended;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    Book(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -355,10 +350,6 @@ final class BookingCommands {
 
     @Mixin final CsvOptions csv = new CsvOptions();
 
-    ListBookings(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       if (all.isGiven()) {
@@ -478,10 +469,6 @@ final class BookingCommands {
     boolean unfinishedOnly;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    Cancel(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

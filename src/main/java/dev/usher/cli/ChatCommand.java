@@ -10,7 +10,6 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProtoJson;
@@ -83,10 +82,6 @@ final class ChatCommand extends ApiCommand {
 
   private Optional<String> event = Optional.empty();
   private int exitCode = ExitCode.OK;
-
-  ChatCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -9,7 +9,6 @@ import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
@@ -70,10 +69,6 @@ final class CreditCommands {
     boolean dryRun;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    ReturnTickets(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -147,10 +142,6 @@ final class CreditCommands {
     boolean dryRun;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    CreditTickets(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -5,7 +5,6 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
@@ -45,10 +44,6 @@ final class EventCommands {
         description = "Read one node's copy, which may be slightly outdated.",
         order = 3)
     boolean stale;
-
-    ShowSeats(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

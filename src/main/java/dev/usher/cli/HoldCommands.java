@@ -16,7 +16,6 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
@@ -86,10 +85,6 @@ final class HoldCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    PlaceHold(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       if (selection.named == null && selection.best == null) {
@@ -135,10 +130,6 @@ final class HoldCommands {
   static final class ListHolds extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only holds of this event.")
     Optional<String> event = Optional.empty();
-
-    ListHolds(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -211,10 +202,6 @@ final class HoldCommands {
     String name = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    Release(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

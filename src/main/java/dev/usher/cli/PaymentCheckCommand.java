@@ -6,7 +6,6 @@ import dev.usher.api.payment.v1.CheckPaymentSetupResponse.Finding;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Table;
 import java.time.Duration;
@@ -40,10 +39,6 @@ final class PaymentCheckCommand extends ApiCommand {
       paramLabel = "CODE",
       description = "Currency of your events, ISO 4217 (default: ${DEFAULT-VALUE}).")
   String currency = "EUR";
-
-  PaymentCheckCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

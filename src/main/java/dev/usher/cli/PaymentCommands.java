@@ -24,7 +24,6 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.DurationOption;
@@ -47,19 +46,19 @@ import picocli.CommandLine.Parameters;
 final class PaymentCommands {
   private PaymentCommands() {}
 
-  static CommandGroup paymentGroup(CliContext cli) {
+  static CommandGroup paymentGroup() {
     return CommandGroup.of(
         "payment",
         "Check the payment set-up, and manage payments without a booking.",
-        new PaymentCheckCommand(cli),
-        new CreatePayment(cli),
-        new CapturePayment(cli),
-        new CancelPayment(cli),
-        new RefundPayment(cli));
+        new PaymentCheckCommand(),
+        new CreatePayment(),
+        new CapturePayment(),
+        new CancelPayment(),
+        new RefundPayment());
   }
 
-  static CommandGroup methodGroup(CliContext cli) {
-    return CommandGroup.of("payment-method", "Delete a saved card.", new DeleteMethod(cli));
+  static CommandGroup methodGroup() {
+    return CommandGroup.of("payment-method", "Delete a saved card.", new DeleteMethod());
   }
 
   /** The caller's payment methods. */
@@ -76,10 +75,6 @@ final class PaymentCommands {
   /** A command that returns the payment it changed. */
   abstract static class PaymentChange extends ApiCommand {
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    PaymentChange(CliContext cli) {
-      super(cli);
-    }
 
     String id() {
       return requestId.id();
@@ -130,10 +125,6 @@ final class PaymentCommands {
 
     @Mixin PaymentOptions payment = new PaymentOptions();
 
-    CreatePayment(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var wanted = Payment.newBuilder().setAmount(parseAmount(amount, currency));
@@ -165,10 +156,6 @@ final class PaymentCommands {
         description = "Currency, ISO 4217 (default: ${DEFAULT-VALUE}).")
     String currency = "EUR";
 
-    CapturePayment(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request =
@@ -184,10 +171,6 @@ final class PaymentCommands {
   static final class CancelPayment extends PaymentChange {
     @Parameters(paramLabel = "PAYMENT", description = "Payment, as listed by `usher payments`.")
     String payment = "";
-
-    CancelPayment(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -223,10 +206,6 @@ final class PaymentCommands {
         description = "Currency, ISO 4217 (default: ${DEFAULT-VALUE}).")
     String currency = "EUR";
 
-    RefundPayment(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       return change(
@@ -252,10 +231,6 @@ final class PaymentCommands {
         paramLabel = "N",
         description = "Maximum number of payments (default: ${DEFAULT-VALUE}).")
     int limit = 100;
-
-    ListPayments(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -297,12 +272,12 @@ final class PaymentCommands {
     }
   }
 
-  static CommandGroup settlementGroup(CliContext cli) {
+  static CommandGroup settlementGroup() {
     return CommandGroup.of(
         "settlement",
         "Manage pending captures, voids and refunds of bookings.",
-        new ListSettlements(cli),
-        new WriteOffSettlement(cli));
+        new ListSettlements(),
+        new WriteOffSettlement());
   }
 
   @Command(
@@ -317,10 +292,6 @@ final class PaymentCommands {
         "Requires the role finance or operator."
       })
   static final class ListSettlements extends ApiCommand {
-    ListSettlements(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var settlements =
@@ -382,10 +353,6 @@ final class PaymentCommands {
         description = "Only this refund, as numbered by usher settlement list.")
     int refund;
 
-    WriteOffSettlement(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var name = booking.validated();
@@ -406,10 +373,6 @@ final class PaymentCommands {
       header = "List your saved cards.",
       footer = {"", "To delete a card: usher payment-method delete NAME"})
   static final class ListMethods extends ApiCommand {
-    ListMethods(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var methods = PaymentCommands.paymentMethods(client);
@@ -447,10 +410,6 @@ final class PaymentCommands {
     String method = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    DeleteMethod(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -492,10 +451,6 @@ final class PaymentCommands {
             "Compare only payments and bookings of the last N days. Default: all, which can take"
                 + " hours: set --timeout.")
     int days;
-
-    Reconcile(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

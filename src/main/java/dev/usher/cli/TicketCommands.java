@@ -60,11 +60,11 @@ final class TicketCommands {
     return CommandGroup.of(
         "ticket",
         "Move or reissue tickets, verify them without a connection, and replace their key.",
-        new MoveTicketCommand(cli),
-        new TransferCommands.Reissue(cli),
-        new SaveKeys(cli),
+        new MoveTicketCommand(),
+        new TransferCommands.Reissue(),
+        new SaveKeys(),
         new Verify(cli),
-        new RotateKey(cli));
+        new RotateKey());
   }
 
   @Command(
@@ -97,10 +97,6 @@ final class TicketCommands {
         paramLabel = "en|de",
         description = "Of the PDF. Default: the buyer's.")
     String language = "";
-
-    ListTickets(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -191,10 +187,6 @@ final class TicketCommands {
         order = 1)
     Optional<String> to = Optional.empty();
 
-    Resend(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var queued =
@@ -268,10 +260,6 @@ final class TicketCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    Redeem(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var redeemed = new ArrayList<Ticket>();
@@ -340,10 +328,6 @@ final class TicketCommands {
         "The keys are not secret. Copy the file to the devices that verify tickets."
       })
   static final class SaveKeys extends ApiCommand {
-    SaveKeys(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var keys =
@@ -387,10 +371,6 @@ final class TicketCommands {
     boolean revoke;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    RotateKey(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

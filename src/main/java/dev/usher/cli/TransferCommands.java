@@ -4,7 +4,6 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.NewCodesCommand;
 import dev.usher.text.Characters;
 import picocli.CommandLine.Command;
@@ -41,10 +40,6 @@ final class TransferCommands {
         description = "Of the friend's mails. Default: yours.")
     String language = "";
 
-    Transfer(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client, NamedTickets tickets) {
       var request =
@@ -80,10 +75,6 @@ final class TransferCommands {
   static final class Reissue extends NewCodesCommand {
     @Option(names = "--to-buyer", description = "Undo transfers: the buyer gets the tickets back.")
     boolean toBuyer;
-
-    Reissue(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client, NamedTickets tickets) {

@@ -23,7 +23,6 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
@@ -47,24 +46,24 @@ final class UserCommands {
 
   private UserCommands() {}
 
-  static CommandGroup group(CliContext cli) {
+  static CommandGroup group() {
     return CommandGroup.of(
         "user",
         "Manage accounts: password, roles, sessions, second factor.",
-        new ListUsers(cli),
-        new Show(cli),
-        new ImportCustomersCommand(cli),
-        new Roles(cli),
-        new Disable(cli),
-        new Enable(cli),
-        new ChangePassword(cli),
-        new SetEmail(cli),
-        new ResetPassword(cli),
-        new Sessions(cli),
-        new EndSessions(cli),
-        new EnableTotp(cli),
-        new DisableTotp(cli),
-        new Erase(cli));
+        new ListUsers(),
+        new Show(),
+        new ImportCustomersCommand(),
+        new Roles(),
+        new Disable(),
+        new Enable(),
+        new ChangePassword(),
+        new SetEmail(),
+        new ResetPassword(),
+        new Sessions(),
+        new EndSessions(),
+        new EnableTotp(),
+        new DisableTotp(),
+        new Erase());
   }
 
   /** Resolves an email address, id, name or {@code me} to the account's resource name. */
@@ -139,10 +138,6 @@ final class UserCommands {
         order = 3)
     Optional<String> guestEmail = Optional.empty();
 
-    ListUsers(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       if (limit < 1) {
@@ -186,10 +181,6 @@ final class UserCommands {
         description = "Email address or id (default: your account).")
     String user = ME;
 
-    OwnOrOther(CliContext cli) {
-      super(cli);
-    }
-
     String name(UsherClient client) {
       return resolve(client, user);
     }
@@ -200,10 +191,6 @@ final class UserCommands {
       header = "Show an account.",
       footer = {"", "Example:", "  usher user show ada@example.org"})
   static final class Show extends OwnOrOther {
-    Show(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       User found =
@@ -231,10 +218,6 @@ final class UserCommands {
     @Parameters(index = "1", paramLabel = "EMAIL", description = "The right address.")
     String email = "";
 
-    SetEmail(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       if (guest.contains("@") || email.isBlank()) {
@@ -257,10 +240,6 @@ final class UserCommands {
   abstract static class Update extends ApiCommand {
     @Parameters(index = "0", paramLabel = "USER", description = "Email address or id.")
     String user = "";
-
-    Update(CliContext cli) {
-      super(cli);
-    }
 
     int update(UsherClient client, User.Builder values, String field) {
       User changed =
@@ -298,10 +277,6 @@ final class UserCommands {
         description = RoleNames.ALL)
     List<String> roles = List.of();
 
-    Roles(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var parsed = roles.stream().map(RoleNames::parse).toList();
@@ -311,10 +286,6 @@ final class UserCommands {
 
   @Command(name = "disable", header = "Refuse logins to an account, and end its sessions.")
   static final class Disable extends Update {
-    Disable(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       return update(client, User.newBuilder().setDisabled(true), "disabled");
@@ -323,10 +294,6 @@ final class UserCommands {
 
   @Command(name = "enable", header = "Allow logins to a disabled account again.")
   static final class Enable extends Update {
-    Enable(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       return update(client, User.newBuilder().setDisabled(false), "disabled");
@@ -354,10 +321,6 @@ final class UserCommands {
         description = "File with the new password, or - for standard input (default: prompt).",
         order = 4)
     Optional<String> newPasswordFile = Optional.empty();
-
-    ChangePassword(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -406,10 +369,6 @@ final class UserCommands {
     @Parameters(paramLabel = "USER", description = "Email address or id.")
     String user = "";
 
-    ResetPassword(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var reset =
@@ -434,10 +393,6 @@ final class UserCommands {
 
   @Command(name = "sessions", header = "List the sessions of an account.")
   static final class Sessions extends OwnOrOther {
-    Sessions(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var sessions = sessions(client, name(client));
@@ -470,10 +425,6 @@ final class UserCommands {
         description = "Only this session, as `usher user sessions` shows it.",
         order = 1)
     Optional<String> only = Optional.empty();
-
-    EndSessions(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -525,10 +476,6 @@ final class UserCommands {
                 + " (default: prompt).",
         order = 3)
     Optional<String> code = Optional.empty();
-
-    EnableTotp(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -589,10 +536,6 @@ final class UserCommands {
         order = 3)
     Optional<String> code = Optional.empty();
 
-    DisableTotp(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request = DisableTotpRequest.newBuilder().setName(name(client));
@@ -648,10 +591,6 @@ final class UserCommands {
                 + " prompt).",
         order = 3)
     Optional<String> code = Optional.empty();
-
-    Erase(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -5,6 +5,7 @@ import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
@@ -32,6 +33,7 @@ import dev.usher.cli.room.RoomCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.venue.ImportVenueCommand;
 import dev.usher.cli.waitlist.WaitlistCommands;
+import dev.usher.text.InvalidTextException;
 import dev.usher.tls.TlsException;
 import dev.usher.upgrade.OldArguments;
 import java.io.PrintStream;
@@ -183,7 +185,7 @@ public final class UsherCli {
     root.setCaseInsensitiveEnumValuesAllowed(true)
         .setExpandAtFiles(false)
         .setUsageHelpWidth(100)
-        .setExecutionStrategy(new CommandLine.RunLast())
+        .setExecutionStrategy(parsed -> execute(cli, parsed))
         .setParameterExceptionHandler((e, arguments) -> reportUsageError(cli, e))
         .setExecutionExceptionHandler((e, command, parsed) -> reportFailure(cli, e, parsed));
     formatHelp(root);
@@ -193,6 +195,13 @@ public final class UsherCli {
     return root;
   }
 
+  private static int execute(CliContext cli, ParseResult parsed) {
+    if (parsed.asCommandLineList().getLast().getCommand() instanceof ApiCommand command) {
+      command.setContext(cli);
+    }
+    return new CommandLine.RunLast().execute(parsed);
+  }
+
   /** All commands by section of the help. */
   private static Map<String, List<Object>> commands(
       CliContext cli, List<Function<CliContext, Object>> tools) {
@@ -200,65 +209,65 @@ public final class UsherCli {
     sections.put(
         "Accounts",
         List.of(
-            new AccountCommands.Register(cli),
-            new AccountCommands.LogIn(cli),
-            new AccountCommands.LogOut(cli),
-            UserCommands.group(cli)));
+            new AccountCommands.Register(),
+            new AccountCommands.LogIn(),
+            new AccountCommands.LogOut(),
+            UserCommands.group()));
     sections.put(
         "Events and bookings",
         List.of(
-            CatalogCommands.events(cli),
-            new EventCommands.ShowSeats(cli),
-            new HoldCommands.PlaceHold(cli),
-            new HoldCommands.ListHolds(cli),
-            new HoldCommands.Release(cli),
-            new BookingCommands.Book(cli),
-            new BookingCommands.ListBookings(cli),
-            new TicketCommands.ListTickets(cli),
-            new BookingCommands.Cancel(cli),
-            new TransferCommands.Transfer(cli),
-            WaitlistCommands.group(cli),
-            new CreditCommands.ReturnTickets(cli),
-            new ReceiptCommand(cli),
-            new PaymentCommands.ListMethods(cli),
-            PaymentCommands.methodGroup(cli),
-            new ChatCommand(cli)));
+            CatalogCommands.events(),
+            new EventCommands.ShowSeats(),
+            new HoldCommands.PlaceHold(),
+            new HoldCommands.ListHolds(),
+            new HoldCommands.Release(),
+            new BookingCommands.Book(),
+            new BookingCommands.ListBookings(),
+            new TicketCommands.ListTickets(),
+            new BookingCommands.Cancel(),
+            new TransferCommands.Transfer(),
+            WaitlistCommands.group(),
+            new CreditCommands.ReturnTickets(),
+            new ReceiptCommand(),
+            new PaymentCommands.ListMethods(),
+            PaymentCommands.methodGroup(),
+            new ChatCommand()));
     sections.put(
         "Organizers, ticket gates and finance",
         List.of(
-            HouseCommands.group(cli),
-            CatalogCommands.venues(cli),
-            CatalogCommands.venueGroup(cli, new ImportVenueCommand(cli)),
-            CatalogCommands.eventGroup(cli),
-            CatalogCommands.block(cli),
-            CatalogCommands.unblock(cli),
-            CatalogCommands.codeGroup(cli),
-            CounterCommands.group(cli),
-            new ExchangeTicketsCommand(cli),
-            ShiftCommands.group(cli),
-            RoomCommands.group(cli),
-            RoomCommands.drawGroup(cli),
-            new TicketCommands.Redeem(cli),
-            GateCommands.group(cli),
+            HouseCommands.group(),
+            CatalogCommands.venues(),
+            CatalogCommands.venueGroup(new ImportVenueCommand()),
+            CatalogCommands.eventGroup(),
+            CatalogCommands.block(),
+            CatalogCommands.unblock(),
+            CatalogCommands.codeGroup(),
+            CounterCommands.group(),
+            new ExchangeTicketsCommand(),
+            ShiftCommands.group(),
+            RoomCommands.group(),
+            RoomCommands.drawGroup(),
+            new TicketCommands.Redeem(),
+            GateCommands.group(),
             TicketCommands.group(cli),
-            new PaymentCommands.ListPayments(cli),
-            PaymentCommands.paymentGroup(cli),
-            new CreditCommands.CreditTickets(cli),
-            new SearchCommand(cli),
-            ReportCommands.group(cli),
-            new LedgerCommand(cli),
-            PaymentCommands.settlementGroup(cli),
-            new PaymentCommands.Reconcile(cli)));
+            new PaymentCommands.ListPayments(),
+            PaymentCommands.paymentGroup(),
+            new CreditCommands.CreditTickets(),
+            new SearchCommand(),
+            ReportCommands.group(),
+            new LedgerCommand(),
+            PaymentCommands.settlementGroup(),
+            new PaymentCommands.Reconcile()));
     sections.put(
         "Operations",
         List.of(
             NodesCommands.group(cli),
             CertificateCommands.group(cli),
-            ClusterCommands.group(cli),
+            ClusterCommands.group(),
             SnapshotCommands.group(cli),
-            MailCommands.group(cli, new TicketCommands.Resend(cli)),
-            ApiKeyCommands.group(cli),
-            WebhookCommands.group(cli),
+            MailCommands.group(new TicketCommands.Resend()),
+            ApiKeyCommands.group(),
+            WebhookCommands.group(),
             AuditCommands.group(cli),
             SandboxCommands.group(cli)));
     if (!tools.isEmpty()) {
@@ -345,6 +354,10 @@ public final class UsherCli {
       case CliException cliException -> {
         err.println("usher: " + cliException.getMessage());
         yield cliException.exitCode();
+      }
+      case InvalidTextException slip -> {
+        err.println("usher: " + slip.getMessage());
+        yield ExitCode.USAGE;
       }
       case LocalCluster.LocalClusterException local -> {
         err.println("usher: " + local.getMessage());

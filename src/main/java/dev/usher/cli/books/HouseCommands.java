@@ -7,7 +7,6 @@ import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.RequestIdOption;
@@ -34,23 +33,19 @@ public final class HouseCommands {
 
   private HouseCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "house",
         "Show and change the house's name, address, logo and terms.",
-        new ShowHouse(cli),
-        new UpdateHouse(cli),
-        new TranslateCommand(cli));
+        new ShowHouse(),
+        new UpdateHouse(),
+        new TranslateCommand());
   }
 
   @Command(name = "show", header = "Show the settings that shop, mails and receipts use.")
   static final class ShowHouse extends ApiCommand {
     @Option(names = "--texts", description = "Also print the terms and the other long texts.")
     boolean texts;
-
-    ShowHouse(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -169,10 +164,6 @@ public final class HouseCommands {
     Optional<String> logo = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    UpdateHouse(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -12,7 +12,6 @@ import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ExitCode;
@@ -97,10 +96,6 @@ public final class LedgerCommand extends ApiCommand {
   boolean totalsOnly;
 
   @Mixin final CsvOptions csv = new CsvOptions();
-
-  public LedgerCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -10,7 +10,6 @@ import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
@@ -62,10 +61,6 @@ public final class ReceiptCommand extends ApiCommand {
   List<String> address = List.of();
 
   @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-  public ReceiptCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -7,7 +7,6 @@ import dev.usher.api.house.v1.Translation;
 import dev.usher.api.house.v1.Translations;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Table;
@@ -65,10 +64,6 @@ final class TranslateCommand extends ApiCommand {
   Optional<String> file = Optional.empty();
 
   @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-  TranslateCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -41,14 +41,16 @@ public abstract class ApiCommand implements Callable<Integer> {
 
   @Mixin final ApiKeyOption apiKey = new ApiKeyOption();
 
-  protected final CliContext cli;
-
-  protected ApiCommand(CliContext cli) {
-    this.cli = cli;
-  }
+  /** Set before {@link #run}, like the options. */
+  @SuppressWarnings("NullAway.Init")
+  protected CliContext cli;
 
   /** Executes the command and returns its exit code. */
   protected abstract int run(UsherClient client);
+
+  public final void setContext(CliContext context) {
+    cli = context;
+  }
 
   @Override
   public final Integer call() {

@@ -38,10 +38,6 @@ public abstract class NewCodesCommand extends ApiCommand {
     }
   }
 
-  protected NewCodesCommand(CliContext cli) {
-    super(cli);
-  }
-
   protected abstract int run(UsherClient client, NamedTickets tickets);
 
   @Override

@@ -18,7 +18,6 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.RequestIdOption;
@@ -39,16 +38,16 @@ import picocli.CommandLine.Parameters;
 public final class CounterCommands {
   private CounterCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "counter",
         "Sell for cash, by terminal or free; reserve; pay out.",
-        new SellAtCounter(cli),
-        new ReserveAtCounter(cli),
-        new ListReserved(cli),
-        new TakePayment(cli),
-        new ListOwed(cli),
-        new PayOut(cli));
+        new SellAtCounter(),
+        new ReserveAtCounter(),
+        new ListReserved(),
+        new TakePayment(),
+        new ListOwed(),
+        new PayOut());
   }
 
   /** How money changes hands, and at which till. */
@@ -102,10 +101,6 @@ public final class CounterCommands {
     boolean dryRun;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    SellAtCounter(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -168,10 +163,6 @@ public final class CounterCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    ReserveAtCounter(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var parent = CatalogLookup.event(client, sale.event);
@@ -213,10 +204,6 @@ public final class CounterCommands {
     @Mixin final TenderOptions payment = new TenderOptions();
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    TakePayment(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request =
@@ -247,10 +234,6 @@ public final class CounterCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    PayOut(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var name = booking.validated();
@@ -273,10 +256,6 @@ public final class CounterCommands {
   abstract static class ListWaiting extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only those of this event.")
     Optional<String> event = Optional.empty();
-
-    ListWaiting(CliContext cli) {
-      super(cli);
-    }
 
     abstract List<CounterBooking> fetch(UsherClient client, String parent);
 
@@ -301,10 +280,6 @@ public final class CounterCommands {
 
   @Command(name = "reservations", header = "List the reservations that are not paid yet.")
   static final class ListReserved extends ListWaiting {
-    ListReserved(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     List<CounterBooking> fetch(UsherClient client, String parent) {
       var request = ListReservationsRequest.newBuilder().setParent(parent);
@@ -318,10 +293,6 @@ public final class CounterCommands {
 
   @Command(name = "owed", header = "List the bookings that are owed money at the counter.")
   static final class ListOwed extends ListWaiting {
-    ListOwed(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     List<CounterBooking> fetch(UsherClient client, String parent) {
       var request = ListPayoutsDueRequest.newBuilder().setParent(parent);

@@ -9,7 +9,6 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.Amounts;
@@ -75,10 +74,6 @@ public final class ExchangeTicketsCommand extends ApiCommand {
   boolean dryRun;
 
   @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-  public ExchangeTicketsCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

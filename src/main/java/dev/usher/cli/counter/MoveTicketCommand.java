@@ -3,7 +3,6 @@ package dev.usher.cli.counter;
 import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.NewCodesCommand;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -36,10 +35,6 @@ public final class MoveTicketCommand extends NewCodesCommand {
       names = "--companion-alone",
       description = "Allow a companion seat without its wheelchair space.")
   boolean companionAlone;
-
-  public MoveTicketCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client, NamedTickets tickets) {

@@ -12,7 +12,6 @@ import dev.usher.api.counter.v1.Shift;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.RequestIdOption;
@@ -32,14 +31,14 @@ import picocli.CommandLine.Parameters;
 public final class ShiftCommands {
   private ShiftCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "shift",
         "Open and close the shifts of tills.",
-        new OpenTill(cli),
-        new ShowTill(cli),
-        new ListTills(cli),
-        new CloseTill(cli));
+        new OpenTill(),
+        new ShowTill(),
+        new ListTills(),
+        new CloseTill());
   }
 
   static Money amount(String option, String typed, String currency) {
@@ -67,10 +66,6 @@ public final class ShiftCommands {
     String cash = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    OpenTill(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -109,10 +104,6 @@ public final class ShiftCommands {
   static final class ShowTill extends ApiCommand {
     @Mixin final TillOption till = new TillOption();
 
-    ShowTill(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var shift = till.shift(client);
@@ -124,10 +115,6 @@ public final class ShiftCommands {
   static final class ListTills extends ApiCommand {
     @Parameters(arity = "0..1", paramLabel = "TILL", description = "All shifts of this till.")
     Optional<String> till = Optional.empty();
-
-    ListTills(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -169,10 +156,6 @@ public final class ShiftCommands {
     String counted = "";
 
     @Mixin final TillOption till = new TillOption();
-
-    CloseTill(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -6,7 +6,6 @@ import dev.usher.api.customer.v1.ImportedCustomer;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TextFiles;
@@ -58,10 +57,6 @@ public final class ImportCustomersCommand extends ApiCommand {
 
   @Option(names = "--dry-run", description = "Only print the addresses.")
   boolean dryRun;
-
-  public ImportCustomersCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

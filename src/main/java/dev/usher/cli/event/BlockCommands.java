@@ -11,7 +11,6 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
@@ -77,10 +76,6 @@ final class BlockCommands {
     Optional<String> release = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    AddToBlock(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -148,10 +143,6 @@ final class BlockCommands {
     @Mixin final SelectorOptions seats = new SelectorOptions();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    Unblock(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

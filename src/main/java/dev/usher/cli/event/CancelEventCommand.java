@@ -7,7 +7,6 @@ import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
@@ -51,10 +50,6 @@ final class CancelEventCommand extends ApiCommand {
 
   @Option(names = "--dry-run", description = "Only show the sums.")
   boolean dryRun;
-
-  CancelEventCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

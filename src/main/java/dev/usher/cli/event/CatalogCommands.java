@@ -1,59 +1,58 @@
 package dev.usher.cli.event;
 
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CommandGroup;
 
 /** The commands of this package. */
 public final class CatalogCommands {
   private CatalogCommands() {}
 
-  public static ApiCommand events(CliContext cli) {
-    return new EventReadCommands.ListEvents(cli);
+  public static ApiCommand events() {
+    return new EventReadCommands.ListEvents();
   }
 
-  public static ApiCommand venues(CliContext cli) {
-    return new VenueCommands.ListVenues(cli);
+  public static ApiCommand venues() {
+    return new VenueCommands.ListVenues();
   }
 
-  public static ApiCommand block(CliContext cli) {
-    return new BlockCommands.AddToBlock(cli);
+  public static ApiCommand block() {
+    return new BlockCommands.AddToBlock();
   }
 
-  public static ApiCommand unblock(CliContext cli) {
-    return new BlockCommands.Unblock(cli);
+  public static ApiCommand unblock() {
+    return new BlockCommands.Unblock();
   }
 
-  public static CommandGroup codeGroup(CliContext cli) {
+  public static CommandGroup codeGroup() {
     return CommandGroup.of(
         "code",
         "Create, list and delete discount and presale codes.",
-        new PromoCodeCommands.CreateCode(cli),
-        new PromoCodeCommands.ListCodes(cli),
-        new PromoCodeCommands.DeleteCode(cli));
+        new PromoCodeCommands.CreateCode(),
+        new PromoCodeCommands.ListCodes(),
+        new PromoCodeCommands.DeleteCode());
   }
 
-  public static CommandGroup eventGroup(CliContext cli) {
+  public static CommandGroup eventGroup() {
     return CommandGroup.of(
         "event",
         "Create, publish, change and cancel events.",
-        new CreateEventCommand(cli),
-        new EventReadCommands.Show(cli),
-        new UpdateEventCommand(cli),
-        new EventStateCommands.Publish(cli),
-        new EventStateCommands.Pause(cli),
-        new EventStateCommands.Resume(cli),
-        new CancelEventCommand(cli),
-        new MessageHoldersCommand(cli),
-        new EventStateCommands.Delete(cli));
+        new CreateEventCommand(),
+        new EventReadCommands.Show(),
+        new UpdateEventCommand(),
+        new EventStateCommands.Publish(),
+        new EventStateCommands.Pause(),
+        new EventStateCommands.Resume(),
+        new CancelEventCommand(),
+        new MessageHoldersCommand(),
+        new EventStateCommands.Delete());
   }
 
-  public static CommandGroup venueGroup(CliContext cli, ApiCommand importVenue) {
+  public static CommandGroup venueGroup(ApiCommand importVenue) {
     return CommandGroup.of(
         "venue",
         "Import, change and delete venues.",
         importVenue,
-        new VenueCommands.Update(cli),
-        new VenueCommands.Delete(cli));
+        new VenueCommands.Update(),
+        new VenueCommands.Delete());
   }
 }

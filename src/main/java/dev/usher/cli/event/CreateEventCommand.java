@@ -7,7 +7,6 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -76,10 +75,6 @@ final class CreateEventCommand extends ApiCommand {
   @Mixin final RunDates dates = new RunDates();
   @Mixin final PriceOptions prices = new PriceOptions();
   @Mixin final EventOptions options = new EventOptions();
-
-  CreateEventCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -5,7 +5,6 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ShortNames;
@@ -25,10 +24,6 @@ abstract class EventChangeCommand extends ApiCommand {
       description = "EVENT is a run: change each of its performances.",
       order = 50)
   boolean isRun;
-
-  EventChangeCommand(CliContext cli) {
-    super(cli);
-  }
 
   /** Returns the event as it is afterwards. */
   abstract Event change(CatalogCalls catalog, Event before);

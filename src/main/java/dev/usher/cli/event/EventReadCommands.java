@@ -2,7 +2,6 @@ package dev.usher.cli.event;
 
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.text.Names;
 import picocli.CommandLine.Command;
@@ -26,10 +25,6 @@ final class EventReadCommands {
         order = 1)
     String run = "";
 
-    ListEvents(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var events = new CatalogCalls(client).events(Names.key(run));
@@ -46,10 +41,6 @@ final class EventReadCommands {
   static final class Show extends ApiCommand {
     @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
     String event = "";
-
-    Show(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -3,7 +3,6 @@ package dev.usher.cli.event;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.DeleteEventRequest;
 import dev.usher.api.catalog.v1.Event;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import java.util.List;
@@ -16,10 +15,6 @@ final class EventStateCommands {
 
   @Command(name = "publish", header = "Put a draft event on sale.")
   static final class Publish extends EventChangeCommand {
-    Publish(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     Event change(CatalogCalls catalog, Event before) {
       return catalog.publish(before.getName());
@@ -41,10 +36,6 @@ final class EventStateCommands {
       header = "Stop the sale of an event for now.",
       description = {"", "Buyers who hold seats can still pay for them."})
   static final class Pause extends EventChangeCommand {
-    Pause(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     Event change(CatalogCalls catalog, Event before) {
       return setPaused(catalog, before, true);
@@ -58,10 +49,6 @@ final class EventStateCommands {
 
   @Command(name = "resume", header = "Continue a sale that is paused.")
   static final class Resume extends EventChangeCommand {
-    Resume(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     Event change(CatalogCalls catalog, Event before) {
       return setPaused(catalog, before, false);
@@ -83,10 +70,6 @@ final class EventStateCommands {
       header = "Delete an event that has never sold a ticket.",
       description = {"", "Its id can be used again."})
   static final class Delete extends EventChangeCommand {
-    Delete(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     Event change(CatalogCalls catalog, Event before) {
       var request =

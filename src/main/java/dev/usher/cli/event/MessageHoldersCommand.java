@@ -5,7 +5,6 @@ import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.ShortNames;
@@ -58,10 +57,6 @@ final class MessageHoldersCommand extends ApiCommand {
   boolean dryRun;
 
   @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-  MessageHoldersCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

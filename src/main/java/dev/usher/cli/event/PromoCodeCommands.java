@@ -13,7 +13,6 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Amounts;
@@ -48,10 +47,6 @@ final class PromoCodeCommands {
         description = "EVENT is a run: take each of its performances.",
         order = 20)
     boolean isRun;
-
-    CodeCommand(CliContext cli) {
-      super(cli);
-    }
 
     /** By start. */
     List<Event> events(UsherClient client) {
@@ -170,10 +165,6 @@ final class PromoCodeCommands {
         order = 8)
     boolean replace;
 
-    CreateCode(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       if (percent.isPresent() && amount.isPresent()) {
@@ -286,10 +277,6 @@ final class PromoCodeCommands {
       description = {"", "Requires the role organizer or box-office."},
       footer = {"", "Example:", "  usher code list hamlet --run"})
   static final class ListCodes extends CodeCommand {
-    ListCodes(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var events = events(client);
@@ -306,10 +293,6 @@ final class PromoCodeCommands {
   static final class DeleteCode extends CodeCommand {
     @Parameters(index = "1", paramLabel = "CODE", description = "The code, in any case.")
     String code = "";
-
-    DeleteCode(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

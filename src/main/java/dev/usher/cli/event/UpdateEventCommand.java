@@ -3,7 +3,6 @@ package dev.usher.cli.event;
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.CategoryPrice;
 import dev.usher.api.catalog.v1.Event;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Times;
 import java.time.ZoneId;
@@ -57,10 +56,6 @@ final class UpdateEventCommand extends EventChangeCommand {
   @Mixin final EventOptions options = new EventOptions();
 
   private Optional<ByteString> picture = Optional.empty();
-
-  UpdateEventCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   String done() {

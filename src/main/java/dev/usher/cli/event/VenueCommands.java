@@ -11,7 +11,6 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.ShortNames;
@@ -29,10 +28,6 @@ final class VenueCommands {
 
   @Command(name = "venues", header = "List venues.")
   static final class ListVenues extends ApiCommand {
-    ListVenues(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       List<Venue> venues =
@@ -112,10 +107,6 @@ final class VenueCommands {
         order = 7)
     Optional<String> bestSeat = Optional.empty();
 
-    Update(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var changed = Venue.newBuilder().setName(CatalogLookup.venue(client, venue));
@@ -176,10 +167,6 @@ final class VenueCommands {
   static final class Delete extends ApiCommand {
     @Parameters(paramLabel = "VENUE", description = "Venue, for example playhouse.")
     String venue = "";
-
-    Delete(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -16,7 +16,6 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
@@ -43,24 +42,20 @@ public final class GateCommands {
 
   private GateCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "gate",
         "Scan tickets, count the people inside, and list conflicts.",
-        new ScanCodes(cli),
-        new RecordCodes(cli),
-        new UndoAdmission(cli),
-        new ShowAttendance(cli),
-        new ListConflicts(cli));
+        new ScanCodes(),
+        new RecordCodes(),
+        new UndoAdmission(),
+        new ShowAttendance(),
+        new ListConflicts());
   }
 
   abstract static class GateCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "EVENT", description = "Event, for example hamlet.")
     String event = "";
-
-    GateCommand(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected final int run(UsherClient client) {
@@ -83,10 +78,6 @@ public final class GateCommands {
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     private int count;
-
-    ScanningCommand(CliContext cli) {
-      super(cli);
-    }
 
     /** Reads a line only when its code is needed. */
     Iterator<String> codes() {
@@ -122,10 +113,6 @@ public final class GateCommands {
       },
       footer = {"", "Example:", "  usher gate scan hamlet --gate 'North door'"})
   static final class ScanCodes extends ScanningCommand {
-    ScanCodes(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String eventName) {
       boolean admitsAll = true;
@@ -152,10 +139,6 @@ public final class GateCommands {
       },
       footer = {"", "Example:", "  usher gate record hamlet --request-id north-1 < codes.txt"})
   static final class RecordCodes extends ScanningCommand {
-    RecordCodes(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String eventName) {
       var results = new ArrayList<ScanResult>();
@@ -191,10 +174,6 @@ public final class GateCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    UndoAdmission(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var name = booking.validated();
@@ -219,10 +198,6 @@ public final class GateCommands {
       description = {"", "Requires the role gate, box-office or organizer."},
       footer = {"", "Example:", "  usher gate status hamlet"})
   static final class ShowAttendance extends GateCommand {
-    ShowAttendance(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String eventName) {
       var request = GetAttendanceRequest.newBuilder().setParent(eventName).build();
@@ -246,10 +221,6 @@ public final class GateCommands {
       description = {"", "Requires the role gate, box-office or organizer."},
       footer = {"", "Example:", "  usher gate conflicts hamlet"})
   static final class ListConflicts extends GateCommand {
-    ListConflicts(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String eventName) {
       var request = ListScanConflictsRequest.newBuilder().setParent(eventName).setPageSize(1000);

@@ -35,14 +35,14 @@ public final class ApiKeyCommands {
 
   private ApiKeyCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "api-key",
         "Create, list, rotate and revoke the keys of programs and scanners.",
-        new CreateKey(cli),
-        new ListKeys(cli),
-        new RotateKey(cli),
-        new RevokeKey(cli));
+        new CreateKey(),
+        new ListKeys(),
+        new RotateKey(),
+        new RevokeKey());
   }
 
   private static List<ApiKey> list(UsherClient client) {
@@ -96,10 +96,6 @@ public final class ApiKeyCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    CreateKey(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var key = ApiKey.newBuilder().setDisplayName(name);
@@ -119,10 +115,6 @@ public final class ApiKeyCommands {
       description = {"", "Requires the role operator or auditor; box-office for gate keys."},
       footer = {"", "Example:", "  usher api-key list"})
   static final class ListKeys extends ApiCommand {
-    ListKeys(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var keys = list(client);
@@ -174,10 +166,6 @@ public final class ApiKeyCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    RotateKey(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request =
@@ -200,10 +188,6 @@ public final class ApiKeyCommands {
   static final class RevokeKey extends ApiCommand {
     @Parameters(paramLabel = "KEY", description = KEY)
     String key = "";
-
-    RevokeKey(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -20,7 +20,6 @@ import dev.usher.api.webhook.v1.WebhookEndpoint;
 import dev.usher.api.webhook.v1.WebhookGroupStatus;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
@@ -47,17 +46,17 @@ public final class WebhookCommands {
 
   private WebhookCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "webhook",
         "Send the ledger's records to the house's own systems.",
-        new AddEndpoint(cli),
-        new ListEndpoints(cli),
-        new TestEndpoint(cli),
-        new UpdateEndpoint(cli),
-        new RotateSecret(cli),
-        new ResumeEndpoint(cli),
-        new DeleteEndpoint(cli));
+        new AddEndpoint(),
+        new ListEndpoints(),
+        new TestEndpoint(),
+        new UpdateEndpoint(),
+        new RotateSecret(),
+        new ResumeEndpoint(),
+        new DeleteEndpoint());
   }
 
   private static List<WebhookEndpoint> list(UsherClient client) {
@@ -110,10 +109,6 @@ public final class WebhookCommands {
     @Parameters(paramLabel = "ENDPOINT", description = "The endpoint's id, name or URL.")
     String typed = "";
 
-    EndpointCommand(CliContext cli) {
-      super(cli);
-    }
-
     abstract int run(UsherClient client, WebhookEndpoint endpoint);
 
     @Override
@@ -149,10 +144,6 @@ public final class WebhookCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    AddEndpoint(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request = CreateWebhookEndpointRequest.newBuilder().setRequestId(requestId.id());
@@ -168,10 +159,6 @@ public final class WebhookCommands {
       description = {"", WHO},
       footer = {"", "Example:", "  usher webhook list"})
   static final class ListEndpoints extends ApiCommand {
-    ListEndpoints(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var all = list(client);
@@ -187,10 +174,6 @@ public final class WebhookCommands {
       footer = {"", "Example:", "  usher webhook test CRM"})
   static final class TestEndpoint extends EndpointCommand {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
-
-    TestEndpoint(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     int run(UsherClient client, WebhookEndpoint endpoint) {
@@ -222,10 +205,6 @@ public final class WebhookCommands {
         description = TYPES + " `all` removes the filter.")
     List<String> types = new ArrayList<>();
 
-    UpdateEndpoint(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, WebhookEndpoint endpoint) {
       if (url.isEmpty() && name.isEmpty() && types.isEmpty()) {
@@ -252,10 +231,6 @@ public final class WebhookCommands {
       footer = {"", "Example:", "  usher webhook rotate CRM > crm.secret"})
   static final class RotateSecret extends EndpointCommand {
     @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    RotateSecret(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     int run(UsherClient client, WebhookEndpoint endpoint) {
@@ -296,10 +271,6 @@ public final class WebhookCommands {
                 + " backlog.")
     Optional<String> from = Optional.empty();
 
-    ResumeEndpoint(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, WebhookEndpoint endpoint) {
       if (first.isPresent() && from.isPresent()) {
@@ -328,10 +299,6 @@ public final class WebhookCommands {
       description = {"", WHO},
       footer = {"", "Example:", "  usher webhook delete CRM"})
   static final class DeleteEndpoint extends EndpointCommand {
-    DeleteEndpoint(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, WebhookEndpoint endpoint) {
       var request = DeleteWebhookEndpointRequest.newBuilder().setName(endpoint.getName());

@@ -21,7 +21,6 @@ import dev.usher.api.cluster.v1.WatchClusterResponse;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
@@ -42,19 +41,19 @@ public final class ClusterCommands {
 
   private ClusterCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "cluster",
         "Show the cluster, move leaders, add and remove nodes.",
-        new Status(cli),
-        new Watch(cli),
-        new Verify(cli),
-        new Transfer(cli),
-        new Add(cli),
-        new Promote(cli),
-        new Remove(cli),
-        new Drain(cli),
-        new Undrain(cli));
+        new Status(),
+        new Watch(),
+        new Verify(),
+        new Transfer(),
+        new Add(),
+        new Promote(),
+        new Remove(),
+        new Drain(),
+        new Undrain());
   }
 
   @Command(
@@ -68,10 +67,6 @@ public final class ClusterCommands {
             + " '1 of 2' means that another member does not support version 2 yet.",
       })
   static final class Status extends ApiCommand {
-    Status(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var status =
@@ -104,10 +99,6 @@ public final class ClusterCommands {
         description = "Stop after N statuses (default: never).",
         order = 1)
     long count = Long.MAX_VALUE;
-
-    Watch(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -168,10 +159,6 @@ public final class ClusterCommands {
         description = "Only this Raft group: system, seats-0, … (default: all).",
         order = 1)
     Optional<String> group = Optional.empty();
-
-    Verify(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -261,10 +248,6 @@ public final class ClusterCommands {
         order = 1)
     Optional<String> target = Optional.empty();
 
-    Transfer(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var status =
@@ -283,10 +266,6 @@ public final class ClusterCommands {
   abstract static class MemberChange extends ApiCommand {
     @Parameters(index = "0", paramLabel = "NODE", description = "Node, for example node-1.")
     String node = "";
-
-    MemberChange(CliContext cli) {
-      super(cli);
-    }
 
     abstract ClusterStatus change(UsherClient client, String name, String requestId);
 
@@ -313,10 +292,6 @@ public final class ClusterCommands {
         description = "Address for other nodes: its host and peer-port.")
     String peerAddress = "";
 
-    Add(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ClusterStatus change(UsherClient client, String name, String requestId) {
       return client.call(
@@ -338,10 +313,6 @@ public final class ClusterCommands {
       },
       footer = {"", "Example:", "  usher cluster promote node-4 --timeout 120"})
   static final class Promote extends MemberChange {
-    Promote(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ClusterStatus change(UsherClient client, String name, String requestId) {
       return client.call(
@@ -360,10 +331,6 @@ public final class ClusterCommands {
       },
       footer = {"", "Example:", "  usher cluster remove node-1"})
   static final class Remove extends MemberChange {
-    Remove(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ClusterStatus change(UsherClient client, String name, String requestId) {
       return client.call(
@@ -382,10 +349,6 @@ public final class ClusterCommands {
       },
       footer = {"", "Example:", "  usher cluster drain node-2"})
   static final class Drain extends MemberChange {
-    Drain(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ClusterStatus change(UsherClient client, String name, String requestId) {
       return client.call(
@@ -399,10 +362,6 @@ public final class ClusterCommands {
       header = "Let a drained node serve clients and lead groups again.",
       footer = {"", "Example:", "  usher cluster undrain node-2"})
   static final class Undrain extends MemberChange {
-    Undrain(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ClusterStatus change(UsherClient client, String name, String requestId) {
       return client.call(

@@ -10,7 +10,6 @@ import dev.usher.api.mail.v1.SendTestMailRequest;
 import dev.usher.api.mail.v1.SkipMailBacklogRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
@@ -30,16 +29,16 @@ public final class MailCommands {
   /**
    * @param resend the command that sends a booking's tickets again
    */
-  public static CommandGroup group(CliContext cli, ApiCommand resend) {
+  public static CommandGroup group(ApiCommand resend) {
     return CommandGroup.of(
         "mail",
         "See how far mail has got, test the mail server, and send tickets again.",
-        new Status(cli),
-        new SendTest(cli),
+        new Status(),
+        new SendTest(),
         resend,
-        new ResendFailed(cli),
-        new Release(cli),
-        new Skip(cli));
+        new ResendFailed(),
+        new Release(),
+        new Skip());
   }
 
   private static MailStatus status(UsherClient client) {
@@ -114,10 +113,6 @@ public final class MailCommands {
       description = {"", "Requires the role operator or box-office."},
       footer = {"", "Example:", "  usher mail status"})
   static final class Status extends ApiCommand {
-    Status(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var status = status(client);
@@ -133,10 +128,6 @@ public final class MailCommands {
   static final class SendTest extends ApiCommand {
     @Parameters(paramLabel = "ADDRESS", description = "The recipient.")
     String address = "";
-
-    SendTest(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {
@@ -163,10 +154,6 @@ public final class MailCommands {
       description = {"", "Requires the role operator or box-office."},
       footer = {"", "Example:", "  usher mail resend-failed"})
   static final class ResendFailed extends ApiCommand {
-    ResendFailed(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var status =
@@ -187,10 +174,6 @@ public final class MailCommands {
       },
       footer = {"", "Example:", "  usher mail release"})
   static final class Release extends ApiCommand {
-    Release(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var status =
@@ -213,10 +196,6 @@ public final class MailCommands {
   static final class Skip extends ApiCommand {
     @Option(names = "--yes", description = "Do not ask.")
     boolean yes;
-
-    Skip(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -57,7 +57,7 @@ public final class SnapshotCommands {
     return CommandGroup.of(
         "snapshot",
         "Back up and restore the cluster's state.",
-        new Save(cli),
+        new Save(),
         new Inspect(cli),
         new Restore(cli));
   }
@@ -118,10 +118,6 @@ public final class SnapshotCommands {
     private interface PartWriter {
       /** Returns the bytes written so far. */
       long write(ExportSnapshotResponse part) throws IOException;
-    }
-
-    Save(CliContext cli) {
-      super(cli);
     }
 
     @Override

@@ -12,7 +12,6 @@ import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.term.ShortNames;
@@ -36,17 +35,17 @@ public final class ReportCommands {
 
   private ReportCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "report",
         "Show and export sales, VAT, money owed and door lists.",
-        new Sales(cli),
-        new Methods(cli),
-        new Vat(cli),
-        new Ledger(cli),
-        new Owed(cli),
-        new Door(cli),
-        new History(cli));
+        new Sales(),
+        new Methods(),
+        new Vat(),
+        new Ledger(),
+        new Owed(),
+        new Door(),
+        new History());
   }
 
   /** Selects records of the ledger. */
@@ -127,10 +126,6 @@ public final class ReportCommands {
   abstract static class Report extends ApiCommand {
     @Mixin final ExportOptions export = new ExportOptions();
 
-    Report(CliContext cli) {
-      super(cli);
-    }
-
     abstract ExportReportRequest.Builder exportRequest();
 
     abstract int show(UsherClient client);
@@ -190,10 +185,6 @@ public final class ReportCommands {
 
     @Mixin final Selection selection = new Selection();
 
-    Sales(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ExportReportRequest.Builder exportRequest() {
       return ExportReportRequest.newBuilder()
@@ -216,10 +207,6 @@ public final class ReportCommands {
   static final class Methods extends Report {
     @Mixin final Selection selection = new Selection();
 
-    Methods(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ExportReportRequest.Builder exportRequest() {
       return ExportReportRequest.newBuilder().setMethods(selection.request());
@@ -237,10 +224,6 @@ public final class ReportCommands {
       description = {"", FOR_SALES})
   static final class Vat extends Report {
     @Mixin final Selection selection = new Selection();
-
-    Vat(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     ExportReportRequest.Builder exportRequest() {
@@ -260,10 +243,6 @@ public final class ReportCommands {
   static final class Ledger extends Report {
     @Mixin final Selection selection = new Selection();
 
-    Ledger(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ExportReportRequest.Builder exportRequest() {
       return ExportReportRequest.newBuilder().setLedger(selection.request());
@@ -280,10 +259,6 @@ public final class ReportCommands {
       header = "Money that is due to buyers: pending, returned by the bank, or at the counter.",
       description = {"", FOR_NAMES})
   static final class Owed extends Report {
-    Owed(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     ExportReportRequest.Builder exportRequest() {
       return ExportReportRequest.newBuilder().setOwed(GetOwedReportRequest.getDefaultInstance());
@@ -308,10 +283,6 @@ public final class ReportCommands {
   static final class Door extends Report {
     @Parameters(paramLabel = "EVENT", description = "The event.")
     String event = "";
-
-    Door(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     ExportReportRequest.Builder exportRequest() {
@@ -341,10 +312,6 @@ public final class ReportCommands {
         paramLabel = "BOOKING",
         description = "events/EVENT/bookings/ID, as search shows it.")
     String booking = "";
-
-    History(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected int run(UsherClient client) {

@@ -6,7 +6,6 @@ import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -34,10 +33,6 @@ import picocli.CommandLine.Parameters;
 public final class SearchCommand extends ApiCommand {
   @Parameters(arity = "1..*", paramLabel = "WORD", description = "What the customer can tell you.")
   List<String> words = List.of();
-
-  public SearchCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -14,7 +14,6 @@ import dev.usher.api.room.v1.RoomServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ShortNames;
@@ -30,21 +29,21 @@ import picocli.CommandLine.Parameters;
 public final class RoomCommands {
   private RoomCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "room",
         "Announce, enter and watch waiting rooms.",
-        new Announce(cli),
-        new ListRooms(cli),
-        new ShowRoom(cli),
-        new Enter(cli),
-        new TypeRound(cli),
-        new End(cli),
-        new DeleteRoom(cli));
+        new Announce(),
+        new ListRooms(),
+        new ShowRoom(),
+        new Enter(),
+        new TypeRound(),
+        new End(),
+        new DeleteRoom());
   }
 
-  public static CommandGroup drawGroup(CliContext cli) {
-    return CommandGroup.of("draw", "Check the draw of a waiting room.", new VerifyDrawCommand(cli));
+  public static CommandGroup drawGroup() {
+    return CommandGroup.of("draw", "Check the draw of a waiting room.", new VerifyDrawCommand());
   }
 
   static String name(String typed) {
@@ -59,10 +58,6 @@ public final class RoomCommands {
   private abstract static class OneRoom extends ApiCommand {
     @Parameters(index = "0", paramLabel = "ROOM", description = "Room, for example gala.")
     String room = "";
-
-    OneRoom(CliContext cli) {
-      super(cli);
-    }
 
     int show(UsherClient client, Room shown) {
       return print(shown, () -> RoomText.details(shown, new EventClock(client)));
@@ -98,10 +93,6 @@ public final class RoomCommands {
         description = "End of the entries for the draw, in the zone of the first event.")
     String close = "";
 
-    Announce(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var names = events.stream().map(typed -> CatalogLookup.event(client, typed)).toList();
@@ -120,10 +111,6 @@ public final class RoomCommands {
 
   @Command(name = "list", header = "List the waiting rooms. For staff.")
   static final class ListRooms extends ApiCommand {
-    ListRooms(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var rooms =
@@ -136,10 +123,6 @@ public final class RoomCommands {
 
   @Command(name = "show", header = "Show a waiting room. Needs no login.")
   static final class ShowRoom extends OneRoom {
-    ShowRoom(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       return show(client, get(client, name(room)));
@@ -155,10 +138,6 @@ public final class RoomCommands {
             + " for `usher draw verify --stub`."
       })
   static final class Enter extends OneRoom {
-    Enter(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request = EnterRoomRequest.newBuilder().setName(name(room)).build();
@@ -187,10 +166,6 @@ public final class RoomCommands {
         description = "Its 64 hexadecimal digits.")
     String randomness = "";
 
-    TypeRound(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request =
@@ -210,10 +185,6 @@ public final class RoomCommands {
         "Those who still wait lose their places. It cannot be undone. Requires the role organizer."
       })
   static final class End extends OneRoom {
-    End(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request = EndRoomRequest.newBuilder().setName(name(room)).build();
@@ -230,10 +201,6 @@ public final class RoomCommands {
             + " DIR. Requires the role organizer."
       })
   static final class DeleteRoom extends OneRoom {
-    DeleteRoom(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var request = DeleteRoomRequest.newBuilder().setName(name(room)).build();

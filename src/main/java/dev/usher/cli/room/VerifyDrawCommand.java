@@ -14,7 +14,6 @@ import dev.usher.api.room.v1.SealedList;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProtoJson;
@@ -77,10 +76,6 @@ final class VerifyDrawCommand extends ApiCommand {
 
   @Option(names = "--order", description = "Also print place, entry number and lot of every entry.")
   boolean showsOrder;
-
-  VerifyDrawCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

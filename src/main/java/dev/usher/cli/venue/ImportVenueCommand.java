@@ -7,7 +7,6 @@ import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.UploadFiles;
 import dev.usher.cli.term.ShortNames;
@@ -108,10 +107,6 @@ public final class ImportVenueCommand extends ApiCommand {
   boolean dryRun;
 
   @Mixin final PlanOptionFlags flags = new PlanOptionFlags();
-
-  public ImportVenueCommand(CliContext cli) {
-    super(cli);
-  }
 
   @Override
   protected int run(UsherClient client) {

@@ -13,7 +13,6 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
-import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
@@ -35,24 +34,20 @@ public final class WaitlistCommands {
 
   private WaitlistCommands() {}
 
-  public static CommandGroup group(CliContext cli) {
+  public static CommandGroup group() {
     return CommandGroup.of(
         "waitlist",
         "Wait for seats that are sold out; staff see the list.",
-        new Join(cli),
-        new ListOwn(cli),
-        new Leave(cli),
-        new Show(cli),
-        new Remove(cli));
+        new Join(),
+        new ListOwn(),
+        new Leave(),
+        new Show(),
+        new Remove());
   }
 
   abstract static class ListCommand extends ApiCommand {
     @Parameters(index = "0", paramLabel = "EVENT", description = "Event, for example hamlet.")
     String event = "";
-
-    ListCommand(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     protected final int run(UsherClient client) {
@@ -103,10 +98,6 @@ public final class WaitlistCommands {
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
-    Join(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String parent) {
       if (count.isPresent() == standing.isPresent()) {
@@ -145,10 +136,6 @@ public final class WaitlistCommands {
       header = "List your wishes, with your place or your offer.",
       footer = {"", "Example:", "  usher waitlist list"})
   static final class ListOwn extends ApiCommand {
-    ListOwn(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     protected int run(UsherClient client) {
       var wishes = own(client, "events/-");
@@ -161,10 +148,6 @@ public final class WaitlistCommands {
       header = "Leave a waiting list, or decline its offer.",
       footer = {"", "Example:", "  usher waitlist leave hamlet"})
   static final class Leave extends ListCommand {
-    Leave(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String parent) {
       var wish =
@@ -187,10 +170,6 @@ public final class WaitlistCommands {
       description = {"", "Requires the role box-office or organizer. Organizers see no addresses."},
       footer = {"", "Example:", "  usher waitlist show hamlet"})
   static final class Show extends ListCommand {
-    Show(CliContext cli) {
-      super(cli);
-    }
-
     @Override
     int run(UsherClient client, String parent) {
       var wishes = all(client, parent);
@@ -206,10 +185,6 @@ public final class WaitlistCommands {
   static final class Remove extends ListCommand {
     @Parameters(index = "1", paramLabel = "WHO", description = "The address, or the wish's id.")
     String who = "";
-
-    Remove(CliContext cli) {
-      super(cli);
-    }
 
     @Override
     int run(UsherClient client, String parent) {

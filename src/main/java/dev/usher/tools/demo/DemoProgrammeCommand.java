@@ -3,7 +3,6 @@ package dev.usher.tools.demo;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliContext;
 import java.time.Instant;
 import picocli.CommandLine.Command;
 
@@ -18,10 +17,6 @@ import picocli.CommandLine.Command;
     },
     footer = {"", "Example:", "  usher demo-programme"})
 public final class DemoProgrammeCommand extends ApiCommand {
-  public DemoProgrammeCommand(CliContext cli) {
-    super(cli);
-  }
-
   @Override
   protected int run(UsherClient client) {
     var programme = new DemoProgramme(client, Instant.now());

@@ -31,7 +31,7 @@ class DemoProgrammeTest {
 
   private TestCli.Result run(String... args) {
     return new TestCli(home)
-        .withTools(List.of(DemoProgrammeCommand::new))
+        .withTools(List.of(cli -> new DemoProgrammeCommand()))
         .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
         .run("", args);
   }
