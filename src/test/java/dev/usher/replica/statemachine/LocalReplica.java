@@ -35,6 +35,7 @@ public final class LocalReplica<V> implements Replica<V> {
   private StateMachineHost<V> host;
   private StateMachine<V> stateMachine;
   private final List<Bytes> applied = new ArrayList<>();
+  private final List<String> requestKeys = new ArrayList<>();
   private long wallMs = START_MS;
   private long logTimeMs = START_MS;
   private boolean available = true;
@@ -73,6 +74,9 @@ public final class LocalReplica<V> implements Replica<V> {
   @Override
   public synchronized CompletionStage<ProposalOutcome> propose(
       Proposal proposal, Duration timeout) {
+    if (!proposal.requestKey().isEmpty()) {
+      requestKeys.add(proposal.requestKey());
+    }
     return CompletableFuture.completedFuture(
         available
             ? append(EnvelopeCodec.encode(proposal))
@@ -135,6 +139,13 @@ public final class LocalReplica<V> implements Replica<V> {
   /** The commands that the state machine has applied, in order, without repeated requests. */
   public synchronized List<Bytes> applied() {
     return List.copyOf(applied);
+  }
+
+  /** The keys of the proposals since the last call. */
+  public synchronized List<String> takeRequestKeys() {
+    var taken = List.copyOf(requestKeys);
+    requestKeys.clear();
+    return taken;
   }
 
   /** The state machine's snapshot, without the request table. */

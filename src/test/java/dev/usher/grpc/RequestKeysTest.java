@@ -1,0 +1,83 @@
+package dev.usher.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.ApiScene.Line;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.webhook.TestWebhookReceiver;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Logs store request keys. If a key changed, a request repeated across an upgrade would run twice.
+ */
+class RequestKeysTest {
+  private static final Path KEYS = Path.of("src/test/resources/dev/usher/grpc/request-keys.txt");
+
+  @AutoClose private final EdgeFixture edge = new EdgeFixture();
+  @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
+
+  @Test
+  void everyMethodProposesUnderTheKeysThatReleasesHaveStored() throws IOException {
+    ApiScene.prepare(edge);
+    var startMail = SeatCommand.newBuilder();
+    startMail.getMailBuilder().getStartBuilder();
+    edge.seats
+        .all()
+        .forEach(group -> SeatGroups.propose(group, "", startMail.build(), EdgeFixture.TIMEOUT));
+    var elsewhere = new ApiScene(edge).get("$event");
+
+    var found = new TreeSet<String>();
+    for (var line : Line.ALL) {
+      if (!line.isThing()
+          && ApiScene.policyOf(line.subject()).declared().getEffect()
+              != Policy.Effect.EFFECT_READ) {
+        var scene =
+            new ApiScene(edge).put("$elsewhere", elsewhere).put("$receiver", receiver.uri());
+        keysOf(line, scene).forEach(key -> found.add(line.subject() + " " + key));
+      }
+    }
+
+    assertThat(found).containsExactlyElementsOf(Files.readAllLines(KEYS));
+  }
+
+  /** With placeholders for the parts that differ from run to run. */
+  private Stream<String> keysOf(Line line, ApiScene scene) {
+    var policy = ApiScene.policyOf(line.subject());
+    var request = scene.request(policy, line.request()).toBuilder();
+    var requestId = scene.fill("request-$n");
+    var field = request.getDescriptorForType().findFieldByName("request_id");
+    if (field != null) {
+      request.setField(field, requestId);
+    }
+    var callerAndError = List.of(line.caller().split(" -> "));
+    var headers = scene.headersOf(callerAndError.getFirst());
+    takeKeys();
+    try {
+      scene.call(headers, policy, request.build());
+    } catch (StatusRuntimeException e) {
+      assertThat(callerAndError).as("%s: %s", line, e).hasSize(2);
+    }
+    var owner = scene.has("$user") ? scene.get("$user").substring("users/".length()) : "{owner}";
+    return takeKeys().stream()
+        .map(key -> key.replace(requestId, "{request_id}").replace(owner, "{owner}"))
+        .map(key -> key.replaceAll("[0-9a-f]{32}\\b", "{hex}"));
+  }
+
+  private List<String> takeKeys() {
+    return Stream.of(edge.system, edge.first, edge.second)
+        .flatMap(group -> group.takeRequestKeys().stream())
+        .toList();
+  }
+}
