@@ -44,6 +44,7 @@ public final class CallAuthorizer {
   private final ActorSystem<?> system;
   private final ActorRef<AuthActorMessages.Request> auth;
   private final BookingCallers bookings;
+  private final CallContext.Backend backend;
   private final CallLimiter limits;
   private final LongSupplier nanoTime;
   private final CallAudit audit;
@@ -54,6 +55,7 @@ public final class CallAuthorizer {
       ActorSystem<?> system,
       ActorRef<AuthActorMessages.Request> auth,
       BookingCallers bookings,
+      CallContext.Backend backend,
       CallLimiter limits,
       LongSupplier nanoTime,
       CallAudit audit,
@@ -61,6 +63,7 @@ public final class CallAuthorizer {
     this.system = system;
     this.auth = auth;
     this.bookings = bookings;
+    this.backend = backend;
     this.limits = limits;
     this.nanoTime = nanoTime;
     this.audit = audit;
@@ -72,7 +75,7 @@ public final class CallAuthorizer {
    * Runs the method that takes this request. A long-running one has to stop its work when the call
    * {@linkplain CallContext#isExpired is expired}.
    */
-  public <T> CompletionStage<T> unary(
+  <T> CompletionStage<T> unary(
       Message request, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
     var policy = MethodPolicy.ofRequest(request, false);
     Supplier<ApiErrors.CallException> lateError =
@@ -121,7 +124,7 @@ public final class CallAuthorizer {
    * Runs the streaming method that takes this request. It ends at the client's deadline, if there
    * is one, and {@linkplain StreamGuard with the caller's rights}. The audit log records its start.
    */
-  public <T> Source<T, NotUsed> stream(
+  <T> Source<T, NotUsed> stream(
       Message request, Metadata metadata, Function<CallContext, Source<T, NotUsed>> body) {
     var policy = MethodPolicy.ofRequest(request, true);
     try {
@@ -165,46 +168,6 @@ public final class CallAuthorizer {
                     call,
                     () -> CompletableFuture.completedStage(body.apply(call))))
             .flatMapConcat(source -> source);
-  }
-
-  /**
-   * Runs work that takes milliseconds of processor time, such as a password hash or a response with
-   * all seats. Each address runs one such task at a time.
-   */
-  public <T> CompletionStage<T> inTurn(CallContext call, Supplier<CompletionStage<T>> work) {
-    if (!call.client().isLimited()) {
-      return work.get();
-    }
-    var turn = limits.requestTurn(call.client());
-    if (turn.isEmpty()) {
-      return CompletableFuture.failedFuture(ApiErrors.overloaded());
-    }
-    var result = new CompletableFuture<T>();
-    TraceContext.current()
-        .resumeAfter(turn.get().thenApplyAsync(begun -> call, system.executionContext()))
-        .thenAccept(this::admitAfterWait)
-        .thenCompose(admitted -> work.get())
-        .whenComplete(
-            (value, failure) -> {
-              // The stages that encode the response run here, and belong to the turn.
-              if (failure == null) {
-                result.complete(value);
-              } else {
-                result.completeExceptionally(failure);
-              }
-              limits.endTurn(call.client());
-            });
-    return result;
-  }
-
-  private void admitAfterWait(CallContext call) {
-    if (call.isExpired()) {
-      throw ApiErrors.deadlineExceeded();
-    }
-    var refusal = limits.beginTurn(call.client());
-    if (refusal.isPresent()) {
-      throw ApiErrors.rateLimited(refusal.get());
-    }
   }
 
   private <T> Source<T, NotUsed> counted(CallContext call, Source<T, NotUsed> stream) {
@@ -252,7 +215,7 @@ public final class CallAuthorizer {
             .getText(ClientAddress.HEADER)
             .map(ClientAddress::parse)
             .orElse(ClientAddress.UNKNOWN);
-    var anonymous = CallContext.anonymous(client, deadline);
+    var anonymous = CallContext.anonymous(backend, request, client, deadline);
     var session = policy.declared().getSession();
     if (session == Policy.Session.SESSION_IGNORED) {
       return CompletableFuture.completedFuture(anonymous);
@@ -398,8 +361,7 @@ public final class CallAuthorizer {
             throw ApiErrors.ofReasonName(refused.reason(), refused.message(), refused.retryAfter());
           }
           var found = (AuthActorMessages.Authenticated) answer;
-          return new CallContext(
-              Optional.of(found.principal()), found.user(), anonymous.client(), deadline);
+          return anonymous.withCaller(found.principal(), found.user());
         },
         system.executionContext());
   }

@@ -1,49 +1,133 @@
 package dev.usher.grpc;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.EventScope;
+import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.apache.pekko.grpc.javadsl.Metadata;
+import org.jspecify.annotations.Nullable;
 
 /**
- * An authorized call: its caller, where it comes from, and its deadline.
- *
- * @param caller empty when the method allows anonymous calls and there is no session
- * @param user the caller's record when the call was authorized
+ * An authorized call: its caller and deadline, the problems of its fields, and its access to the
+ * groups. Once a field has a violation, every read and proposal throws it, and so does the
+ * response.
  */
-public record CallContext(
-    Optional<AuthActorMessages.Principal> caller,
-    Optional<AccountDirectoryView.User> user,
-    ClientAddress client,
-    CallDeadline deadline) {
-  static CallContext anonymous(ClientAddress client, CallDeadline deadline) {
-    return new CallContext(Optional.empty(), Optional.empty(), client, deadline);
+public final class CallContext {
+  /**
+   * What all calls of a node share.
+   *
+   * @param random cryptographically strong
+   */
+  public record Backend(
+      SeatGroups seats,
+      AccountDirectoryClient directory,
+      RandomGenerator random,
+      ExpensiveCalls turns) {}
+
+  private final @Nullable Backend backend;
+  private final Message request;
+  private final ClientAddress client;
+  private final CallDeadline deadline;
+  private final Optional<AuthActorMessages.Principal> caller;
+  private final Optional<AccountDirectoryView.User> user;
+  private final Violations fields = new Violations();
+  private String requestId = "";
+
+  private CallContext(
+      @Nullable Backend backend,
+      Message request,
+      ClientAddress client,
+      CallDeadline deadline,
+      Optional<AuthActorMessages.Principal> caller,
+      Optional<AccountDirectoryView.User> user) {
+    this.backend = backend;
+    this.request = request;
+    this.client = client;
+    this.deadline = deadline;
+    this.caller = caller;
+    this.user = user;
+  }
+
+  static CallContext anonymous(
+      Backend backend, Message request, ClientAddress client, CallDeadline deadline) {
+    return new CallContext(backend, request, client, deadline, Optional.empty(), Optional.empty());
+  }
+
+  /** Without a request and without access to the groups. */
+  static CallContext detached(ClientAddress client, CallDeadline deadline) {
+    return new CallContext(
+        null, Empty.getDefaultInstance(), client, deadline, Optional.empty(), Optional.empty());
   }
 
   /**
-   * For work without a caller or deadline of its own, such as one step of a long stream.
+   * For work without a caller or deadline of its own, such as one step of a long stream. It has no
+   * access to the groups.
    *
    * @param isAbandoned ends the time at once
    */
   public static CallContext ofStep(BooleanSupplier isAbandoned) {
     long atNanos = System.nanoTime() + CallDeadline.MAX_TIMEOUT.toNanos();
     LongSupplier nanoTime = () -> isAbandoned.getAsBoolean() ? atNanos : System.nanoTime();
-    return anonymous(ClientAddress.UNKNOWN, new CallDeadline(atNanos, nanoTime));
+    return detached(ClientAddress.UNKNOWN, new CallDeadline(atNanos, nanoTime));
   }
 
   public CallContext withCaller(
-      AuthActorMessages.Principal principal, AccountDirectoryView.User record) {
-    return new CallContext(Optional.of(principal), Optional.of(record), client, deadline);
+      AuthActorMessages.Principal principal, Optional<AccountDirectoryView.User> record) {
+    check();
+    return new CallContext(backend, request, client, deadline, Optional.of(principal), record);
+  }
+
+  /**
+   * For another method's handler that runs as part of this call, with its own violations and key.
+   */
+  public CallContext withRequest(Message part) {
+    check();
+    return new CallContext(backend, part, client, deadline, caller, user);
+  }
+
+  /** Empty when the method allows anonymous calls and there is no session. */
+  public Optional<AuthActorMessages.Principal> caller() {
+    return caller;
+  }
+
+  /** The caller's record when the call was authorized. */
+  public Optional<AccountDirectoryView.User> user() {
+    return user;
+  }
+
+  public ClientAddress client() {
+    return client;
+  }
+
+  CallDeadline deadline() {
+    return deadline;
   }
 
   public boolean isGuest() {
@@ -95,6 +179,107 @@ public record CallContext(
   /** Whether the client has given up. */
   public boolean isExpired() {
     return deadline.isExpired();
+  }
+
+  /** Checks the request's fields and collects their violations. */
+  public Violations fields() {
+    return fields;
+  }
+
+  /** Throws INVALID_ARGUMENT if a field has a violation. */
+  public void check() {
+    fields.check();
+  }
+
+  /** As {@link #check}, with {@code request_id} as the last field. */
+  public void checkWithRequestId() {
+    requestId();
+    check();
+  }
+
+  /**
+   * The request's {@code request_id}, or a random one: without an id every call is a new request.
+   * Adds a violation if it is too long.
+   */
+  public String requestId() {
+    if (requestId.isEmpty()) {
+      var field = request.getDescriptorForType().findFieldByName("request_id");
+      var given = field == null ? "" : (String) request.getField(field);
+      requestId =
+          given.isEmpty()
+              ? RequestIds.random(backend().random())
+              : fields.limited("request_id", given, RequestIds.MAX_ID_LENGTH);
+    }
+    return requestId;
+  }
+
+  /** Of this caller, method and request id. Logs store it, so its text must never change. */
+  public String requestKey() {
+    var method = MethodPolicy.ofRequest(request, false).method().getName();
+    return RequestIds.idempotencyKey(userId(), method, requestId());
+  }
+
+  public SeatGroups seats() {
+    check();
+    return backend().seats();
+  }
+
+  public AccountDirectoryClient directory() {
+    check();
+    return backend().directory();
+  }
+
+  private Backend backend() {
+    return Objects.requireNonNull(backend, "a step has no access to the groups");
+  }
+
+  /** Linearizable read of the seat group of an event or venue. */
+  public <R> CompletionStage<R> read(String id, Function<SeatGroupView, R> query) {
+    return seats().groupOf(id).read(query, timeout());
+  }
+
+  /** Linearizable read of all seat groups as one sorted list. */
+  public <R> CompletionStage<List<R>> readAll(
+      Function<SeatGroupView, List<R>> query, Comparator<? super R> order) {
+    return seats().readAll(query, order, timeout());
+  }
+
+  /** Linearizable read of the system group. */
+  public <R> CompletionStage<R> readDirectory(Function<AccountDirectoryView, R> query) {
+    return directory().read(query, timeout());
+  }
+
+  /** Proposes under the {@link #requestKey}. A command that is not applied fails with its error. */
+  public CompletionStage<Done> propose(SeatCommand command) {
+    return propose(requestKey(), command);
+  }
+
+  /**
+   * @param key empty for a command that may be applied again
+   */
+  public CompletionStage<Done> propose(String key, SeatCommand command) {
+    return propose(seats().groupOf(command), key, command);
+  }
+
+  /** For a command that names no event or venue. */
+  public CompletionStage<Done> propose(
+      Replica<SeatGroupView> group, String key, SeatCommand command) {
+    check();
+    return SeatGroups.propose(group, key, command, timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()).done());
+  }
+
+  /** Proposes to the system group; see {@link AccountDirectoryClient#propose}. */
+  public CompletionStage<Void> propose(String key, Bytes fingerprint, DirectoryCommand command) {
+    var directory = directory();
+    return directory
+        .propose(key, fingerprint, command, timeout())
+        .thenAccept(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+  }
+
+  /** Runs work in the caller's turn; see {@link ExpensiveCalls}. */
+  public <T> CompletionStage<T> inTurn(Supplier<CompletionStage<T>> work) {
+    return backend().turns().inTurn(this, work);
   }
 
   /**

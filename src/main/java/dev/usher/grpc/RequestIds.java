@@ -11,23 +11,10 @@ import java.util.random.RandomGenerator;
 public final class RequestIds {
   public static final int MAX_ID_LENGTH = 128;
 
-  private final RandomGenerator random;
-
-  /**
-   * @param random cryptographically strong
-   */
-  public RequestIds(RandomGenerator random) {
-    this.random = random;
-  }
-
-  /** The request's id, or a random one: without an id every call is a new request. */
-  public String orRandom(String requestId, Violations violations) {
-    violations.limited("request_id", requestId, MAX_ID_LENGTH);
-    return requestId.isEmpty() ? random() : requestId;
-  }
+  private RequestIds() {}
 
   /** 32 random hex digits. */
-  String random() {
+  static String random(RandomGenerator random) {
     var bytes = new byte[16];
     random.nextBytes(bytes);
     return HexFormat.of().formatHex(bytes);

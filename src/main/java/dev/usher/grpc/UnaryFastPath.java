@@ -1,5 +1,7 @@
 package dev.usher.grpc;
 
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
 import java.nio.ByteOrder;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,14 +25,16 @@ import org.apache.pekko.util.ByteString;
  * @param handler serves all other requests: other methods, messages in parts, and malformed frames
  */
 public record UnaryFastPath(
-    RequestRouter.Handler handler, ExceptionMapper exceptionMapper, ActorSystem<?> system) {
+    RequestRouter.Handler handler,
+    RpcRegistry rpcs,
+    ExceptionMapper exceptionMapper,
+    ActorSystem<?> system) {
 
-  /** Adds a method, by its name without the service. */
-  public <Q, R> UnaryFastPath with(
-      String name,
+  public <Q extends Message, R> UnaryFastPath with(
+      MethodDescriptor<Q, R> method,
       ProtobufSerializer<Q> requests,
-      ProtobufSerializer<R> responses,
-      BiFunction<Q, Metadata, CompletionStage<R>> method) {
+      ProtobufSerializer<R> responses) {
+    var name = method.getFullMethodName();
     var suffix = "/" + name;
     return new UnaryFastPath(
         request -> {
@@ -42,10 +46,11 @@ public record UnaryFastPath(
                 request,
                 message,
                 responses,
-                (bytes, metadata) -> method.apply(requests.deserialize(bytes), metadata));
+                (bytes, metadata) -> rpcs.call(name, requests.deserialize(bytes), metadata));
           }
           return handler.apply(request);
         },
+        rpcs,
         exceptionMapper,
         system);
   }

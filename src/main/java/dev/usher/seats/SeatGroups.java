@@ -69,6 +69,11 @@ public final class SeatGroups {
     return groups.get(indexOf(id));
   }
 
+  /** The group of the command's event or venue. */
+  public Replica<SeatGroupView> groupOf(SeatCommand command) {
+    return groupOf(options.targetId(command));
+  }
+
   private int indexOf(String id) {
     var crc = new CRC32C();
     crc.update(id.getBytes(StandardCharsets.UTF_8));
@@ -109,7 +114,7 @@ public final class SeatGroups {
       return TraceContext.waitFor("raft propose", "batch", () -> batcher.submit(capture))
           .exceptionally(failure -> new SeatOutcome.Unknown());
     }
-    return propose(groupOf(options.targetId(command)), requestKey, command, timeout);
+    return propose(groupOf(command), requestKey, command, timeout);
   }
 
   /** The same for a command that names no event or venue. */

@@ -4,17 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.Message;
-import com.typesafe.config.ConfigFactory;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.auth.audit.AuditLog;
 import dev.usher.auth.audit.AuditLogs;
-import dev.usher.environment.trace.CallTracer;
 import dev.usher.error.ErrorReason;
-import dev.usher.grpc.limit.CallLimiter;
-import dev.usher.grpc.limit.LimitSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,17 +53,8 @@ class EndedLinkTest {
   }
 
   private ErrorReason errorOf(Message request) {
-    var limits =
-        LimitSettings.from(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
     var authorizer =
-        new CallAuthorizer(
-            KIT.system(),
-            KIT.system().ignoreRef(),
-            (call, token, name) -> checkLink(call),
-            new CallLimiter(limits, () -> 0),
-            () -> 0,
-            new CallAudit(audit, InstantSource.system()),
-            CallTracer.OFF);
+        TestCalls.authorizer(KIT.system(), audit, (call, token, name) -> checkLink(call));
     var answer =
         authorizer.unary(
             request,
@@ -84,10 +71,6 @@ class EndedLinkTest {
     return isEnded
         ? CompletableFuture.failedStage(ApiErrors.of(ErrorReason.LINK_INVALID, "It has ended."))
         : CompletableFuture.completedStage(
-            new CallContext(
-                Optional.of(TestPrincipal.customer("ann")),
-                Optional.empty(),
-                call.client(),
-                call.deadline()));
+            call.withCaller(TestPrincipal.customer("ann"), Optional.empty()));
   }
 }

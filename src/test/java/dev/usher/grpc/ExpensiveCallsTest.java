@@ -6,16 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.auth.audit.AuditLog;
-import dev.usher.auth.audit.AuditLogs;
-import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.LimitSettings;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +16,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Each test begins while an expensive call of the flooder runs. */
 class ExpensiveCallsTest {
@@ -42,22 +34,9 @@ class ExpensiveCallsTest {
                   .withFallback(
                       ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"))),
           nanos::get);
-  @AutoClose private final AuditLogs audit;
-  private final CallAuthorizer authorizer;
+  private final ExpensiveCalls turns = new ExpensiveCalls(limits, KIT.system().executionContext());
 
-  ExpensiveCallsTest(@TempDir Path directory) throws IOException {
-    audit =
-        AuditLogs.open(
-            directory, new AuditLog.Limits(128 << 20, Duration.ZERO), InstantSource.system());
-    authorizer =
-        new CallAuthorizer(
-            KIT.system(),
-            KIT.system().ignoreRef(),
-            (call, token, name) -> CompletableFuture.completedStage(call),
-            limits,
-            nanos::get,
-            new CallAudit(audit, InstantSource.system()),
-            CallTracer.OFF);
+  ExpensiveCallsTest() {
     var started = new CompletableFuture<Boolean>();
     var unused =
         call(
@@ -113,6 +92,6 @@ class ExpensiveCallsTest {
   private CompletableFuture<Boolean> call(
       ClientAddress client, Supplier<CompletionStage<Boolean>> work) {
     var deadline = new CallContext.CallDeadline(1, nanos::get);
-    return authorizer.inTurn(CallContext.anonymous(client, deadline), work).toCompletableFuture();
+    return turns.inTurn(CallContext.detached(client, deadline), work).toCompletableFuture();
   }
 }

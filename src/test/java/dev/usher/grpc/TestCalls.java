@@ -1,15 +1,54 @@
 package dev.usher.grpc;
 
+import com.typesafe.config.ConfigFactory;
+import dev.usher.auth.audit.AuditLogs;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.environment.trace.CallTracer;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.raft.GroupId;
+import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Random;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /** For tests that call a handler without a server. */
 public final class TestCalls {
   private TestCalls() {}
 
+  /** Over empty groups, and without sessions. */
+  static CallAuthorizer authorizer(ActorSystem<?> system, AuditLogs audit, BookingCallers links) {
+    var config = ConfigFactory.parseResources("usher.conf").getConfig("usher.limits");
+    var limits = new CallLimiter(LimitSettings.from(config), () -> 0);
+    var seats = new SeatGroupState(0, ScratchFile.Factory.inTemporaryDirectory());
+    var backend =
+        new CallContext.Backend(
+            new SeatGroups(List.of(new LocalReplica<>(new GroupId("seats-0"), seats))),
+            new AccountDirectoryClient(
+                new LocalReplica<>(new GroupId("system"), new AccountDirectoryState())),
+            new Random(1),
+            new ExpensiveCalls(limits, system.executionContext()));
+    return new CallAuthorizer(
+        system,
+        system.ignoreRef(),
+        links,
+        backend,
+        limits,
+        () -> 0,
+        new CallAudit(audit, InstantSource.system()),
+        CallTracer.OFF);
+  }
+
   /** Always has a minute left. */
   public static CallContext anonymous() {
     var deadline = new CallContext.CallDeadline(Duration.ofMinutes(1).toNanos(), () -> 0);
-    return CallContext.anonymous(ClientAddress.UNKNOWN, deadline);
+    return CallContext.detached(ClientAddress.UNKNOWN, deadline);
   }
 }

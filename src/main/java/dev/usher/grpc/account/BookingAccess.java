@@ -60,12 +60,11 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     return read(ids.group(1), ids.group(2), call)
         .thenCompose(
             booking ->
-                directory.read(
+                call.readDirectory(
                     view ->
                         LinkSigner.of(view)
                             .flatMap(
-                                signer -> signer.checkBookingToken(token, booking, view::user)),
-                    call.timeout()))
+                                signer -> signer.checkBookingToken(token, booking, view::user))))
         .thenApply(
             user ->
                 as(
@@ -79,9 +78,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
 
   /** With only its ids if there is none, as while its payment is unfinished. */
   private CompletionStage<BookingRecord> read(String eventId, String bookingId, CallContext call) {
-    return seats
-        .groupOf(eventId)
-        .read(view -> view.booking(eventId, bookingId), call.timeout())
+    return call.read(eventId, view -> view.booking(eventId, bookingId))
         .thenApply(
             found ->
                 found.orElseGet(
@@ -122,7 +119,8 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
   }
 
   private static CallContext as(User user, CallContext call) {
-    return call.withCaller(new Principal(user.userId(), "", Set.of(Role.CUSTOMER)), user);
+    return call.withCaller(
+        new Principal(user.userId(), "", Set.of(Role.CUSTOMER)), Optional.of(user));
   }
 
   private Optional<String> confirmedAddress(CallContext call) {
@@ -216,7 +214,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     var query =
         UserBookingsQuery.newest(
             guest.userId(), AccountDirectoryLimits.MAX_BOOKING_ADDRESSES_PER_USER + 1);
-    return seats.readAll(
+    return call.readAll(
         view ->
             Stream.concat(
                     view.bookingsOf(query).stream()
@@ -230,7 +228,6 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
                                     attempt.getOrder().getEventId(),
                                     attempt.getOrder().getBookingId())))
                 .toList(),
-        Comparator.<String>naturalOrder(),
-        call.timeout());
+        Comparator.<String>naturalOrder());
   }
 }

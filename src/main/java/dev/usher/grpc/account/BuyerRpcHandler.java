@@ -21,7 +21,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.mail.AccountMails;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.AdoptHolds;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.text.EmailAddresses;
@@ -42,7 +41,6 @@ public final class BuyerRpcHandler {
   private static final Pattern LANGUAGE = Pattern.compile("[a-zA-Z]{2,3}([-_][a-zA-Z0-9]{1,8})*");
 
   private final AuthClient auth;
-  private final SeatGroups seats;
   private final LinkMailer links;
   private final CallLimiter limits;
   private final BookingAccess bookings;
@@ -51,7 +49,6 @@ public final class BuyerRpcHandler {
   public BuyerRpcHandler(
       AuthClient auth, BookingAccess bookings, LinkMailer links, CallLimiter limits) {
     this.auth = auth;
-    this.seats = bookings.seats();
     this.bookings = bookings;
     this.links = links;
     this.limits = limits;
@@ -64,9 +61,8 @@ public final class BuyerRpcHandler {
   }
 
   public CompletionStage<Session> createGuest(CreateGuestSessionRequest in, CallContext call) {
-    var violations = new Violations();
-    var language = language(in.getLanguage(), violations);
-    violations.check();
+    var language = language(in.getLanguage(), call.fields());
+    call.check();
     links.requireAvailable();
     return auth.request(
         LoggedIn.class,
@@ -76,11 +72,10 @@ public final class BuyerRpcHandler {
   }
 
   public CompletionStage<Session> signUp(SignUpRequest in, CallContext call) {
-    var violations = new Violations();
-    violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
-    var name = violations.optionalName("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
-    var language = language(in.getLanguage(), violations);
-    violations.check();
+    call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    var name = call.fields().optionalName("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
+    var language = language(in.getLanguage(), call.fields());
+    call.check();
     var email = email(in.getEmail());
     var guestId = call.isGuest() ? Optional.of(call.userId()) : Optional.<String>empty();
     var origin = countAccount(call);
@@ -111,9 +106,8 @@ public final class BuyerRpcHandler {
 
   public CompletionStage<User> updateContact(UpdateContactRequest in, CallContext call) {
     var userId = userOrGuestId(in.getName(), call);
-    var violations = new Violations();
-    var language = language(in.getLanguage(), violations);
-    violations.limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    var language = language(in.getLanguage(), call.fields());
+    call.fields().limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     var email = in.getEmail().isEmpty() ? "" : email(in.getEmail());
     boolean byStaff = !userId.equals(call.userId());
     boolean needsPassword =
@@ -122,9 +116,9 @@ public final class BuyerRpcHandler {
             && !email.isEmpty()
             && !call.user().map(user -> user.email().equals(email)).orElse(false);
     if (needsPassword && in.getPassword().isEmpty()) {
-      violations.add("password", "is required to change the address of an account");
+      call.fields().add("password", "is required to change the address of an account");
     }
-    violations.check();
+    call.check();
     if (needsPassword) {
       countLogin(call);
     }
@@ -174,10 +168,9 @@ public final class BuyerRpcHandler {
    */
   public CompletionStage<Void> proveOwner(
       Optional<String> password, String totpCode, CallContext call) {
-    var violations = new Violations();
-    violations.limited("password", password.orElse(""), MAX_PASSWORD_LENGTH);
-    violations.limited("totp_code", totpCode, MAX_CODE_LENGTH);
-    violations.check();
+    call.fields().limited("password", password.orElse(""), MAX_PASSWORD_LENGTH);
+    call.fields().limited("totp_code", totpCode, MAX_CODE_LENGTH);
+    call.check();
     if (call.isGuest() || call.principal().apiKey().isPresent()) {
       return CompletableFuture.completedStage(null);
     }
@@ -209,9 +202,8 @@ public final class BuyerRpcHandler {
    * The caller's id, or for box office and operators any. The user may still be hidden from them.
    */
   public static String userOrGuestId(String name, CallContext call) {
-    var violations = new Violations();
-    var named = ResourceNames.parse(name, "users", "name", violations);
-    violations.check();
+    var named = ResourceNames.parse(name, "users", "name", call.fields());
+    call.check();
     var userId = named.equals("me") ? call.userId() : named;
     if (!userId.equals(call.userId()) && !call.has(Role.OPERATOR) && !call.has(Role.BOX_OFFICE)) {
       throw ApiErrors.notFound(name);
@@ -220,9 +212,8 @@ public final class BuyerRpcHandler {
   }
 
   public CompletionStage<Empty> confirmEmail(ConfirmEmailRequest in, CallContext call) {
-    var violations = new Violations();
-    var token = token(in.getToken(), violations);
-    violations.check();
+    var token = token(in.getToken(), call.fields());
+    call.check();
     var callerId = call.caller().map(AuthActorMessages.Principal::userId).orElse("");
     return auth.request(
         AuthActorMessages.ContactChanged.class,
@@ -237,11 +228,10 @@ public final class BuyerRpcHandler {
   }
 
   public CompletionStage<Session> recover(RecoverAccountRequest in, CallContext call) {
-    var violations = new Violations();
-    var token = token(in.getToken(), violations);
-    violations.required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
-    violations.limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
-    violations.check();
+    var token = token(in.getToken(), call.fields());
+    call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
+    call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
+    call.check();
     return auth.request(
             LoggedIn.class,
             replyTo ->
@@ -275,15 +265,13 @@ public final class BuyerRpcHandler {
             .setUserId(created.user().userId())
             .setStayInShare(buyerLimits.bind(call.client(), created.user()))
             .build();
-    return seats
-        .readAll(
+    return call.readAll(
             view ->
                 view.holdsOf(call.userId()).stream()
                     .map(live -> live.hold().getEventId())
                     .distinct()
                     .toList(),
-            Comparator.<String>naturalOrder(),
-            call.timeout())
+            Comparator.<String>naturalOrder())
         .thenCompose(
             eventIds ->
                 CompletableFuture.allOf(
@@ -294,11 +282,7 @@ public final class BuyerRpcHandler {
   }
 
   private CompletableFuture<?> adopt(AdoptHolds command, CallContext call) {
-    return seats
-        .propose("", SeatCommand.newBuilder().setAdoptHolds(command).build(), call.timeout())
-        .thenApply(
-            outcome ->
-                ApiErrors.requireApplied(outcome, seats.groupOf(command.getEventId()).leader()))
+    return call.propose("", SeatCommand.newBuilder().setAdoptHolds(command).build())
         .toCompletableFuture();
   }
 

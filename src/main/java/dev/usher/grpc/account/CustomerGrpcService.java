@@ -1,6 +1,6 @@
 package dev.usher.grpc.account;
 
-import dev.usher.api.customer.v1.CustomerServicePowerApi;
+import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.api.customer.v1.ImportCustomersRequest;
 import dev.usher.api.customer.v1.ImportCustomersResponse;
 import dev.usher.auth.AuthActorMessages.Secret;
@@ -10,10 +10,9 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
@@ -23,32 +22,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Creates customers' accounts in bulk. */
-public final class CustomerGrpcService implements CustomerServicePowerApi {
+public final class CustomerGrpcService {
   private static final int MAX_EMAILS = 200;
 
-  private final CallAuthorizer authorizer;
   private final AccountDirectoryClient directory;
   private final CustomerImport accounts;
 
-  public CustomerGrpcService(
-      CallAuthorizer authorizer, AccountDirectoryClient directory, SecureRandom random) {
-    this.authorizer = authorizer;
+  public CustomerGrpcService(AccountDirectoryClient directory, SecureRandom random) {
     this.directory = directory;
     this.accounts = new CustomerImport(directory, random);
   }
 
-  @Override
-  public CompletionStage<ImportCustomersResponse> importCustomers(
-      ImportCustomersRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> importCustomers(in, call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(CustomerServiceGrpc.getImportCustomersMethod(), this::importCustomers);
   }
 
   private CompletionStage<ImportCustomersResponse> importCustomers(
       ImportCustomersRequest in, CallContext call) {
-    var emails = parse(in.getEmailsList());
+    var emails = parse(in.getEmailsList(), call);
     ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(directory.replica()));
     var all =
         emails.stream()
@@ -59,20 +52,19 @@ public final class CustomerGrpcService implements CustomerServicePowerApi {
         .thenApply(done -> response(all.stream().map(CompletableFuture::join).toList()));
   }
 
-  private static Set<String> parse(List<String> typed) {
-    var violations = new Violations();
+  private static Set<String> parse(List<String> typed, CallContext call) {
     if (typed.isEmpty() || typed.size() > MAX_EMAILS) {
-      violations.add("emails", "must be 1 to " + MAX_EMAILS + " addresses");
+      call.fields().add("emails", "must be 1 to " + MAX_EMAILS + " addresses");
     }
     var emails = new LinkedHashSet<String>();
     for (int i = 0; i < typed.size(); i++) {
       try {
         emails.add(EmailAddresses.read(typed.get(i)));
       } catch (InvalidTextException e) {
-        violations.add("emails[" + i + "]", String.valueOf(e.getMessage()));
+        call.fields().add("emails[" + i + "]", String.valueOf(e.getMessage()));
       }
     }
-    violations.check();
+    call.check();
     return emails;
   }
 

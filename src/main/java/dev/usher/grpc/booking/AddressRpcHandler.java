@@ -3,7 +3,6 @@ package dev.usher.grpc.booking;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.SetBookingAddress;
@@ -12,14 +11,13 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
@@ -32,12 +30,7 @@ import java.util.concurrent.CompletionStage;
  * ends the link. Then the seat group renews the codes and queues the mail. Any later call for the
  * booking completes the second step if it was lost.
  */
-record AddressRpcHandler(
-    SeatGroups seats,
-    AccountDirectoryClient directory,
-    LinkMailer mails,
-    BuyerRules buyers,
-    RequestIds requestIds) {
+record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   /** Each one is a reissue of the tickets, and leaves the other half of those to staff. */
   private static final int MAX_CORRECTIONS_BY_BUYER = 5;
 
@@ -50,8 +43,7 @@ record AddressRpcHandler(
       return CompletableFuture.completedStage(booking);
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    return directory
-        .read(view -> view.user(buyerId), call.timeout())
+    return call.readDirectory(view -> view.user(buyerId))
         .thenApply(
             buyer ->
                 buyer
@@ -61,18 +53,15 @@ record AddressRpcHandler(
   }
 
   CompletionStage<Booking> redirect(RedirectBookingRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    call.checkWithRequestId();
     var email = BuyerRpcHandler.email(in.getEmail());
-    var group = seats.groupOf(name.eventId());
+    var group = call.seats().groupOf(name.eventId());
     mails.requireAvailable();
     ApiErrors.requireSupported(
-        ClusterFeature.PROVED_ADDRESSES.isOn(List.of(group, directory.replica())));
-    var key = RequestIds.idempotencyKey(call.userId(), "RedirectBooking", requestId);
-    return group
-        .read(view -> view.booking(name.eventId(), name.id()), call.timeout())
+        ClusterFeature.PROVED_ADDRESSES.isOn(List.of(group, call.directory().replica())));
+
+    return call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
         .thenApply(
             found ->
                 found
@@ -87,14 +76,13 @@ record AddressRpcHandler(
         .thenCompose(
             booking ->
                 buyerOf(booking, call)
-                    .thenCompose(buyer -> setAddress(buyer, booking, email, key, call))
+                    .thenCompose(buyer -> setAddress(buyer, booking, email, call))
                     .thenCompose(set -> buyerOf(booking, call))
-                    .thenCompose(buyer -> mailAgain(buyer, booking, key, call)));
+                    .thenCompose(buyer -> mailAgain(buyer, booking, call)));
   }
 
   private CompletionStage<User> buyerOf(BookingRecord booking, CallContext call) {
-    return directory
-        .read(view -> view.user(booking.getUserId()), call.timeout())
+    return call.readDirectory(view -> view.user(booking.getUserId()))
         .thenApply(
             buyer -> {
               if (buyer.isEmpty()) {
@@ -114,7 +102,7 @@ record AddressRpcHandler(
   }
 
   private CompletionStage<?> setAddress(
-      User buyer, BookingRecord booking, String email, String key, CallContext call) {
+      User buyer, BookingRecord booking, String email, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     if (!call.has(Role.BOX_OFFICE)) {
       if (address.getLinkVersion() >= MAX_CORRECTIONS_BY_BUYER
@@ -136,17 +124,13 @@ record AddressRpcHandler(
             .setBooking(address.getBooking())
             .setEmail(email);
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
-    return directory
-        .propose(
-            key,
-            fingerprint,
-            DirectoryCommand.newBuilder().setSetBookingAddress(command).build(),
-            call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+    return call.propose(
+        call.requestKey(),
+        fingerprint,
+        DirectoryCommand.newBuilder().setSetBookingAddress(command).build());
   }
 
-  private CompletionStage<Booking> mailAgain(
-      User buyer, BookingRecord booking, String key, CallContext call) {
+  private CompletionStage<Booking> mailAgain(User buyer, BookingRecord booking, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     boolean isBuyer = buyer.userId().equals(call.userId());
     var command =
@@ -155,13 +139,8 @@ record AddressRpcHandler(
             .setBookingId(booking.getBookingId())
             .setStaffUserId(isBuyer ? "" : call.userId())
             .setAddressVersion(address.getLinkVersion());
-    return seats
-        .propose(key, SeatCommand.newBuilder().setRedirectTickets(command).build(), call.timeout())
-        .thenApply(
-            outcome ->
-                ApiErrors.requireApplied(outcome, seats.groupOf(booking.getEventId()).leader())
-                    .done()
-                    .getBooking())
+    return call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build())
+        .thenApply(Done::getBooking)
         .thenCompose(
             record -> {
               var seen =

@@ -11,11 +11,9 @@ import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.auth.Role;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView.SeatBlock;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BlockSeats;
 import dev.usher.seats.proto.SeatCommand;
@@ -29,59 +27,49 @@ import java.util.concurrent.CompletionStage;
 final class BlockRpcHandler {
   private static final int MAX_LABEL = SeatLimits.MAX_BLOCK_LABEL_LENGTH;
 
-  private final SeatGroups seats;
-  private final RequestIds requestIds;
-
-  BlockRpcHandler(SeatGroups seats, RequestIds requestIds) {
-    this.seats = seats;
-    this.requestIds = requestIds;
-  }
-
   static boolean seesLabels(CallContext call) {
     return call.has(Role.ORGANIZER) || call.has(Role.BOX_OFFICE);
   }
 
   CompletionStage<BlockChange> block(BlockSeatsRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var command =
         BlockSeats.newBuilder()
             .setEventId(eventId)
-            .setLabel(violations.required("label", label(in.getLabel(), violations), MAX_LABEL))
-            .setSelection(parse(in.getSelector(), eventId, violations));
+            .setLabel(
+                call.fields().required("label", label(in.getLabel(), call.fields()), MAX_LABEL))
+            .setSelection(parse(in.getSelector(), eventId, call.fields()));
     if (in.hasReleaseTime()) {
       if (Timestamps.isValid(in.getReleaseTime()) && in.getReleaseTime().getSeconds() > 0) {
         command.setReleaseTimeMillis(Timestamps.toMillis(in.getReleaseTime()));
       } else {
-        violations.add("release_time", "must be a time in the future");
+        call.fields().add("release_time", "must be a time in the future");
       }
     }
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var key = RequestIds.idempotencyKey(call.userId(), "BlockSeats", requestId);
+    call.checkWithRequestId();
+
     return spelled(command.getSelection(), eventId, call)
         .thenApply(found -> SeatCommand.newBuilder().setBlockSeats(command.setSelection(found)))
-        .thenCompose(whole -> propose(eventId, whole.build(), key, call));
+        .thenCompose(whole -> propose(eventId, whole.build(), call));
   }
 
   CompletionStage<BlockChange> unblock(UnblockSeatsRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var command =
         UnblockSeats.newBuilder()
             .setEventId(eventId)
-            .setLabel(violations.limited("label", label(in.getLabel(), violations), MAX_LABEL))
-            .setSelection(parse(in.getSelector(), eventId, violations));
+            .setLabel(
+                call.fields().limited("label", label(in.getLabel(), call.fields()), MAX_LABEL))
+            .setSelection(parse(in.getSelector(), eventId, call.fields()));
     if (command.getLabel().isEmpty()
         && in.getSelector().equals(SeatSelector.getDefaultInstance())) {
-      violations.add("label", "give label, selector or both");
+      call.fields().add("label", "give label, selector or both");
     }
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var key = RequestIds.idempotencyKey(call.userId(), "UnblockSeats", requestId);
+    call.checkWithRequestId();
+
     return spelled(command.getSelection(), eventId, call)
         .thenApply(found -> SeatCommand.newBuilder().setUnblockSeats(command.setSelection(found)))
-        .thenCompose(whole -> propose(eventId, whole.build(), key, call));
+        .thenCompose(whole -> propose(eventId, whole.build(), call));
   }
 
   private static String label(String typed, Violations violations) {
@@ -120,7 +108,7 @@ final class BlockRpcHandler {
   private CompletionStage<SeatSelection.Builder> spelled(
       SeatSelection typed, String eventId, CallContext call) {
     return new SeatScope(typed.getSection(), typed.getRow(), typed.getCategory())
-        .spelledAs(seats, eventId, call)
+        .spelledAs(eventId, call)
         .thenApply(
             scope ->
                 typed.toBuilder()
@@ -130,14 +118,11 @@ final class BlockRpcHandler {
   }
 
   private CompletionStage<BlockChange> propose(
-      String eventId, SeatCommand command, String key, CallContext call) {
-    var group = seats.groupOf(eventId);
-    return seats
-        .propose(key, command, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()))
+      String eventId, SeatCommand command, CallContext call) {
+    return call.propose(command)
         .thenApply(
-            applied -> {
-              var change = applied.done().getBlockChange();
+            done -> {
+              var change = done.getBlockChange();
               var message =
                   BlockChange.newBuilder()
                       .setSeatCount(change.getSeatCount())
@@ -151,17 +136,13 @@ final class BlockRpcHandler {
   }
 
   CompletionStage<ListBlocksResponse> list(ListBlocksRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    violations.check();
-    return seats
-        .groupOf(eventId)
-        .read(
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    return call.read(
+            eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || call.canSeeDrafts())
-                    .map(event -> view.blocks(eventId)),
-            call.timeout())
+                    .map(event -> view.blocks(eventId)))
         .thenApply(
             found -> {
               var response = ListBlocksResponse.newBuilder();

@@ -21,7 +21,6 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
@@ -39,32 +38,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Creates, cancels and reads bookings. */
-public final class BookingRpcHandler {
+final class BookingRpcHandler {
 
   /** See {@link OwnListing#position(long, String)}. */
   private static final Pattern POSITION = Pattern.compile("([0-7][0-9a-f]{15})(.+)");
 
   private final BookingCoordinator bookings;
-  private final SeatGroups seats;
   private final TicketCodeService ticketCodes;
-  private final RequestIds requestIds;
   private final BuyerRules buyers;
 
-  public BookingRpcHandler(
-      BookingCoordinator bookings,
-      SeatGroups seats,
-      TicketCodeService ticketCodes,
-      RequestIds requestIds,
-      BuyerRules buyers) {
+  BookingRpcHandler(BookingCoordinator bookings, TicketCodeService ticketCodes, BuyerRules buyers) {
     this.bookings = bookings;
-    this.seats = seats;
     this.ticketCodes = ticketCodes;
-    this.requestIds = requestIds;
     this.buyers = buyers;
-  }
-
-  BuyerRules buyers() {
-    return buyers;
   }
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
@@ -99,34 +85,35 @@ public final class BookingRpcHandler {
   }
 
   private BookingCoordinator.BookingRequest parseOrder(CreateBookingRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var names = in.getBooking().getSeatsList();
     if (in.getHold().isEmpty() == (names.isEmpty() && in.getStandingCount() == 0)) {
-      violations.add("hold", "give either hold or booking.seats");
+      call.fields().add("hold", "give either hold or booking.seats");
     }
-    var standing = StandingRequests.parse(in.getStandingList(), violations);
+    var standing = StandingRequests.parse(in.getStandingList(), call.fields());
     var seatIds =
         names.isEmpty()
             ? List.<String>of()
-            : ResourceNames.parseSeats(names, eventId, "booking.seats", violations);
+            : ResourceNames.parseSeats(names, eventId, "booking.seats", call.fields());
     var kindIds =
         TicketKinds.parse(
-            in.getKindIdsList(), names.size() + StandingRequests.count(standing), violations);
-    var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, violations);
-    var paymentMethod = parsePaymentMethod(in, violations);
+            in.getKindIdsList(), names.size() + StandingRequests.count(standing), call.fields());
+    var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, call.fields());
+    var paymentMethod = parsePaymentMethod(in, call.fields());
     var expected =
         in.hasExpectedTotal()
-            ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", violations)
+            ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", call.fields())
             : Optional.<MoneyCodec.Amount>empty();
-    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
-    var waitFor = parseWaitFor(in.getWaitFor(), violations);
-    var promoKey = PromoCodeRpcHandler.key(in.getPromoCode(), violations);
+    var requestId =
+        call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    var waitFor = parseWaitFor(in.getWaitFor(), call.fields());
+    var promoKey = PromoCodeRpcHandler.key(in.getPromoCode(), call.fields());
     if (!promoKey.isEmpty() && !in.getHold().isEmpty()) {
-      violations.add("promo_code", "must be empty with hold; UpdateHold sets the code of a hold");
+      call.fields()
+          .add("promo_code", "must be empty with hold; UpdateHold sets the code of a hold");
     }
-    violations.check();
-    boolean hasLines = ClusterFeature.TICKET_LINES.isOn(seats.groupOf(eventId));
+    call.check();
+    boolean hasLines = ClusterFeature.TICKET_LINES.isOn(call.seats().groupOf(eventId));
     StandingRequests.requireAllowed(in.getStandingList(), call);
     // Before the card is authorized.
     ApiErrors.requireSupported(hasLines || (promoKey.isEmpty() && in.getStandingCount() == 0));
@@ -193,14 +180,13 @@ public final class BookingRpcHandler {
   }
 
   CompletionStage<Booking> cancel(CancelBookingRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var requestId = call.requestId();
+    call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getReason().isBlank() && !call.has(Role.CUSTOMER)) {
-      violations.add("reason", "required to cancel the booking of a customer");
+      call.fields().add("reason", "required to cancel the booking of a customer");
     }
-    violations.check();
+    call.check();
     if (!in.getReason().isBlank() && !isStaff(call)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
@@ -244,13 +230,11 @@ public final class BookingRpcHandler {
   }
 
   CompletionStage<Booking> get(GetBookingRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    violations.check();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    call.check();
     record Found(Optional<BookingRecord> record, Optional<Booking> booking) {}
-    return seats
-        .groupOf(name.eventId())
-        .read(
+    return call.read(
+            name.eventId(),
             view -> {
               var stored = view.booking(name.eventId(), name.id());
               return new Found(
@@ -267,8 +251,7 @@ public final class BookingRpcHandler {
                           () ->
                               view.attempt(name.eventId(), name.id())
                                   .map(BookingProtoMapper::booking)));
-            },
-            call.timeout())
+            })
         .thenCompose(
             found ->
                 buyers.withLink(
@@ -291,20 +274,19 @@ public final class BookingRpcHandler {
     if (in.getUnfinished()) {
       return listUnfinished(in, call);
     }
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var scope = "ListBookings " + call.userId() + " " + eventId;
     var pages = new Paginator(scope, OwnListing.DEFAULT_PAGE_SIZE, OwnListing.MAX_PAGE_SIZE);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     // One more than the page shows whether another page follows.
     var first = UserBookingsQuery.oldest(call.userId(), window.size() + 1);
-    var query = window.after().isEmpty() ? first : after(first, window.after(), violations);
-    violations.check();
+    var query = window.after().isEmpty() ? first : after(first, window.after(), call.fields());
+    call.check();
     var page = eventId.equals(ResourceNames.ANY) ? query : query.atEvent(eventId);
     var own =
         eventId.equals(ResourceNames.ANY)
-            ? seats.readAll(view -> view.bookingsOf(page), page.order(), call.timeout())
-            : seats.groupOf(eventId).read(view -> view.bookingsOf(page), call.timeout());
+            ? call.readAll(view -> view.bookingsOf(page), page.order())
+            : call.read(eventId, view -> view.bookingsOf(page));
     var user = call.user().orElseThrow();
     return own.thenCombine(
             buyers.access().ofGuests(page, call),
@@ -339,7 +321,7 @@ public final class BookingRpcHandler {
                 OwnListing.position(
                     attempt.getCreateTimeMillis(), attempt.getOrder().getBookingId()));
     return listing
-        .read(seats, in.getParent(), in.getPageSize(), in.getPageToken(), call)
+        .read(in.getParent(), in.getPageSize(), in.getPageToken(), call)
         .thenApply(
             page ->
                 ListBookingsResponse.newBuilder()

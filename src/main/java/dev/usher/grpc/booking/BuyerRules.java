@@ -115,9 +115,7 @@ public final class BuyerRules {
   private CompletionStage<Boolean> isGuess(String promoKey, Throwable failure, CallContext call) {
     return ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
             && error.reason() == ErrorReason.PROMO_CODE_UNKNOWN
-        ? EventCode.findAll(access.seats(), promoKey, call)
-            .thenApply(List::isEmpty)
-            .exceptionally(unread -> true)
+        ? EventCode.findAll(promoKey, call).thenApply(List::isEmpty).exceptionally(unread -> true)
         : CompletableFuture.completedStage(false);
   }
 

@@ -17,7 +17,6 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
@@ -26,51 +25,37 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /** Returns and credits tickets. */
-public final class CreditRpcHandler {
+final class CreditRpcHandler {
   private final BookingCoordinator bookings;
-  private final SeatGroups seats;
-  private final RequestIds requestIds;
   private final Environment environment;
 
-  public CreditRpcHandler(
-      BookingCoordinator bookings,
-      SeatGroups seats,
-      RequestIds requestIds,
-      Environment environment) {
+  CreditRpcHandler(BookingCoordinator bookings, Environment environment) {
     this.bookings = bookings;
-    this.seats = seats;
-    this.requestIds = requestIds;
     this.environment = environment;
   }
 
-  InstantSource clock() {
-    return environment;
-  }
-
   CompletionStage<ReturnTicketsResponse> returnTickets(ReturnTicketsRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var command =
         ReturnTickets.newBuilder()
             .setEventId(name.eventId())
             .setBookingId(name.id())
             .setUserId(call.userId())
-            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), violations))
+            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), call.fields()))
             .setKeepFee(in.getKeepFee());
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    var reason = violations.lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    call.requestId(); // its violation comes before those of the reason
+    var reason = call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (reason.isEmpty() && !call.has(Role.CUSTOMER)) {
-      violations.add("reason", "required to return the tickets of a customer");
+      call.fields().add("reason", "required to return the tickets of a customer");
     } else if (reason.isEmpty() && in.getKeepFee()) {
-      violations.add("keep_fee", "is for box office and finance, and needs a reason");
+      call.fields().add("keep_fee", "is for box office and finance, and needs a reason");
     }
-    violations.check();
+    call.check();
     if (!reason.isEmpty()) {
       if (!call.has(Role.BOX_OFFICE) && !call.has(Role.FINANCE)) {
         throw ApiErrors.of(
@@ -84,7 +69,6 @@ public final class CreditRpcHandler {
             name.eventId(),
             SeatCommand.newBuilder().setReturnTickets(command).build(),
             in.getValidateOnly(),
-            RequestIds.idempotencyKey(call.userId(), "ReturnTickets", requestId),
             call)
         .thenApply(
             done ->
@@ -95,31 +79,29 @@ public final class CreditRpcHandler {
   }
 
   CompletionStage<CreditTicketsResponse> creditTickets(CreditTicketsRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var reason = violations.requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var reason = call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     var command =
         CreditTickets.newBuilder()
             .setEventId(name.eventId())
             .setBookingId(name.id())
             .setStaff(staff(call, reason))
-            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), violations));
+            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), call.fields()));
     if (in.hasAmount()) {
-      var amount = MoneyCodec.parse(in.getAmount(), "amount", violations);
+      var amount = MoneyCodec.parse(in.getAmount(), "amount", call.fields());
       amount.ifPresent(each -> command.setAmountMinor(each.minor()).setCurrency(each.currency()));
       if (amount.isPresent() && command.getAmountMinor() <= 0) {
-        violations.add("amount", "must be above 0; leave it out to credit all that is left");
+        call.fields().add("amount", "must be above 0; leave it out to credit all that is left");
       }
     }
     if (!in.getValidateOnly()) {
-      violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+      call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     }
-    violations.check();
+    call.check();
     return run(
             name.eventId(),
             SeatCommand.newBuilder().setCreditTickets(command).build(),
             in.getValidateOnly(),
-            RequestIds.idempotencyKey(call.userId(), "CreditTickets", in.getRequestId()),
             call)
         .thenApply(
             done ->
@@ -139,13 +121,12 @@ public final class CreditRpcHandler {
   }
 
   private CompletionStage<Done> run(
-      String eventId, SeatCommand command, boolean validateOnly, String key, CallContext call) {
-    var group = seats.groupOf(eventId);
+      String eventId, SeatCommand command, boolean validateOnly, CallContext call) {
+    var group = call.seats().groupOf(eventId);
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     if (validateOnly) {
       long nowMs = environment.millis();
-      return group
-          .read(view -> view.previewCredit(command, nowMs), call.timeout())
+      return call.read(eventId, view -> view.previewCredit(command, nowMs))
           .thenApply(
               result -> {
                 if (result.hasRefusal()) {
@@ -154,9 +135,7 @@ public final class CreditRpcHandler {
                 return result.getDone();
               });
     }
-    return seats
-        .propose(key, command, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()).done())
+    return call.propose(command)
         .thenCompose(
             done ->
                 settle(done.getBooking(), call)
@@ -170,7 +149,7 @@ public final class CreditRpcHandler {
   private CompletionStage<BookingRecord> settle(BookingRecord changed, CallContext call) {
     var timeout = call.timeout().dividedBy(2);
     var refunded =
-        seats
+        call.seats()
             .groupOf(changed.getEventId())
             .read(view -> view.booking(changed.getEventId(), changed.getBookingId()), timeout)
             .thenCompose(current -> bookings.refund(current.orElseThrow()))

@@ -2,7 +2,6 @@ package dev.usher.grpc.booking;
 
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.promo.PromoCodeRules;
 import dev.usher.seats.proto.PromoCodeStatus;
@@ -14,9 +13,9 @@ import java.util.stream.Stream;
 /** A promo code with its event. Many events can have a code that is spelled the same. */
 record EventCode(SeatGroupView.Event event, PromoCodeStatus code) {
   /** At all events that the caller may see, from this node's replicas. */
-  static CompletionStage<List<EventCode>> findAll(SeatGroups seats, String key, CallContext call) {
+  static CompletionStage<List<EventCode>> findAll(String key, CallContext call) {
     CompletionStage<Stream<EventCode>> all = CompletableFuture.completedStage(Stream.empty());
-    for (var group : seats.all()) {
+    for (var group : call.seats().all()) {
       all =
           all.thenCombine(
               group.readStale(view -> find(view, key)),

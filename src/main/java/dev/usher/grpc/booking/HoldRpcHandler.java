@@ -1,32 +1,40 @@
 package dev.usher.grpc.booking;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.util.Durations;
+import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.DeleteHoldRequest;
+import dev.usher.api.booking.v1.ExtendHoldRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListHoldsRequest;
 import dev.usher.api.booking.v1.ListHoldsResponse;
+import dev.usher.api.booking.v1.UpdateHoldRequest;
+import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.auth.Role;
+import dev.usher.booking.ResourceIds;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView.HoldStatus;
-import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.DeleteHold;
+import dev.usher.seats.proto.ExtendHold;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.UpdateHold;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-/** Reads the caller's holds, and what became of them. */
-final class HoldRpcHandler {
-  private final SeatGroups seats;
-
-  HoldRpcHandler(SeatGroups seats) {
-    this.seats = seats;
-  }
+/** Creates, changes and reads the caller's holds. */
+record HoldRpcHandler(BuyerRules buyers) {
+  private static final Duration DEFAULT_HOLD_TTL = Duration.ofMinutes(15);
 
   CompletionStage<Hold> get(GetHoldRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", violations);
-    violations.check();
-    return seats
-        .groupOf(name.eventId())
-        .read(view -> view.holdStatus(name.eventId(), name.id(), call.userId()), call.timeout())
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
+    return call.read(
+            name.eventId(), view -> view.holdStatus(name.eventId(), name.id(), call.userId()))
         .thenApply(
             status ->
                 status
@@ -44,12 +52,121 @@ final class HoldRpcHandler {
             live ->
                 OwnListing.position(live.hold().getCreateTimeMillis(), live.hold().getHoldId()));
     return listing
-        .read(seats, in.getParent(), in.getPageSize(), in.getPageToken(), call)
+        .read(in.getParent(), in.getPageSize(), in.getPageToken(), call)
         .thenApply(
             page ->
                 ListHoldsResponse.newBuilder()
                     .addAllHolds(page.items().stream().map(BookingProtoMapper::hold).toList())
                     .setNextPageToken(page.nextToken())
                     .build());
+  }
+
+  CompletionStage<Hold> create(CreateHoldRequest in, CallContext call) {
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    var hold = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
+    var choice =
+        SeatChoice.newBuilder()
+            .addAllSeats(in.getHold().getSeatsList())
+            .addAllStanding(in.getStandingList())
+            .addAllKindIds(in.getKindIdsList());
+    if (in.hasBestAvailable()) {
+      choice.setBestAvailable(in.getBestAvailable());
+    }
+    int seatCount = SeatRequests.parse(choice.build(), "hold.seats", hold, call.fields());
+    hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), call.fields()));
+    hold.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), call.fields()));
+    var requestId = call.requestId();
+    call.check();
+    boolean hasLines = ClusterFeature.TICKET_LINES.isOn(call.seats().groupOf(eventId));
+    StandingRequests.requireAllowed(in.getStandingList(), call);
+    hold.setByStaff(hasLines && call.has(Role.BOX_OFFICE));
+    hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
+    return SeatRequests.spell(hold, call)
+        .thenCompose(spelled -> proposeHold(spelled.toBuilder(), seatCount, call));
+  }
+
+  private CompletionStage<Hold> proposeHold(
+      CreateHold.Builder hold, int seatCount, CallContext call) {
+    var group = call.seats().groupOf(hold.getEventId());
+    var key = call.requestKey();
+    return buyers
+        .tryCode(
+            hold.getPromoKey(),
+            call,
+            () ->
+                buyers.hold(
+                    hold,
+                    seatCount,
+                    call,
+                    command ->
+                        buyers
+                            .turns()
+                            .hold(key, command, call.timeout())
+                            .thenApply(
+                                outcome -> ApiErrors.requireApplied(outcome, group.leader()))))
+        .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
+  }
+
+  /** The maximum is checked when the command is applied. */
+  private static long parseTtl(
+      boolean given, com.google.protobuf.Duration ttl, Violations violations) {
+    if (!given) {
+      return DEFAULT_HOLD_TTL.toMillis();
+    }
+    if (!Durations.isValid(ttl) || Durations.toMillis(ttl) < 1) {
+      violations.add("ttl", "must be at least 1 ms");
+      return 0;
+    }
+    return Durations.toMillis(ttl);
+  }
+
+  CompletionStage<Hold> update(UpdateHoldRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
+    var update =
+        UpdateHold.newBuilder()
+            .setEventId(name.eventId())
+            .setHoldId(name.id())
+            .setUserId(call.userId())
+            .addAllKindIds(TicketKinds.parse(in.getKindIdsList(), call.fields()))
+            .setByStaff(call.has(Role.BOX_OFFICE));
+    if (in.hasPromoCode()) {
+      update.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), call.fields()));
+    }
+    call.checkWithRequestId();
+    var command = SeatCommand.newBuilder().setUpdateHold(update).build();
+    return buyers
+        .tryCode(update.getPromoKey(), call, () -> call.propose(command))
+        .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+  }
+
+  CompletionStage<Hold> extend(ExtendHoldRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
+    var ttlMs = parseTtl(in.hasTtl(), in.getTtl(), call.fields());
+    call.checkWithRequestId();
+    var command =
+        SeatCommand.newBuilder()
+            .setExtendHold(
+                ExtendHold.newBuilder()
+                    .setEventId(name.eventId())
+                    .setHoldId(name.id())
+                    .setUserId(call.userId())
+                    .setTtlMillis(ttlMs)
+                    .setByGuest(buyers.holdsAsGuest(call)))
+            .build();
+    return call.propose(command).thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+  }
+
+  CompletionStage<Empty> delete(DeleteHoldRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
+    call.checkWithRequestId();
+    var command =
+        SeatCommand.newBuilder()
+            .setDeleteHold(
+                DeleteHold.newBuilder()
+                    .setEventId(name.eventId())
+                    .setHoldId(name.id())
+                    .setUserId(call.userId()))
+            .build();
+    return call.propose(command).thenApply(done -> Empty.getDefaultInstance());
   }
 }

@@ -3,9 +3,7 @@ package dev.usher.grpc.booking;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -32,21 +30,18 @@ record OwnListing<T>(
   }
 
   CompletionStage<Paginator.Page<T>> read(
-      SeatGroups seats, String parent, int pageSize, String pageToken, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(parent, "events", "parent", violations);
+      String parent, int pageSize, String pageToken, CallContext call) {
+    var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var pages =
         new Paginator(
             method + " " + call.userId() + " " + eventId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-    var window = pages.window(pageSize, pageToken, violations);
-    violations.check();
+    var window = pages.window(pageSize, pageToken, call.fields());
+    call.check();
     var order = Comparator.comparing(position);
     var found =
         eventId.equals(ResourceNames.ANY)
-            ? seats.readAll(query, order, call.timeout())
-            : seats
-                .groupOf(eventId)
-                .read(query, call.timeout())
+            ? call.readAll(query, order)
+            : call.read(eventId, query)
                 .thenApply(
                     all ->
                         all.stream()

@@ -6,7 +6,6 @@ import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.BookingLink;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
@@ -19,9 +18,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Map;
@@ -35,21 +32,12 @@ public final class PdfRpcHandler {
 
   private static final int MAX_LANGUAGE_LENGTH = 35;
 
-  private final SeatGroups seats;
-  private final AccountDirectoryClient directory;
   private final PapersReader papers;
   private final PdfPrinter printer;
   private final BoundedPool thread;
 
-  public PdfRpcHandler(
-      SeatGroups seats,
-      AccountDirectoryClient directory,
-      PapersReader papers,
-      PdfPrinter printer,
-      Environment environment) {
+  public PdfRpcHandler(PapersReader papers, PdfPrinter printer, Environment environment) {
     this.thread = new BoundedPool(environment, "pdf", 1, MAX_WAITING);
-    this.seats = seats;
-    this.directory = directory;
     this.papers = papers;
     this.printer = printer;
   }
@@ -79,15 +67,13 @@ public final class PdfRpcHandler {
 
   private CompletionStage<BookingPapers> read(
       String bookingName, String wantedLanguage, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(bookingName, "bookings", "name", violations);
-    var language = violations.limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
-    violations.check();
-    var group = seats.groupOf(name.eventId());
+    var name = ResourceNames.parseEventResource(bookingName, "bookings", "name", call.fields());
+    var language = call.fields().limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
+    call.check();
+    var group = call.seats().groupOf(name.eventId());
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
-    return group
-        .read(view -> PapersReader.find(view, name.eventId(), name.id()), call.timeout())
+    return call.read(name.eventId(), view -> PapersReader.find(view, name.eventId(), name.id()))
         .thenApply(
             found ->
                 found
@@ -96,8 +82,7 @@ public final class PdfRpcHandler {
                     .orElseThrow(() -> ApiErrors.notFound(bookingName)))
         .thenCompose(
             stored ->
-                directory
-                    .read(view -> reader(view, stored, language), call.timeout())
+                call.readDirectory(view -> reader(view, stored, language))
                     .thenCompose(
                         reader ->
                             papers.complete(

@@ -16,11 +16,9 @@ import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.price.TicketPrice;
@@ -44,15 +42,10 @@ import java.util.stream.Stream;
 final class PromoCodeRpcHandler {
   private static final int MIN_KEY_LENGTH = 3;
 
-  private final SeatGroups seats;
-  private final RequestIds requestIds;
   private final BuyerRules buyers;
   private final InstantSource clock;
 
-  PromoCodeRpcHandler(
-      SeatGroups seats, RequestIds requestIds, BuyerRules buyers, InstantSource clock) {
-    this.seats = seats;
-    this.requestIds = requestIds;
+  PromoCodeRpcHandler(BuyerRules buyers, InstantSource clock) {
     this.buyers = buyers;
     this.clock = clock;
   }
@@ -76,25 +69,25 @@ final class PromoCodeRpcHandler {
   }
 
   CompletionStage<PromoCode> create(CreatePromoCodeRequest in, CallContext call) {
-    return set(in.getParent(), in.getPromoCode(), in.getRequestId(), false, call);
+    return set(in.getParent(), in.getPromoCode(), false, call);
   }
 
   CompletionStage<PromoCode> update(UpdatePromoCodeRequest in, CallContext call) {
-    return set(in.getParent(), in.getPromoCode(), in.getRequestId(), true, call);
+    return set(in.getParent(), in.getPromoCode(), true, call);
   }
 
   /** Each field is read by itself; the log checks the code as a whole. */
   private CompletionStage<PromoCode> set(
-      String parent, PromoCode in, String givenId, boolean replace, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(parent, "events", "parent", violations);
+      String parent, PromoCode in, boolean replace, CallContext call) {
+    var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var spelling =
-        violations.name("promo_code.code", in.getCode(), PromoCodeRules.MAX_SPELLING_LENGTH);
+        call.fields().name("promo_code.code", in.getCode(), PromoCodeRules.MAX_SPELLING_LENGTH);
     var key = PromoCodeKeys.of(spelling);
     if (!spelling.isEmpty() && key.length() < MIN_KEY_LENGTH) {
-      violations.add(
-          "promo_code.code",
-          "must have at least " + MIN_KEY_LENGTH + " characters besides spaces and dashes");
+      call.fields()
+          .add(
+              "promo_code.code",
+              "must have at least " + MIN_KEY_LENGTH + " characters besides spaces and dashes");
     }
     var command = SetPromoCode.newBuilder().setReplace(replace);
     var terms =
@@ -103,32 +96,28 @@ final class PromoCodeRpcHandler {
             .setEventId(eventId)
             .setTicketLimit(in.getTicketLimit())
             .setStartTimeMillis(
-                in.hasStartTime() ? millis(in.getStartTime(), "start_time", violations) : 0)
-            .setEndTimeMillis(in.hasEndTime() ? millis(in.getEndTime(), "end_time", violations) : 0)
+                in.hasStartTime() ? millis(in.getStartTime(), "start_time", call.fields()) : 0)
+            .setEndTimeMillis(
+                in.hasEndTime() ? millis(in.getEndTime(), "end_time", call.fields()) : 0)
             .getTermsBuilder()
             .setKey(key)
             .setSpelling(spelling)
-            .setDiscountRate(rate(in.getDiscount().getPercent(), violations))
+            .setDiscountRate(rate(in.getDiscount().getPercent(), call.fields()))
             .setOpensPresale(in.getOpensPresale())
             .setBlock(
-                violations.optionalName(
-                    "promo_code.block", in.getBlock(), SeatLimits.MAX_BLOCK_LABEL_LENGTH));
+                call.fields()
+                    .optionalName(
+                        "promo_code.block", in.getBlock(), SeatLimits.MAX_BLOCK_LABEL_LENGTH));
     if (in.getDiscount().hasAmount()) {
-      MoneyCodec.parse(in.getDiscount().getAmount(), "promo_code.discount.amount", violations)
+      MoneyCodec.parse(in.getDiscount().getAmount(), "promo_code.discount.amount", call.fields())
           .ifPresent(
               amount -> {
                 terms.setDiscountMinor(amount.minor());
                 command.setCurrency(amount.currency());
               });
     }
-    var requestId = requestIds.orRandom(givenId, violations);
-    violations.check();
-    return propose(
-        eventId,
-        SeatCommand.newBuilder().setSetPromoCode(command).build(),
-        RequestIds.idempotencyKey(
-            call.userId(), replace ? "UpdatePromoCode" : "CreatePromoCode", requestId),
-        call);
+    call.checkWithRequestId();
+    return propose(eventId, SeatCommand.newBuilder().setSetPromoCode(command).build(), call);
   }
 
   private static long millis(Timestamp time, String field, Violations violations) {
@@ -156,49 +145,33 @@ final class PromoCodeRpcHandler {
   }
 
   CompletionStage<PromoCode> delete(DeletePromoCodeRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    var key = requiredKey(in.getPromoCode(), violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    var key = requiredKey(in.getPromoCode(), call.fields());
+    call.checkWithRequestId();
     var command = DeletePromoCode.newBuilder().setEventId(eventId).setKey(key);
-    return propose(
-        eventId,
-        SeatCommand.newBuilder().setDeletePromoCode(command).build(),
-        RequestIds.idempotencyKey(call.userId(), "DeletePromoCode", requestId),
-        call);
+    return propose(eventId, SeatCommand.newBuilder().setDeletePromoCode(command).build(), call);
   }
 
   /** The event is read first, so that nothing can fail after the change. */
   private CompletionStage<PromoCode> propose(
-      String eventId, SeatCommand command, String key, CallContext call) {
-    var group = seats.groupOf(eventId);
-    return group
-        .read(view -> view.event(eventId), call.timeout())
+      String eventId, SeatCommand command, CallContext call) {
+    return call.read(eventId, view -> view.event(eventId))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))))
         .thenCompose(
-            event ->
-                seats
-                    .propose(key, command, call.timeout())
-                    .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()))
-                    .thenApply(applied -> toProto(applied.done().getPromoCode(), event)));
+            event -> call.propose(command).thenApply(done -> toProto(done.getPromoCode(), event)));
   }
 
   private record EventCodes(SeatGroupView.Event event, List<PromoCodeStatus> codes) {}
 
   CompletionStage<ListPromoCodesResponse> list(ListPromoCodesRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    violations.check();
-    return seats
-        .groupOf(eventId)
-        .read(
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    return call.read(
+            eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || call.canSeeDrafts())
-                    .map(event -> new EventCodes(event, view.promoCodes(eventId))),
-            call.timeout())
+                    .map(event -> new EventCodes(event, view.promoCodes(eventId))))
         .thenApply(
             read -> {
               var found = read.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
@@ -252,32 +225,27 @@ final class PromoCodeRpcHandler {
       long nowMs) {}
 
   CompletionStage<PromoCodeOffer> check(CheckPromoCodeRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    var key = requiredKey(in.getPromoCode(), violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    var key = requiredKey(in.getPromoCode(), call.fields());
+    call.check();
     return buyers.tryCode(
         key,
         call,
         () ->
-            seats
-                .groupOf(eventId)
-                .read(
+            call.read(
+                    eventId,
                     view ->
                         view.event(eventId)
                             .filter(event -> event.published() || call.canSeeDrafts())
-                            .map(event -> lookUp(view, event, key)),
-                    call.timeout())
+                            .map(event -> lookUp(view, event, key)))
                 .thenApply(
                     found -> offer(found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))));
   }
 
   CompletionStage<FindPromoCodeResponse> find(FindPromoCodeRequest in, CallContext call) {
-    var violations = new Violations();
-    var key = requiredKey(in.getPromoCode(), violations);
-    violations.check();
-    return buyers.tryCode(
-        key, call, () -> EventCode.findAll(seats, key, call).thenApply(this::usable));
+    var key = requiredKey(in.getPromoCode(), call.fields());
+    call.check();
+    return buyers.tryCode(key, call, () -> EventCode.findAll(key, call).thenApply(this::usable));
   }
 
   private FindPromoCodeResponse usable(List<EventCode> found) {

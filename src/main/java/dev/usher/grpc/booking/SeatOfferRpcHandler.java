@@ -2,14 +2,13 @@ package dev.usher.grpc.booking;
 
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Price;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOffers;
 import dev.usher.seats.proto.BestSeats;
@@ -21,26 +20,19 @@ import java.util.concurrent.CompletionStage;
 final class SeatOfferRpcHandler {
   static final int MAX_EXCLUDED_SEATS = 500;
 
-  private final SeatGroups groups;
-
-  SeatOfferRpcHandler(SeatGroups groups) {
-    this.groups = groups;
-  }
-
   private record Reading(Event event, EventSeatList seats) {}
 
   CompletionStage<SuggestSeatsResponse> suggest(SuggestSeatsRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     if (in.getCount() < 1 || in.getCount() > SeatLimits.MAX_SEATS_PER_BOOKING) {
-      violations.add("count", "must be 1 to " + SeatLimits.MAX_SEATS_PER_BOOKING);
+      call.fields().add("count", "must be 1 to " + SeatLimits.MAX_SEATS_PER_BOOKING);
     }
     if (in.getExcludedSeatIdsCount() > MAX_EXCLUDED_SEATS) {
-      violations.add("excluded_seat_ids", "must have at most " + MAX_EXCLUDED_SEATS + " ids");
+      call.fields().add("excluded_seat_ids", "must have at most " + MAX_EXCLUDED_SEATS + " ids");
     }
-    violations.check();
+    call.check();
     boolean withDrafts = call.canSeeDrafts();
-    return groups
+    return call.seats()
         .groupOf(eventId)
         .readStale(
             view ->
@@ -83,9 +75,10 @@ final class SeatOfferRpcHandler {
     var price =
         event.prices().stream().filter(each -> each.category().equals(category)).findFirst();
     if (price.isEmpty()) {
-      var violations = new Violations();
-      violations.add("max_price_category", "must be a category in the event's prices");
-      violations.check();
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "max_price_category",
+          "must be a category in the event's prices");
     }
     return price.orElseThrow().priceMinor();
   }

@@ -4,7 +4,6 @@ import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
@@ -45,18 +44,18 @@ public final class SeatRequests {
    * @param holdName empty for those of {@code choice}
    */
   public static CreateHold.Builder ofSale(
-      String eventId, SeatChoice choice, String holdName, CallContext call, Violations violations) {
+      String eventId, SeatChoice choice, String holdName, CallContext call) {
     var seats = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
     if (holdName.isEmpty()) {
-      parse(choice, "choice.seats", seats, violations);
+      parse(choice, "choice.seats", seats, call.fields());
       return seats;
     }
-    var hold = ResourceNames.parseEventResource(holdName, "holds", "hold", violations);
+    var hold = ResourceNames.parseEventResource(holdName, "holds", "hold", call.fields());
     if (!hold.eventId().equals(eventId)) {
-      violations.add("hold", "must be a hold of the same event");
+      call.fields().add("hold", "must be a hold of the same event");
     }
     if (!choice.equals(SeatChoice.getDefaultInstance())) {
-      violations.add("hold", "give either choice or hold");
+      call.fields().add("hold", "give either choice or hold");
     }
     return seats.setHoldId(hold.id());
   }
@@ -87,14 +86,13 @@ public final class SeatRequests {
   }
 
   /** The hold with the section, row and category of its best seats as the event spells them. */
-  public static CompletionStage<CreateHold> spell(
-      CreateHold.Builder hold, SeatGroups seats, CallContext call) {
+  public static CompletionStage<CreateHold> spell(CreateHold.Builder hold, CallContext call) {
     if (!hold.hasBest()) {
       return CompletableFuture.completedStage(hold.build());
     }
     var best = hold.getBestBuilder();
     return new SeatScope(best.getSection(), best.getRow(), best.getCategory())
-        .spelledAs(seats, hold.getEventId(), call)
+        .spelledAs(hold.getEventId(), call)
         .thenApply(
             scope -> {
               best.setSection(scope.section()).setRow(scope.row()).setCategory(scope.category());

@@ -2,7 +2,6 @@ package dev.usher.grpc.booking;
 
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.SeatGroupView.SeatNames;
-import dev.usher.seats.SeatGroups;
 import dev.usher.text.Names;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -18,18 +17,18 @@ record SeatScope(String section, String row, String category) {
    * Unknown and ambiguous names stay as they are, for the log to refuse. Reads nothing if there is
    * no name, and asks the leader only if this node does not have the event yet.
    */
-  CompletionStage<SeatScope> spelledAs(SeatGroups seats, String eventId, CallContext call) {
+  CompletionStage<SeatScope> spelledAs(String eventId, CallContext call) {
     if (section.isEmpty() && row.isEmpty() && category.isEmpty()) {
       return CompletableFuture.completedStage(this);
     }
-    var group = seats.groupOf(eventId);
+    var group = call.seats().groupOf(eventId);
     return group
         .readStale(view -> view.seatNames(eventId))
         .thenCompose(
             names ->
                 names.isPresent()
                     ? CompletableFuture.completedStage(names)
-                    : group.read(view -> view.seatNames(eventId), call.timeout()))
+                    : call.read(eventId, view -> view.seatNames(eventId)))
         .thenApply(names -> names.map(this::spelledAs).orElse(this));
   }
 

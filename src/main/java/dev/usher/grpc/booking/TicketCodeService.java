@@ -16,9 +16,7 @@ import dev.usher.directory.proto.RotateTicketKey;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
@@ -181,11 +179,8 @@ public final class TicketCodeService {
    * Replaces the signing key. Codes signed with the old key stay valid until all existing events
    * are over, or expire now if old keys are revoked.
    */
-  CompletionStage<ListTicketKeysResponse> rotate(
-      RotateTicketKeyRequest in, RequestIds requestIds, CallContext call) {
-    var violations = new Violations();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+  CompletionStage<ListTicketKeysResponse> rotate(RotateTicketKeyRequest in, CallContext call) {
+    call.checkWithRequestId();
     var expireMs =
         in.getRevokeOldKeys()
             ? CompletableFuture.completedStage(0L)
@@ -193,17 +188,15 @@ public final class TicketCodeService {
     return expireMs
         .thenCompose(
             ms ->
-                directory.propose(
-                    RequestIds.idempotencyKey(call.userId(), "RotateTicketKey", requestId),
+                call.propose(
+                    call.requestKey(),
                     Bytes.wrap(new byte[] {(byte) (in.getRevokeOldKeys() ? 1 : 0)}),
                     DirectoryCommand.newBuilder()
                         .setRotateTicketKey(
                             RotateTicketKey.newBuilder()
                                 .setPrivateKey(newKey())
                                 .setOldKeyExpireTimeMillis(ms))
-                        .build(),
-                    call.timeout()))
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+                        .build()))
         .thenCompose(rotated -> ApiErrors.readBack(followMoves(expireMs, call)))
         .thenCompose(followed -> ApiErrors.readBack(newestKeys(call.timeout())))
         .thenApply(TicketCodeService::response);
@@ -229,8 +222,7 @@ public final class TicketCodeService {
   }
 
   private CompletionStage<Void> keepOldKeysUntil(long endMs, CallContext call) {
-    return directory
-        .read(AccountDirectoryView::ticketKeys, call.timeout())
+    return call.readDirectory(AccountDirectoryView::ticketKeys)
         .thenCompose(
             keys -> {
               var old = keys.map(AccountDirectoryView.TicketKeys::old).orElse(List.of());
@@ -238,14 +230,10 @@ public final class TicketCodeService {
                 return CompletableFuture.completedStage(null);
               }
               var extend = ExtendTicketKeys.newBuilder().setExpireTimeMillis(endMs);
-              return directory
-                  .propose(
-                      REQUEST_KEY + "/" + random.nextLong(),
-                      Bytes.EMPTY,
-                      DirectoryCommand.newBuilder().setExtendTicketKeys(extend).build(),
-                      call.timeout())
-                  .thenAccept(
-                      outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+              return call.propose(
+                  REQUEST_KEY + "/" + random.nextLong(),
+                  Bytes.EMPTY,
+                  DirectoryCommand.newBuilder().setExtendTicketKeys(extend).build());
             });
   }
 

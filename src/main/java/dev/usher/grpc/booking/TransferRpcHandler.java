@@ -5,7 +5,6 @@ import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CreateRecipient;
@@ -13,16 +12,15 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketIssue;
@@ -37,23 +35,21 @@ import java.util.concurrent.CompletionStage;
  * then names it in the seat group. The guest's id follows from the request, so both steps can be
  * repeated; a guest that gets no ticket is erased after a day.
  */
-public record TransferRpcHandler(
-    SeatGroups seats, AccountDirectoryClient directory, LinkMailer mails, RequestIds requestIds) {
+record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
 
-  CompletionStage<Booking> transfer(TransferTicketRequest in, CallContext call, BuyerRules buyers) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var seatIds = parseSeats(in.getSeatsList(), name.eventId(), violations);
-    var language = BuyerRpcHandler.language(in.getLanguage(), violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+  CompletionStage<Booking> transfer(TransferTicketRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var seatIds = parseSeats(in.getSeatsList(), name.eventId(), call.fields());
+    var language = BuyerRpcHandler.language(in.getLanguage(), call.fields());
+    var requestId = call.requestId();
+    call.check();
     var recipient =
         CreateRecipient.newBuilder()
             .setUserId(ResourceIds.recipientId(call.userId(), name.id(), requestId))
             .setEmail(BuyerRpcHandler.email(in.getEmail()))
             .setLanguage(language.isEmpty() ? call.user().map(User::language).orElse("") : language)
             .build();
-    requireVersion(name.eventId());
+    requireVersion(name.eventId(), call);
     mails.requireAvailable();
     var command =
         TransferTickets.newBuilder()
@@ -63,9 +59,7 @@ public record TransferRpcHandler(
             .setHolderId(recipient.getUserId())
             .addAllSeatIds(seatIds)
             .build();
-    return seats
-        .groupOf(name.eventId())
-        .read(view -> view.previewTransfer(command), call.timeout())
+    return call.read(name.eventId(), view -> view.previewTransfer(command))
         .thenCompose(
             preview -> {
               if (preview.hasRefusal()) {
@@ -88,15 +82,13 @@ public record TransferRpcHandler(
     mails.count(call.client(), "transfer", recipient.getEmail());
     var create = DirectoryCommand.newBuilder().setCreateRecipient(recipient).build();
     var transfer = SeatCommand.newBuilder().setTransferTickets(command).build();
-    return directory
-        .propose("", Bytes.EMPTY, create, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
-        .thenCompose(created -> propose("", command.getEventId(), transfer, call));
+    return call.propose("", Bytes.EMPTY, create)
+        .thenCompose(created -> call.propose("", transfer))
+        .thenApply(Done::getBooking);
   }
 
   private CompletionStage<Void> requireSameAddress(CreateRecipient recipient, CallContext call) {
-    return directory
-        .read(view -> view.user(recipient.getUserId()), call.timeout())
+    return call.readDirectory(view -> view.user(recipient.getUserId()))
         .thenAccept(
             known -> {
               if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
@@ -108,24 +100,18 @@ public record TransferRpcHandler(
   }
 
   CompletionStage<Booking> reissue(ReissueTicketRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var command =
         ReissueTickets.newBuilder()
             .setEventId(name.eventId())
             .setBookingId(name.id())
             .setStaffUserId(call.userId())
-            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), violations))
+            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), call.fields()))
             .setToBuyer(in.getToBuyer());
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    requireVersion(name.eventId());
-    return propose(
-            RequestIds.idempotencyKey(call.userId(), "ReissueTicket", requestId),
-            name.eventId(),
-            SeatCommand.newBuilder().setReissueTickets(command).build(),
-            call)
-        .thenApply(record -> HolderViews.of(record, call.userId(), true).orElseThrow());
+    call.checkWithRequestId();
+    requireVersion(name.eventId(), call);
+    return call.propose(SeatCommand.newBuilder().setReissueTickets(command).build())
+        .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow());
   }
 
   /** Sorted, so that a repeated request may name them in another order. */
@@ -134,16 +120,8 @@ public record TransferRpcHandler(
     return ResourceNames.parseSeats(names, eventId, "seats", violations).stream().sorted().toList();
   }
 
-  private void requireVersion(String eventId) {
-    ApiErrors.requireSupported(ClusterFeature.TICKET_LINES.isOn(seats.groupOf(eventId)));
-  }
-
-  private CompletionStage<BookingRecord> propose(
-      String key, String eventId, SeatCommand command, CallContext call) {
-    return seats
-        .propose(key, command, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader()))
-        .thenApply(applied -> applied.done().getBooking());
+  private static void requireVersion(String eventId, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.TICKET_LINES.isOn(call.seats().groupOf(eventId)));
   }
 
   /** Adds the addresses to which the tickets went, for a booking that was just read. */
@@ -152,7 +130,7 @@ public record TransferRpcHandler(
       return CompletableFuture.completedStage(booking);
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    return seats
+    return call.seats()
         .groupOf(ids.get(0))
         .readStale(view -> view.booking(ids.get(0), ids.get(1)).orElseThrow())
         .thenCompose(record -> withRecipients(booking, record, call));
@@ -162,7 +140,7 @@ public record TransferRpcHandler(
   private CompletionStage<Booking> withRecipients(
       Booking booking, BookingRecord record, CallContext call) {
     var userId = call.userId();
-    return directory
+    return call.directory()
         .read(view -> withRecipients(booking, record, userId, view), call.timeout().dividedBy(2))
         .exceptionally(noLeader -> booking);
   }

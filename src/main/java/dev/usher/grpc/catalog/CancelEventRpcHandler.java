@@ -5,11 +5,8 @@ import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
@@ -20,53 +17,42 @@ import java.util.concurrent.CompletionStage;
 
 /** Cancels an event, or adds up what that would give back. */
 final class CancelEventRpcHandler {
-  private final SeatGroups seats;
-  private final CatalogProposer proposer;
-  private final RequestIds requestIds;
   private final Clock clock;
 
   /**
    * @param clock in the cluster's zone
    */
-  CancelEventRpcHandler(SeatGroups seats, RequestIds requestIds, Clock clock) {
-    this.seats = seats;
-    this.proposer = new CatalogProposer(seats);
-    this.requestIds = requestIds;
+  CancelEventRpcHandler(Clock clock) {
     this.clock = clock;
   }
 
   CompletionStage<CancelEventResponse> cancel(CancelEventRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     var cancel =
         CancelEvent.newBuilder()
             .setEventId(eventId)
             .setStaffUserId(call.userId())
             .setReason(
-                violations.requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
-            .setRevision(Etags.parse("etag", in.getEtag(), violations))
+                call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
+            .setRevision(Etags.parse("etag", in.getEtag(), call.fields()))
             .build();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setCancelEvent(cancel).build();
     if (in.getValidateOnly()) {
-      CatalogProposer.requireVersion(command, seats.groupOf(eventId).clusterVersion());
+      CatalogProposer.requireVersion(command, call.seats().groupOf(eventId).clusterVersion());
       return read(eventId, call)
           .thenCompose(
               event ->
                   addRest(credited(event), cancel, "", call)
                       .thenApply(sums -> response(event, sums)));
     }
-    return proposer
-        .propose(call, "CancelEvent", requestId, eventId, command)
+    return CatalogProposer.propose(command, call)
         .thenCompose(done -> ApiErrors.readBack(read(eventId, call)))
         .thenApply(event -> response(event, credited(event)));
   }
 
   private CompletionStage<SeatGroupView.Event> read(String eventId, CallContext call) {
-    return seats
-        .groupOf(eventId)
-        .read(view -> view.event(eventId), call.timeout())
+    return call.read(eventId, view -> view.event(eventId))
         .thenApply(
             event -> event.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
   }
@@ -79,9 +65,8 @@ final class CancelEventRpcHandler {
   private CompletionStage<CancellationSums> addRest(
       CancellationSums before, CancelEvent cancel, String afterBookingId, CallContext call) {
     long nowMs = clock.millis();
-    return seats
-        .groupOf(cancel.getEventId())
-        .read(view -> view.previewCancellation(cancel, afterBookingId, nowMs), call.timeout())
+    return call.read(
+            cancel.getEventId(), view -> view.previewCancellation(cancel, afterBookingId, nowMs))
         .thenCompose(
             preview ->
                 switch (preview) {

@@ -3,7 +3,6 @@ package dev.usher.grpc.catalog;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.replica.CommandVersions;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
@@ -13,24 +12,18 @@ import java.util.concurrent.CompletionStage;
 
 /** Proposes the commands of CatalogService, unless some node is too old to apply them. */
 final class CatalogProposer {
-  private final SeatGroups seats;
+  private CatalogProposer() {}
 
-  CatalogProposer(SeatGroups seats) {
-    this.seats = seats;
+  /** As {@link CallContext#propose(SeatCommand)}, with errors that name the field. */
+  static CompletionStage<SeatOutcome.Applied> propose(SeatCommand command, CallContext call) {
+    return propose(call.requestKey(), command, call);
   }
 
-  /**
-   * Fails with the refusal of a command that is not applied.
-   *
-   * @param id of the command's event or venue
-   */
-  CompletionStage<SeatOutcome.Applied> propose(
-      CallContext call, String method, String requestId, String id, SeatCommand command) {
-    var group = seats.groupOf(id);
+  static CompletionStage<SeatOutcome.Applied> propose(
+      String key, SeatCommand command, CallContext call) {
+    var group = call.seats().groupOf(command);
     requireVersion(command, group.clusterVersion());
-    return seats
-        .propose(
-            RequestIds.idempotencyKey(call.userId(), method, requestId), command, call.timeout())
+    return SeatGroups.propose(group, key, command, call.timeout())
         .thenApply(
             outcome -> {
               if (outcome instanceof SeatOutcome.Refused refused) {

@@ -17,7 +17,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.event.EventEdit;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.event.EventTimes;
@@ -41,9 +40,6 @@ final class EventRpcHandler {
   private static final int DEFAULT_PAGE_SIZE = 50;
   private static final int MAX_PAGE_SIZE = 500;
 
-  private final SeatGroups seats;
-  private final CatalogProposer proposer;
-  private final RequestIds requestIds;
   private final Clock clock;
   private final VenueRpcHandler venues;
   private final TicketCodeService ticketCodes;
@@ -51,58 +47,41 @@ final class EventRpcHandler {
   /**
    * @param clock in the cluster's zone
    */
-  EventRpcHandler(
-      SeatGroups seats,
-      RequestIds requestIds,
-      Clock clock,
-      VenueRpcHandler venues,
-      TicketCodeService ticketCodes) {
-    this.seats = seats;
-    this.proposer = new CatalogProposer(seats);
-    this.requestIds = requestIds;
+  EventRpcHandler(Clock clock, VenueRpcHandler venues, TicketCodeService ticketCodes) {
     this.clock = clock;
     this.venues = venues;
     this.ticketCodes = ticketCodes;
   }
 
   CompletionStage<Event> create(CreateEventRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.validateId(in.getEventId(), "event_id", violations);
+    var eventId = ResourceNames.validateId(in.getEventId(), "event_id", call.fields());
     var venueId =
-        ResourceNames.parse(in.getEvent().getVenue(), "venues", "event.venue", violations);
+        ResourceNames.parse(in.getEvent().getVenue(), "venues", "event.venue", call.fields());
     var row =
-        EventMapper.parse(in.getEvent(), EventMapper.allPaths(), violations)
+        EventMapper.parse(in.getEvent(), EventMapper.allPaths(), call.fields())
             .setEventId(eventId)
             .setVenueId(venueId)
             .clearMoveReturnEndTimeMillis()
             .build();
-    var prices = EventPrices.parse(in.getEvent(), violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var prices = EventPrices.parse(in.getEvent(), call.fields());
+    call.checkWithRequestId();
     return checkTimes(row, call)
-        .thenCompose(
-            checked ->
-                seats
-                    .groupOf(venueId)
-                    .read(view -> VenueWithPlan.of(view, venueId), call.timeout()))
+        .thenCompose(checked -> call.read(venueId, view -> VenueWithPlan.of(view, venueId)))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))))
         .thenCompose(
             venue ->
-                proposer
-                    .propose(
-                        call,
-                        "CreateEvent",
-                        requestId,
-                        eventId,
-                        createCommand(row, prices.spelledAs(venue.venue().categories()), venue))
-                    .thenCompose(done -> attach(eventId, venue.venue(), requestId, call)))
+                CatalogProposer.propose(
+                        createCommand(row, prices.spelledAs(venue.venue().categories()), venue),
+                        call)
+                    .thenCompose(done -> attach(eventId, venue.venue(), call)))
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
   }
 
   /** Takes the new draft back if its venue was deleted meanwhile. */
   private CompletionStage<Void> attach(
-      String eventId, SeatGroupView.Venue venue, String requestId, CallContext call) {
+      String eventId, SeatGroupView.Venue venue, CallContext call) {
+    var key = RequestIds.idempotencyKey(call.userId(), "UndoCreateEvent", call.requestId());
     var undo =
         SeatCommand.newBuilder().setDeleteEvent(DeleteEvent.newBuilder().setEventId(eventId));
     return ApiErrors.readBack(venues.attach(eventId, venue, call))
@@ -110,8 +89,7 @@ final class EventRpcHandler {
             exists ->
                 exists
                     ? CompletableFuture.completedStage(null)
-                    : proposer
-                        .propose(call, "UndoCreateEvent", requestId, eventId, undo.build())
+                    : CatalogProposer.propose(key, undo.build(), call)
                         .thenAccept(
                             undone -> {
                               throw ApiErrors.notFound(ResourceNames.venue(venue.venueId()));
@@ -124,16 +102,13 @@ final class EventRpcHandler {
     if (problems.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    return seats
-        .groupOf(row.getEventId())
-        .read(view -> view.event(row.getEventId()), call.timeout())
+    return call.read(row.getEventId(), view -> view.event(row.getEventId()))
         .thenAccept(
             existing -> {
-              var violations = new Violations();
               if (existing.isEmpty()) {
-                problems.forEach((path, problem) -> violations.add("event." + path, problem));
+                problems.forEach((path, problem) -> call.fields().add("event." + path, problem));
               }
-              violations.check();
+              call.check();
             });
   }
 
@@ -155,34 +130,31 @@ final class EventRpcHandler {
   }
 
   CompletionStage<Event> update(UpdateEventRequest in, CallContext call) {
-    var violations = new Violations();
     var event = in.getEvent();
-    var eventId = ResourceNames.parse(event.getName(), "events", "event.name", violations);
+    var eventId = ResourceNames.parse(event.getName(), "events", "event.name", call.fields());
     var paths =
         UpdateMasks.paths(
             in.getUpdateMask(),
             event,
             path -> EventEdit.isEditable(path) || PriceLists.isPath(path),
-            violations);
+            call.fields());
     var update =
         UpdateEvent.newBuilder()
             .setEventId(eventId)
             .addAllFields(paths.stream().filter(EventEdit::isEditable).toList())
-            .setPrices(EventPrices.parse(event, paths, violations).update())
-            .setValues(EventMapper.parse(event, paths, violations))
-            .setRevision(Etags.parse("event.etag", event.getEtag(), violations))
+            .setPrices(EventPrices.parse(event, paths, call.fields()).update())
+            .setValues(EventMapper.parse(event, paths, call.fields()))
+            .setRevision(Etags.parse("event.etag", event.getEtag(), call.fields()))
             .setWholeEvent(UpdateMasks.isWhole(in.getUpdateMask()))
             .setStaffUserId(call.userId())
             .build();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     CatalogProposer.requireVersion(
         SeatCommand.newBuilder().setUpdateEvent(update).build(),
-        seats.groupOf(eventId).clusterVersion());
+        call.seats().groupOf(eventId).clusterVersion());
     return withCategoriesOfPlan(update, call)
         .thenCompose(
-            spelled ->
-                in.getValidateOnly() ? preview(spelled, call) : store(spelled, requestId, call));
+            spelled -> in.getValidateOnly() ? preview(spelled, call) : store(spelled, call));
   }
 
   private CompletionStage<UpdateEvent> withCategoriesOfPlan(UpdateEvent update, CallContext call) {
@@ -190,20 +162,18 @@ final class EventRpcHandler {
     if (values.getPricesCount() + values.getKindsCount() == 0) {
       return CompletableFuture.completedStage(update);
     }
-    return seats
-        .groupOf(update.getEventId())
-        .read(view -> view.seatNames(update.getEventId()), call.timeout())
+    return call.read(update.getEventId(), view -> view.seatNames(update.getEventId()))
         .thenApply(names -> names.map(SeatGroupView.SeatNames::categories).orElse(List.of()))
         .thenApply(categories -> new EventPrices(update.getPrices()).spelledAs(categories))
         .thenApply(prices -> update.toBuilder().setPrices(prices.update()).build());
   }
 
-  private CompletionStage<Event> store(UpdateEvent update, String requestId, CallContext call) {
+  private CompletionStage<Event> store(UpdateEvent update, CallContext call) {
     var eventId = update.getEventId();
     var command = SeatCommand.newBuilder().setUpdateEvent(update).build();
     // Before the move, in case this node stops; and after it, in case a key is replaced meanwhile.
     return keepTicketsValid(update, call)
-        .thenCompose(kept -> proposer.propose(call, "UpdateEvent", requestId, eventId, command))
+        .thenCompose(kept -> CatalogProposer.propose(command, call))
         .thenCompose(
             done ->
                 ApiErrors.readBack(
@@ -217,9 +187,7 @@ final class EventRpcHandler {
       return CompletableFuture.completedStage(null);
     }
     long nowMs = clock.millis();
-    return seats
-        .groupOf(update.getEventId())
-        .read(view -> view.preview(update, nowMs), call.timeout())
+    return call.read(update.getEventId(), view -> view.preview(update, nowMs))
         .thenCompose(
             preview ->
                 preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0
@@ -228,25 +196,19 @@ final class EventRpcHandler {
   }
 
   CompletionStage<Empty> delete(DeleteEventRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     var delete =
         DeleteEvent.newBuilder()
             .setEventId(eventId)
-            .setRevision(Etags.parse("etag", in.getEtag(), violations));
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+            .setRevision(Etags.parse("etag", in.getEtag(), call.fields()));
+    call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setDeleteEvent(delete).build();
-    return proposer
-        .propose(call, "DeleteEvent", requestId, eventId, command)
-        .thenApply(done -> Empty.getDefaultInstance());
+    return CatalogProposer.propose(command, call).thenApply(done -> Empty.getDefaultInstance());
   }
 
   private CompletionStage<Event> preview(UpdateEvent update, CallContext call) {
     long nowMs = clock.millis();
-    return seats
-        .groupOf(update.getEventId())
-        .read(view -> view.preview(update, nowMs), call.timeout())
+    return call.read(update.getEventId(), view -> view.preview(update, nowMs))
         .thenApply(
             preview ->
                 switch (preview) {
@@ -256,30 +218,24 @@ final class EventRpcHandler {
   }
 
   CompletionStage<Event> publish(PublishEventRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
+    call.checkWithRequestId();
     var command =
         SeatCommand.newBuilder()
             .setPublishEvent(PublishEvent.newBuilder().setEventId(eventId))
             .build();
-    return proposer
-        .propose(call, "PublishEvent", requestId, eventId, command)
+    return CatalogProposer.propose(command, call)
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
   }
 
   CompletionStage<Event> get(GetEventRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
+    call.check();
     return read(eventId, call.canSeeDrafts(), call);
   }
 
   CompletionStage<Event> read(String eventId, boolean withDrafts, CallContext call) {
-    return seats
-        .groupOf(eventId)
-        .read(view -> view.event(eventId), call.timeout())
+    return call.read(eventId, view -> view.event(eventId))
         .thenApply(
             event ->
                 event
@@ -290,16 +246,14 @@ final class EventRpcHandler {
 
   CompletionStage<ListEventsResponse> list(ListEventsRequest in, CallContext call) {
     boolean withDrafts = call.canSeeDrafts();
-    var violations = new Violations();
     var isInScope = call.eventsInScope();
-    var query = EventQuery.parse(in, violations);
+    var query = EventQuery.parse(in, call.fields());
     var pages =
         new Paginator("ListEvents " + withDrafts + query.scope(), DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     Function<SeatGroupView.Event, String> position = query::position;
-    return seats
-        .readAll(SeatGroupView::events, Comparator.comparing(position), call.timeout())
+    return call.readAll(SeatGroupView::events, Comparator.comparing(position))
         .thenApply(
             all ->
                 all.stream()

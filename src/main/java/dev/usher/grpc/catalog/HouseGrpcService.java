@@ -3,12 +3,9 @@ package dev.usher.grpc.catalog;
 import com.google.protobuf.ByteString;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
-import dev.usher.api.house.v1.HouseServicePowerApi;
-import dev.usher.api.house.v1.ListHouseTextsRequest;
-import dev.usher.api.house.v1.ListTranslationsRequest;
+import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.SetHouseLogoRequest;
 import dev.usher.api.house.v1.SetTranslationsRequest;
-import dev.usher.api.house.v1.Translations;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryClient;
@@ -20,10 +17,8 @@ import dev.usher.directory.proto.HouseRecord;
 import dev.usher.directory.proto.UpdateHouse;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroups;
@@ -35,78 +30,66 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** The settings of the house, and its logo. */
-public final class HouseGrpcService implements HouseServicePowerApi {
+public final class HouseGrpcService {
   /** They decide where mailed links lead, and who gets the mails that bounce. */
   private static final Set<String> OPERATOR_SETTINGS = Set.of("shop_uri", "mail_sender");
 
-  private final CallAuthorizer authorizer;
-  private final AccountDirectoryClient directory;
-  private final RequestIds requestIds;
   private final ZoneId clusterZone;
   private final UploadCalls uploads;
   private final TranslationRpcHandler translations;
 
   public HouseGrpcService(
-      CallAuthorizer authorizer,
-      AccountDirectoryClient directory,
-      RequestIds requestIds,
-      ZoneId clusterZone,
-      UploadCalls uploads,
-      TranslationRpcHandler translations) {
-    this.authorizer = authorizer;
-    this.directory = directory;
-    this.requestIds = requestIds;
+      ZoneId clusterZone, UploadCalls uploads, TranslationRpcHandler translations) {
     this.clusterZone = clusterZone;
     this.uploads = uploads;
     this.translations = translations;
   }
 
-  @Override
-  public CompletionStage<House> getHouse(GetHouseRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            (in.getAllowStale() ? directory.house() : read(call))
-                .thenApply(house -> HouseMapper.toProto(house, clusterZone, in.getOmitTexts())));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(HouseServiceGrpc.getGetHouseMethod(), this::getHouse);
+    rpcs.unary(HouseServiceGrpc.getUpdateHouseMethod(), this::update);
+    rpcs.unary(HouseServiceGrpc.getSetHouseLogoMethod(), this::setLogo);
+    rpcs.unary(
+        HouseServiceGrpc.getListTranslationsMethod(), (in, call) -> translations.listPublic(in));
+    rpcs.unary(HouseServiceGrpc.getListHouseTextsMethod(), translations::listAll);
+    rpcs.unary(HouseServiceGrpc.getSetTranslationsMethod(), this::translate);
+  }
+
+  private CompletionStage<House> getHouse(GetHouseRequest in, CallContext call) {
+    return (in.getAllowStale() ? call.directory().house() : read(call))
+        .thenApply(house -> HouseMapper.toProto(house, clusterZone, in.getOmitTexts()));
   }
 
   private CompletionStage<HouseSettings> read(CallContext call) {
-    return directory.read(AccountDirectoryView::house, call.timeout());
-  }
-
-  @Override
-  public CompletionStage<House> updateHouse(UpdateHouseRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> update(in, call));
+    return call.readDirectory(AccountDirectoryView::house);
   }
 
   private CompletionStage<House> update(UpdateHouseRequest in, CallContext call) {
-    var violations = new Violations();
     var house = in.getHouse();
     boolean isOnlyLogo =
         in.hasLogoContent()
             && in.getUpdateMask().getPathsCount() == 0
             && house.toBuilder().clearEtag().build().equals(House.getDefaultInstance());
     var paths =
-        isOnlyLogo ? List.<String>of() : HouseMapper.paths(in.getUpdateMask(), house, violations);
+        isOnlyLogo
+            ? List.<String>of()
+            : HouseMapper.paths(in.getUpdateMask(), house, call.fields());
     var update =
         UpdateHouse.newBuilder()
             .addAllFields(paths)
-            .setValues(HouseMapper.parse(house, paths, violations))
-            .setVersion(Etags.parse("house.etag", house.getEtag(), violations));
-    UploadCalls.checkPicture("logo_content", in.getLogoContent(), PictureUse.LOGO, violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+            .setValues(HouseMapper.parse(house, paths, call.fields()))
+            .setVersion(Etags.parse("house.etag", house.getEtag(), call.fields()));
+    UploadCalls.checkPicture("logo_content", in.getLogoContent(), PictureUse.LOGO, call.fields());
+    call.checkWithRequestId();
     return withinRole(update, call)
         .thenCompose(
             allowed ->
                 in.hasLogoContent()
                     ? withLogo(allowed, "logo_content", in.getLogoContent())
                     : CompletableFuture.completedStage(allowed.build()))
-        .thenCompose(command -> propose("UpdateHouse", requestId, command, call));
+        .thenCompose(command -> propose(command, call));
   }
 
   /**
@@ -141,19 +124,13 @@ public final class HouseGrpcService implements HouseServicePowerApi {
             });
   }
 
-  @Override
-  public CompletionStage<House> setHouseLogo(SetHouseLogoRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> setLogo(in, call));
-  }
-
   private CompletionStage<House> setLogo(SetHouseLogoRequest in, CallContext call) {
-    var violations = new Violations();
-    UploadCalls.checkPicture("content", in.getContent(), PictureUse.LOGO, violations);
-    var update = UpdateHouse.newBuilder().setVersion(Etags.parse("etag", in.getEtag(), violations));
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    UploadCalls.checkPicture("content", in.getContent(), PictureUse.LOGO, call.fields());
+    var update =
+        UpdateHouse.newBuilder().setVersion(Etags.parse("etag", in.getEtag(), call.fields()));
+    call.checkWithRequestId();
     return withLogo(update, "content", in.getContent())
-        .thenCompose(command -> propose("SetHouseLogo", requestId, command, call));
+        .thenCompose(command -> propose(command, call));
   }
 
   private CompletionStage<UpdateHouse> withLogo(
@@ -170,40 +147,18 @@ public final class HouseGrpcService implements HouseServicePowerApi {
             });
   }
 
-  @Override
-  public CompletionStage<Translations> listTranslations(
-      ListTranslationsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> translations.listPublic(in));
-  }
-
-  @Override
-  public CompletionStage<Translations> listHouseTexts(ListHouseTextsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> translations.listAll(in, call));
-  }
-
-  @Override
-  public CompletionStage<House> setTranslations(SetTranslationsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> translate(in, call));
-  }
-
   private CompletionStage<House> translate(SetTranslationsRequest in, CallContext call) {
-    var violations = new Violations();
-    var update = translations.parse(in, violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    return propose("SetTranslations", requestId, update, call);
+    var update = translations.parse(in, call.fields());
+    call.checkWithRequestId();
+    return propose(update, call);
   }
 
-  private CompletionStage<House> propose(
-      String method, String requestId, UpdateHouse update, CallContext call) {
+  private CompletionStage<House> propose(UpdateHouse update, CallContext call) {
     Bytes fingerprint = new StateDigest().add(update).finish();
-    return directory
-        .propose(
-            RequestIds.idempotencyKey(call.userId(), method, requestId),
+    return call.propose(
+            call.requestKey(),
             fingerprint,
-            DirectoryCommand.newBuilder().setUpdateHouse(update).build(),
-            call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+            DirectoryCommand.newBuilder().setUpdateHouse(update).build())
         .thenCompose(applied -> ApiErrors.readBack(read(call)))
         .thenApply(house -> HouseMapper.toProto(house, clusterZone, false));
   }

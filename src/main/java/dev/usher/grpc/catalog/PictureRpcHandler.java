@@ -5,9 +5,7 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.SetEventPictureRequest;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.PictureRecord;
@@ -24,45 +22,33 @@ import java.util.concurrent.CompletionStage;
 final class PictureRpcHandler {
   static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
 
-  private final SeatGroups seats;
-  private final CatalogProposer proposer;
-  private final RequestIds requestIds;
   private final EventRpcHandler events;
   private final UploadCalls uploads;
 
-  PictureRpcHandler(
-      SeatGroups seats, RequestIds requestIds, EventRpcHandler events, UploadCalls uploads) {
-    this.seats = seats;
-    this.proposer = new CatalogProposer(seats);
-    this.requestIds = requestIds;
+  PictureRpcHandler(EventRpcHandler events, UploadCalls uploads) {
     this.events = events;
     this.uploads = uploads;
   }
 
   CompletionStage<Event> set(SetEventPictureRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
-    UploadCalls.checkPicture("content", in.getContent(), PictureUse.EVENT, violations);
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
+    UploadCalls.checkPicture("content", in.getContent(), PictureUse.EVENT, call.fields());
     var set =
         SetEventPicture.newBuilder()
             .setEventId(eventId)
-            .setRevision(Etags.parse("etag", in.getEtag(), violations))
+            .setRevision(Etags.parse("etag", in.getEtag(), call.fields()))
             .setStaffUserId(call.userId());
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     return uploads
         .picture("content", in.getContent(), PictureUse.EVENT)
         .thenCompose(picture -> withPicture(set, picture, call))
-        .thenCompose(
-            command -> proposer.propose(call, "SetEventPicture", requestId, eventId, command))
+        .thenCompose(command -> CatalogProposer.propose(command, call))
         .thenCompose(done -> ApiErrors.readBack(events.read(eventId, true, call)));
   }
 
   private CompletionStage<SeatCommand> withPicture(
       SetEventPicture.Builder set, PictureRecord picture, CallContext call) {
-    return seats
-        .groupOf(set.getEventId())
-        .read(view -> view.picture(picture.getPictureId()).isPresent(), call.timeout())
+    return call.read(set.getEventId(), view -> view.picture(picture.getPictureId()).isPresent())
         .thenApply(
             isStored -> {
               // The events of a run share a picture, and the log need not have it for each.

@@ -40,20 +40,19 @@ final class RunRpcHandler {
   }
 
   CompletionStage<CreateRunResponse> create(CreateRunRequest in, CallContext call) {
-    var violations = new Violations();
-    ResourceNames.validateId(in.getRunId(), "run_id", violations);
-    violations.limited("run_id", in.getRunId(), MAX_RUN_ID_LENGTH);
+    ResourceNames.validateId(in.getRunId(), "run_id", call.fields());
+    call.fields().limited("run_id", in.getRunId(), MAX_RUN_ID_LENGTH);
     var event = in.getEvent();
-    var venueId = ResourceNames.parse(event.getVenue(), "venues", "event.venue", violations);
+    var venueId = ResourceNames.parse(event.getVenue(), "venues", "event.venue", call.fields());
     var paths = new ArrayList<>(EventMapper.allPaths());
     if (!event.hasStartTime()) {
       paths.remove("start_time");
     }
-    var ownZone = EventMapper.parse(event, paths, violations).getTimeZone();
+    var ownZone = EventMapper.parse(event, paths, call.fields()).getTimeZone();
     if (in.getLocalStartTimesCount() == 0 || in.getLocalStartTimesCount() > MAX_EVENTS) {
-      violations.add("local_start_times", "must be 1 to " + MAX_EVENTS);
+      call.fields().add("local_start_times", "must be 1 to " + MAX_EVENTS);
     }
-    violations.check();
+    call.check();
     return venues
         .read(venueId, call)
         .thenApply(venue -> ownZone.isEmpty() ? venue.getTimeZone() : ownZone)
@@ -134,7 +133,7 @@ final class RunRpcHandler {
       throw ApiErrors.outcomeUnknown();
     }
     return CompletableFuture.completedStage(request)
-        .thenCompose(next -> events.create(next, call))
+        .thenCompose(next -> events.create(next, call.withRequest(next)))
         .handle(
             (created, failure) -> {
               if (failure == null) {

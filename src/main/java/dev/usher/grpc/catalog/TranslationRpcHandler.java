@@ -70,13 +70,9 @@ public record TranslationRpcHandler(
 
   CompletionStage<Translations> listAll(ListHouseTextsRequest in, CallContext call) {
     var language = language(in.getLanguageCode());
-    return seats
-        .readAll(
-            this::shows,
-            Comparator.comparingLong(show -> show.event().startTimeMs()),
-            call.timeout())
+    return call.readAll(this::shows, Comparator.comparingLong(show -> show.event().startTimeMs()))
         .thenCombine(
-            directory.read(AccountDirectoryView::house, call.timeout()),
+            call.readDirectory(AccountDirectoryView::house),
             (shows, house) -> {
               var texts = texts(house, shows);
               house.translations().all().stream()

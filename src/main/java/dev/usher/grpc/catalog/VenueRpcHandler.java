@@ -3,6 +3,7 @@ package dev.usher.grpc.catalog;
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.DeleteVenueRequest;
+import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
 import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.ListVenuesRequest;
@@ -10,21 +11,18 @@ import dev.usher.api.catalog.v1.ListVenuesResponse;
 import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.CopyVenueDetails;
 import dev.usher.seats.proto.DeleteVenue;
+import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateVenue;
 import dev.usher.seats.proto.UseVenue;
@@ -35,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Creates, changes, deletes and reads venues. A venue's events may be in any group, so an update
@@ -43,70 +42,52 @@ import java.util.concurrent.CompletionStage;
 final class VenueRpcHandler {
   private static final Paginator VENUE_PAGES = new Paginator("ListVenues", 50, 500);
 
-  private final SeatGroups seats;
-  private final AccountDirectoryClient directory;
-  private final CatalogProposer proposer;
-  private final RequestIds requestIds;
   private final ZoneId clusterZone;
   private final UploadCalls uploads;
 
-  VenueRpcHandler(
-      SeatGroups seats,
-      AccountDirectoryClient directory,
-      RequestIds requestIds,
-      ZoneId clusterZone,
-      UploadCalls uploads) {
-    this.seats = seats;
-    this.directory = directory;
-    this.proposer = new CatalogProposer(seats);
-    this.requestIds = requestIds;
+  VenueRpcHandler(ZoneId clusterZone, UploadCalls uploads) {
     this.clusterZone = clusterZone;
     this.uploads = uploads;
   }
 
-  private boolean canChange() {
-    return ClusterFeature.CATALOG_CHANGES.isOn(seats.all());
+  private static boolean canChange(CallContext call) {
+    return ClusterFeature.CATALOG_CHANGES.isOn(call.seats().all());
   }
 
-  private void requireVersionEverywhere(SeatCommand command) {
-    seats.all().forEach(group -> CatalogProposer.requireVersion(command, group.clusterVersion()));
+  private static void requireVersionEverywhere(SeatCommand command, CallContext call) {
+    call.seats()
+        .all()
+        .forEach(group -> CatalogProposer.requireVersion(command, group.clusterVersion()));
   }
 
   CompletionStage<Venue> create(CreateVenueRequest in, CallContext call) {
-    var violations = new Violations();
-    return VenueImport.parse(in, !canChange(), uploads, violations)
-        .thenCompose(parsed -> create(parsed, in, violations, call));
+    return VenueImport.parse(in, !canChange(call), uploads, call.fields())
+        .thenCompose(parsed -> create(parsed, in, call));
   }
 
   private CompletionStage<Venue> create(
-      VenueImport parsed, CreateVenueRequest in, Violations violations, CallContext call) {
+      VenueImport parsed, CreateVenueRequest in, CallContext call) {
     if (call.isExpired()) {
       throw ApiErrors.deadlineExceeded();
     }
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     var defaultZone =
-        directory
-            .read(AccountDirectoryView::house, call.timeout())
+        call.readDirectory(AccountDirectoryView::house)
             .thenApply(house -> house.zone(clusterZone).getId());
     if (in.getValidateOnly()) {
       return defaultZone.thenApply(zone -> parsed.preview(zone, in.getPreviewPlan()));
     }
     return defaultZone.thenCompose(
-        zone ->
-            orRepeated(parsed, in, call)
-                .thenCompose(imported -> store(imported, zone, requestId, call)));
+        zone -> orRepeated(parsed, in, call).thenCompose(imported -> store(imported, zone, call)));
   }
 
   private CompletionStage<VenueImport> orRepeated(
       VenueImport parsed, CreateVenueRequest in, CallContext call) {
     var id = in.getVenueId();
-    return seats
-        .groupOf(id)
-        .read(
+    return call.read(
+            id,
             view ->
-                view.venue(id).flatMap(venue -> view.plan(id).map(plan -> Map.entry(venue, plan))),
-            call.timeout())
+                view.venue(id).flatMap(venue -> view.plan(id).map(plan -> Map.entry(venue, plan))))
         .thenApply(
             stored ->
                 stored
@@ -114,44 +95,35 @@ final class VenueRpcHandler {
                     .orElse(parsed));
   }
 
-  private CompletionStage<Venue> store(
-      VenueImport imported, String defaultZone, String requestId, CallContext call) {
+  private CompletionStage<Venue> store(VenueImport imported, String defaultZone, CallContext call) {
     var venue = imported.venue().toBuilder();
-    if (venue.getTimeZone().isEmpty() && canChange()) {
+    if (venue.getTimeZone().isEmpty() && canChange(call)) {
       venue.setDefaultTimeZone(defaultZone);
     }
     var command = SeatCommand.newBuilder().setCreateVenue(venue).build();
     if (!venue.getBestSeatId().isEmpty()) {
-      requireVersionEverywhere(command);
+      requireVersionEverywhere(command, call);
     }
-    return proposer
-        .propose(call, "CreateVenue", requestId, venue.getVenueId(), command)
+    return CatalogProposer.propose(command, call)
         .thenCompose(done -> ApiErrors.readBack(read(venue.getVenueId(), call)))
         .thenApply(created -> created.toBuilder().addAllFindings(imported.findings()).build());
   }
 
   CompletionStage<Venue> get(GetVenueRequest in, CallContext call) {
-    var violations = new Violations();
-    var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
-    violations.check();
+    var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
+    call.check();
     return read(venueId, call);
   }
 
   CompletionStage<SeatingPlan> plan(GetVenuePlanRequest in, CallContext call) {
-    var violations = new Violations();
-    var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
-    violations.check();
-    return seats
-        .groupOf(venueId)
-        .read(view -> view.plan(venueId), call.timeout())
+    var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
+    return call.read(venueId, view -> view.plan(venueId))
         .thenApply(plan -> plan.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenApply(plan -> VenueMapper.seatingPlan("", plan));
   }
 
   CompletionStage<Venue> read(String venueId, CallContext call) {
-    return seats
-        .groupOf(venueId)
-        .read(view -> view.venue(venueId), call.timeout())
+    return call.read(venueId, view -> view.venue(venueId))
         .thenApply(
             venue ->
                 venue
@@ -160,14 +132,8 @@ final class VenueRpcHandler {
   }
 
   CompletionStage<ListVenuesResponse> list(ListVenuesRequest in, CallContext call) {
-    var violations = new Violations();
-    var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
-    return seats
-        .readAll(
-            SeatGroupView::venues,
-            Comparator.comparing(SeatGroupView.Venue::venueId),
-            call.timeout())
+    var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
+    return call.readAll(SeatGroupView::venues, Comparator.comparing(SeatGroupView.Venue::venueId))
         .thenApply(
             all -> {
               var page =
@@ -185,12 +151,11 @@ final class VenueRpcHandler {
 
   /** Repeating the call completes one that has not reached all events. */
   CompletionStage<Venue> update(UpdateVenueRequest in, CallContext call) {
-    var violations = new Violations();
     var venue = in.getVenue();
-    var venueId = ResourceNames.parse(venue.getName(), "venues", "venue.name", violations);
+    var venueId = ResourceNames.parse(venue.getName(), "venues", "venue.name", call.fields());
     var paths =
         new ArrayList<>(
-            UpdateMasks.paths(in.getUpdateMask(), venue, VenueMapper::isEditable, violations));
+            UpdateMasks.paths(in.getUpdateMask(), venue, VenueMapper::isEditable, call.fields()));
     if (UpdateMasks.isWhole(in.getUpdateMask()) && venue.getBestSeatId().isEmpty()) {
       // A program that does not know the field must not clear it.
       paths.remove(VenueMapper.BEST_SEAT);
@@ -199,14 +164,13 @@ final class VenueRpcHandler {
         UpdateVenue.newBuilder()
             .setVenueId(venueId)
             .addAllFields(paths)
-            .setValues(VenueMapper.parse(venue, paths, violations))
-            .setRevision(Etags.parse("venue.etag", venue.getEtag(), violations));
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+            .setValues(VenueMapper.parse(venue, paths, call.fields()))
+            .setRevision(Etags.parse("venue.etag", venue.getEtag(), call.fields()));
+    call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setUpdateVenue(update).build();
-    requireVersionEverywhere(command);
+    requireVersionEverywhere(command, call);
     return checkBestSeat(venueId, update.getValues().getBestSeatId(), call)
-        .thenCompose(valid -> proposer.propose(call, "UpdateVenue", requestId, venueId, command))
+        .thenCompose(valid -> CatalogProposer.propose(command, call))
         .thenCompose(done -> ApiErrors.readBack(find(venueId, call)))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(venue.getName())))
         .thenCompose(
@@ -219,19 +183,16 @@ final class VenueRpcHandler {
     if (seatId.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    return seats
-        .groupOf(venueId)
-        .read(view -> view.plan(venueId), call.timeout())
+    return call.read(venueId, view -> view.plan(venueId))
         .thenAccept(
             plan -> {
-              var violations = new Violations();
-              plan.ifPresent(found -> VenueMapper.checkBestSeat(seatId, found, violations));
-              violations.check();
+              plan.ifPresent(found -> VenueMapper.checkBestSeat(seatId, found, call.fields()));
+              call.check();
             });
   }
 
   private CompletionStage<Optional<SeatGroupView.Venue>> find(String venueId, CallContext call) {
-    return seats.groupOf(venueId).read(view -> view.venue(venueId), call.timeout());
+    return call.read(venueId, view -> view.venue(venueId));
   }
 
   private CompletionStage<Void> copyToEvents(SeatGroupView.Venue venue, CallContext call) {
@@ -242,16 +203,9 @@ final class VenueRpcHandler {
             .setStaffUserId(call.userId());
     var command = SeatCommand.newBuilder().setCopyVenueDetails(copy).build();
     return CompletableFuture.allOf(
-        seats.all().stream()
-            .map(group -> proposeTo(group, command, call).toCompletableFuture())
+        call.seats().all().stream()
+            .map(group -> call.propose(group, "", command).toCompletableFuture())
             .toArray(CompletableFuture[]::new));
-  }
-
-  private CompletionStage<Void> proposeTo(
-      Replica<SeatGroupView> group, SeatCommand command, CallContext call) {
-    return seats
-        .proposeTo(group, command, call.timeout())
-        .thenAccept(outcome -> ApiErrors.requireApplied(outcome, group.leader()));
   }
 
   /**
@@ -262,16 +216,16 @@ final class VenueRpcHandler {
    * @return false if the venue is deleted
    */
   CompletionStage<Boolean> attach(String eventId, SeatGroupView.Venue copied, CallContext call) {
-    if (!canChange()) {
+    if (!canChange(call)) {
       return CompletableFuture.completedStage(true);
     }
     var venueId = copied.venueId();
-    var group = seats.groupOf(venueId);
+    var group = call.seats().groupOf(venueId);
     var use = SeatCommand.newBuilder().setUseVenue(UseVenue.newBuilder().setVenueId(venueId));
-    CompletionStage<Void> used =
-        group.equals(seats.groupOf(eventId))
+    CompletionStage<?> used =
+        group.equals(call.seats().groupOf(eventId))
             ? CompletableFuture.completedStage(null)
-            : proposeTo(group, use.build(), call);
+            : call.propose(group, "", use.build());
     return used.thenCompose(done -> find(venueId, call))
         .thenCompose(
             venue ->
@@ -281,33 +235,27 @@ final class VenueRpcHandler {
   }
 
   CompletionStage<Empty> delete(DeleteVenueRequest in, CallContext call) {
-    var violations = new Violations();
-    var venueId = ResourceNames.parse(in.getName(), "venues", "name", violations);
+    var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
     var delete =
         DeleteVenue.newBuilder()
             .setVenueId(venueId)
-            .setRevision(Etags.parse("etag", in.getEtag(), violations));
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    requireVersionEverywhere(SeatCommand.newBuilder().setDeleteVenue(delete).build());
-    return seats
-        .groupOf(venueId)
-        .read(SeatGroupView::revision, call.timeout())
+            .setRevision(Etags.parse("etag", in.getEtag(), call.fields()));
+    call.checkWithRequestId();
+    requireVersionEverywhere(SeatCommand.newBuilder().setDeleteVenue(delete).build(), call);
+    return call.read(venueId, SeatGroupView::revision)
         .thenCompose(
             revision ->
                 requireNoEvents(venueId, call)
                     .thenApply(none -> delete.setCheckedRevision(revision)))
         .thenApply(checked -> SeatCommand.newBuilder().setDeleteVenue(checked).build())
-        .thenCompose(command -> proposer.propose(call, "DeleteVenue", requestId, venueId, command))
+        .thenCompose(command -> CatalogProposer.propose(command, call))
         .thenApply(done -> Empty.getDefaultInstance());
   }
 
   private CompletionStage<Void> requireNoEvents(String venueId, CallContext call) {
-    return seats
-        .readAll(
+    return call.readAll(
             view -> view.events().stream().filter(e -> e.venueId().equals(venueId)).toList(),
-            Comparator.comparing(SeatGroupView.Event::eventId),
-            call.timeout())
+            Comparator.comparing(SeatGroupView.Event::eventId))
         .thenAccept(
             events -> {
               if (!events.isEmpty()) {
@@ -319,5 +267,33 @@ final class VenueRpcHandler {
                     Map.of("name", name));
               }
             });
+  }
+
+  /** A plan never changes, so a lagging replica is as good as any, unless the plan is new. */
+  CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, CallContext call) {
+    var planId = ResourceNames.parse(in.getName(), "seatingPlans", "name", call.fields());
+    call.check();
+    return findPlan(call, group -> group.readStale(view -> view.seatingPlan(planId)))
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedFuture(found)
+                    : findPlan(
+                        call,
+                        group -> group.read(view -> view.seatingPlan(planId), call.timeout())))
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenApply(plan -> VenueMapper.seatingPlan(in.getName(), plan));
+  }
+
+  private CompletionStage<Optional<Plan>> findPlan(
+      CallContext call, Function<Replica<SeatGroupView>, CompletionStage<Optional<Plan>>> read) {
+    CompletionStage<Optional<Plan>> found = CompletableFuture.completedFuture(Optional.empty());
+    for (var group : call.seats().all()) {
+      found =
+          found.thenCompose(
+              plan ->
+                  plan.isPresent() ? CompletableFuture.completedFuture(plan) : read.apply(group));
+    }
+    return found;
   }
 }

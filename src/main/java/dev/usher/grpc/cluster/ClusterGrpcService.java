@@ -1,33 +1,21 @@
 package dev.usher.grpc.cluster;
 
-import dev.usher.api.cluster.v1.AddMemberRequest;
-import dev.usher.api.cluster.v1.ClusterServicePowerApi;
+import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.ClusterStatus;
-import dev.usher.api.cluster.v1.DrainMemberRequest;
-import dev.usher.api.cluster.v1.ExportSnapshotRequest;
-import dev.usher.api.cluster.v1.ExportSnapshotResponse;
-import dev.usher.api.cluster.v1.GetClusterStatusRequest;
-import dev.usher.api.cluster.v1.GetMetricsRequest;
 import dev.usher.api.cluster.v1.GetMetricsResponse;
 import dev.usher.api.cluster.v1.Group;
 import dev.usher.api.cluster.v1.GroupConsistency;
 import dev.usher.api.cluster.v1.GroupStatus;
 import dev.usher.api.cluster.v1.Node;
-import dev.usher.api.cluster.v1.PromoteMemberRequest;
-import dev.usher.api.cluster.v1.RemoveMemberRequest;
 import dev.usher.api.cluster.v1.ReplicaDigest;
 import dev.usher.api.cluster.v1.TransferLeadershipRequest;
-import dev.usher.api.cluster.v1.UndrainMemberRequest;
 import dev.usher.api.cluster.v1.VerifyConsistencyRequest;
 import dev.usher.api.cluster.v1.VerifyConsistencyResponse;
-import dev.usher.api.cluster.v1.WatchClusterRequest;
-import dev.usher.api.cluster.v1.WatchClusterResponse;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
@@ -48,62 +36,51 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.apache.pekko.NotUsed;
-import org.apache.pekko.grpc.javadsl.Metadata;
-import org.apache.pekko.stream.javadsl.Source;
 
 /** Status and administration of nodes and Raft groups. */
-public final class ClusterGrpcService implements ClusterServicePowerApi {
-  private final CallAuthorizer authorizer;
+public final class ClusterGrpcService {
   private final ClusterControl cluster;
   private final MemberRpcHandler members;
-  private final RequestIds requestIds;
   private final SnapshotExportRpcHandler snapshots;
   private final ClusterWatch watch;
   private final Supplier<CompletionStage<String>> metrics;
 
   public ClusterGrpcService(
-      CallAuthorizer authorizer,
       ClusterControl cluster,
       MemberRpcHandler members,
-      RequestIds requestIds,
       SnapshotExportRpcHandler snapshots,
       ClusterWatch watch,
       Supplier<CompletionStage<String>> metrics) {
-    this.authorizer = authorizer;
     this.cluster = cluster;
     this.members = members;
-    this.requestIds = requestIds;
     this.snapshots = snapshots;
     this.watch = watch;
     this.metrics = metrics;
   }
 
-  @Override
-  public CompletionStage<ClusterStatus> getClusterStatus(
-      GetClusterStatusRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> cluster.status().thenApply(ClusterGrpcService::message));
-  }
-
-  @Override
-  public Source<ExportSnapshotResponse, NotUsed> exportSnapshot(
-      ExportSnapshotRequest in, Metadata metadata) {
-    return authorizer.stream(in, metadata, call -> snapshots.export(in, call));
-  }
-
-  @Override
-  public CompletionStage<VerifyConsistencyResponse> verifyConsistency(
-      VerifyConsistencyRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> verifyConsistency(in, call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(
+        ClusterServiceGrpc.getGetClusterStatusMethod(),
+        (in, call) -> cluster.status().thenApply(ClusterGrpcService::message));
+    rpcs.stream(ClusterServiceGrpc.getExportSnapshotMethod(), snapshots::export);
+    rpcs.unary(ClusterServiceGrpc.getVerifyConsistencyMethod(), this::verifyConsistency);
+    rpcs.stream(ClusterServiceGrpc.getWatchClusterMethod(), (in, call) -> watch.watch());
+    rpcs.unary(ClusterServiceGrpc.getGetMetricsMethod(), (in, call) -> readMetrics());
+    rpcs.unary(ClusterServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership);
+    rpcs.unary(ClusterServiceGrpc.getAddMemberMethod(), members::add);
+    rpcs.unary(ClusterServiceGrpc.getPromoteMemberMethod(), members::promote);
+    rpcs.unary(ClusterServiceGrpc.getRemoveMemberMethod(), members::remove);
+    rpcs.unary(ClusterServiceGrpc.getDrainMemberMethod(), members::drain);
+    rpcs.unary(ClusterServiceGrpc.getUndrainMemberMethod(), members::undrain);
   }
 
   private CompletionStage<VerifyConsistencyResponse> verifyConsistency(
       VerifyConsistencyRequest in, CallContext call) {
-    var violations = new Violations();
     var group =
-        in.getGroup().isEmpty() ? Optional.<GroupId>empty() : parseGroup(in.getGroup(), violations);
-    violations.check();
+        in.getGroup().isEmpty()
+            ? Optional.<GroupId>empty()
+            : parseGroup(in.getGroup(), call.fields());
+    call.check();
     return cluster
         .status()
         .thenCompose(
@@ -176,17 +153,6 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
     };
   }
 
-  @Override
-  public Source<WatchClusterResponse, NotUsed> watchCluster(
-      WatchClusterRequest in, Metadata metadata) {
-    return authorizer.stream(in, metadata, call -> watch.watch());
-  }
-
-  @Override
-  public CompletionStage<GetMetricsResponse> getMetrics(GetMetricsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> readMetrics());
-  }
-
   private CompletionStage<GetMetricsResponse> readMetrics() {
     try {
       return metrics.get().thenApply(text -> GetMetricsResponse.newBuilder().setText(text).build());
@@ -195,21 +161,14 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
     }
   }
 
-  @Override
-  public CompletionStage<ClusterStatus> transferLeadership(
-      TransferLeadershipRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> transferLeadership(in));
-  }
-
-  private CompletionStage<ClusterStatus> transferLeadership(TransferLeadershipRequest in) {
-    var violations = new Violations();
-    var group = parseGroup(in.getGroup(), violations);
+  private CompletionStage<ClusterStatus> transferLeadership(
+      TransferLeadershipRequest in, CallContext call) {
+    var group = parseGroup(in.getGroup(), call.fields());
     var target =
         in.getTarget().isEmpty()
             ? Optional.<NodeId>empty()
-            : parseId(in.getTarget(), "nodes", "target", NodeId::new, violations);
-    requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+            : parseId(in.getTarget(), "nodes", "target", NodeId::new, call.fields());
+    call.checkWithRequestId();
     return cluster
         .status()
         .thenCompose(
@@ -233,31 +192,6 @@ public final class ClusterGrpcService implements ClusterServicePowerApi {
                           Map.of("group", in.getGroup()));
                 })
         .thenApply(ClusterGrpcService::message);
-  }
-
-  @Override
-  public CompletionStage<ClusterStatus> addMember(AddMemberRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> members.add(in, call));
-  }
-
-  @Override
-  public CompletionStage<ClusterStatus> promoteMember(PromoteMemberRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> members.promote(in, call));
-  }
-
-  @Override
-  public CompletionStage<ClusterStatus> removeMember(RemoveMemberRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> members.remove(in, call));
-  }
-
-  @Override
-  public CompletionStage<ClusterStatus> drainMember(DrainMemberRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> members.drain(in, call));
-  }
-
-  @Override
-  public CompletionStage<ClusterStatus> undrainMember(UndrainMemberRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> members.undrain(in, call));
   }
 
   static Optional<GroupId> parseGroup(String name, Violations violations) {

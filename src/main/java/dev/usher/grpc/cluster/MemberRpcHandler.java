@@ -9,7 +9,6 @@ import dev.usher.api.cluster.v1.UndrainMemberRequest;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.PeerAddress;
@@ -27,50 +26,40 @@ public final class MemberRpcHandler {
 
   private final MemberControl members;
   private final ClusterControl cluster;
-  private final RequestIds requestIds;
 
-  public MemberRpcHandler(MemberControl members, ClusterControl cluster, RequestIds requestIds) {
+  public MemberRpcHandler(MemberControl members, ClusterControl cluster) {
     this.members = members;
     this.cluster = cluster;
-    this.requestIds = requestIds;
   }
 
   CompletionStage<ClusterStatus> add(AddMemberRequest in, CallContext call) {
-    var violations = new Violations();
-    var address = parseAddress(in.getPeerAddress(), violations);
+    var address = parseAddress(in.getPeerAddress(), call.fields());
     return change(
-        in.getName(),
-        in.getRequestId(),
-        violations,
-        call,
-        (node, timeout) -> members.add(node, address.orElseThrow(), timeout));
+        in.getName(), call, (node, timeout) -> members.add(node, address.orElseThrow(), timeout));
   }
 
   CompletionStage<ClusterStatus> promote(PromoteMemberRequest in, CallContext call) {
-    return change(in.getName(), in.getRequestId(), new Violations(), call, members::promote);
+    return change(in.getName(), call, members::promote);
   }
 
   CompletionStage<ClusterStatus> remove(RemoveMemberRequest in, CallContext call) {
-    return change(in.getName(), in.getRequestId(), new Violations(), call, members::remove);
+    return change(in.getName(), call, members::remove);
   }
 
   CompletionStage<ClusterStatus> drain(DrainMemberRequest in, CallContext call) {
-    return change(in.getName(), in.getRequestId(), new Violations(), call, members::drain);
+    return change(in.getName(), call, members::drain);
   }
 
   CompletionStage<ClusterStatus> undrain(UndrainMemberRequest in, CallContext call) {
-    return change(in.getName(), in.getRequestId(), new Violations(), call, members::undrain);
+    return change(in.getName(), call, members::undrain);
   }
 
   private CompletionStage<ClusterStatus> change(
       String name,
-      String requestId,
-      Violations violations,
       CallContext call,
       BiFunction<NodeId, Duration, CompletionStage<MemberControl.MemberOutcome>> change) {
-    var node = ClusterGrpcService.parseId(name, "nodes", "name", NodeId::new, violations);
-    requestIds.orRandom(requestId, violations);
-    violations.check();
+    var node = ClusterGrpcService.parseId(name, "nodes", "name", NodeId::new, call.fields());
+    call.checkWithRequestId();
     // The rest is for reading the status that is returned.
     var timeout = call.timeout().multipliedBy(9).dividedBy(10);
     return change

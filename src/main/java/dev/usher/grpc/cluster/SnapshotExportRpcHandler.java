@@ -8,7 +8,6 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.ExceptionMapper;
-import dev.usher.grpc.Violations;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.cluster.ClusterControl;
@@ -41,9 +40,8 @@ public final class SnapshotExportRpcHandler {
   }
 
   Source<ExportSnapshotResponse, NotUsed> export(ExportSnapshotRequest in, CallContext call) {
-    var violations = new Violations();
-    var group = ClusterGrpcService.parseGroup(in.getGroup(), violations);
-    violations.check();
+    var group = ClusterGrpcService.parseGroup(in.getGroup(), call.fields());
+    call.check();
     return Source.lazySource(() -> open(group.orElseThrow(), call))
         .mapMaterializedValue(inner -> NotUsed.getInstance())
         .via(drainControl.untilShutdown());

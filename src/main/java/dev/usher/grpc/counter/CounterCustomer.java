@@ -2,7 +2,6 @@ package dev.usher.grpc.counter;
 
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -10,7 +9,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.raft.Bytes;
 import java.util.concurrent.CompletableFuture;
@@ -28,27 +26,26 @@ import java.util.function.Predicate;
 record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) {
   private static final int MAX_NAME_LENGTH = 100;
 
-  static CounterCustomer parse(
-      Customer in, String bookingId, CallContext call, Violations violations) {
+  static CounterCustomer parse(Customer in, String bookingId, CallContext call) {
     var name =
-        violations.optionalName("customer.display_name", in.getDisplayName(), MAX_NAME_LENGTH);
+        call.fields().optionalName("customer.display_name", in.getDisplayName(), MAX_NAME_LENGTH);
     var guest =
         CreateRecipient.newBuilder()
             .setUserId(ResourceIds.recipientId(call.userId(), bookingId, "customer"))
             .setEmail(in.getEmail().isBlank() ? "" : BuyerRpcHandler.email(in.getEmail()))
             .setDisplayName(name)
-            .setLanguage(BuyerRpcHandler.language(in.getLanguage(), violations))
+            .setLanguage(BuyerRpcHandler.language(in.getLanguage(), call.fields()))
             .build();
     if (in.getAccount() && guest.getEmail().isEmpty()) {
-      violations.add("customer.email", "is required to find the account");
+      call.fields().add("customer.email", "is required to find the account");
     }
     if (in.getUser().isEmpty()) {
       return new CounterCustomer("", in.getAccount(), guest);
     }
     if (!guest.getEmail().isEmpty() || !name.isEmpty()) {
-      violations.add("customer.user", "give either user, or email and display_name");
+      call.fields().add("customer.user", "give either user, or email and display_name");
     }
-    var userId = ResourceNames.parse(in.getUser(), "users", "customer.user", violations);
+    var userId = ResourceNames.parse(in.getUser(), "users", "customer.user", call.fields());
     return new CounterCustomer(userId, false, guest);
   }
 
@@ -61,26 +58,23 @@ record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) 
    * of an account whose address is unproved it takes a guest with that address: the tickets go to
    * the mailbox, and the account shows them once it is confirmed.
    */
-  CompletionStage<String> resolve(
-      AccountDirectoryClient directory, Predicate<User> isUnproved, CallContext call) {
+  CompletionStage<String> resolve(Predicate<User> isUnproved, CallContext call) {
     if (isNobody()) {
       return CompletableFuture.completedStage(guest.getUserId());
     }
     if (isAccount) {
-      return directory
-          // A repeated request stays with its guest, also if the account was confirmed since.
-          .read(
-              view -> view.user(guest.getUserId()).or(() -> view.userByEmail(guest.getEmail())),
-              call.timeout())
+      // A repeated request stays with its guest, also if the account was confirmed since.
+      return call.readDirectory(
+              view -> view.user(guest.getUserId()).or(() -> view.userByEmail(guest.getEmail())))
           .thenApply(found -> found.orElseThrow(CounterCustomer::noAccount))
           .thenCompose(
               user ->
                   user.guest() || isUnproved.test(user)
-                      ? createGuest(directory, call)
+                      ? createGuest(call)
                       : CompletableFuture.completedStage(user.userId()));
     }
     if (!userId.isEmpty()) {
-      return directory
+      return call.directory()
           .user(userId, call.timeout())
           .thenApply(
               found ->
@@ -88,15 +82,12 @@ record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) 
                       .map(User::userId)
                       .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId))));
     }
-    return createGuest(directory, call);
+    return createGuest(call);
   }
 
-  private CompletionStage<String> createGuest(AccountDirectoryClient directory, CallContext call) {
+  private CompletionStage<String> createGuest(CallContext call) {
     var create = DirectoryCommand.newBuilder().setCreateRecipient(guest).build();
-    return directory
-        .propose("", Bytes.EMPTY, create, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
-        .thenApply(created -> guest.getUserId());
+    return call.propose("", Bytes.EMPTY, create).thenApply(created -> guest.getUserId());
   }
 
   private static ApiErrors.CallException noAccount() {

@@ -12,13 +12,11 @@ import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.seats.SeatLimits;
@@ -30,24 +28,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Quotes, holds, sells and reserves seats at the counter. */
-record CounterSaleRpcHandler(
-    CounterLog log,
-    AccountDirectoryClient directory,
-    Predicate<User> isUnproved,
-    RequestIds requestIds) {
+record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
 
   CompletionStage<Hold> quote(QuoteSeatsRequest in, CallContext call) {
-    var violations = new Violations();
-    var seats = parseChoice(in.getParent(), in.getChoice(), call, violations);
-    violations.check();
-    return SeatRequests.spell(seats, log.seats(), call)
+    var seats = parseChoice(in.getParent(), in.getChoice(), call);
+    call.check();
+    return SeatRequests.spell(seats, call)
         .thenCompose(
             spelled ->
-                log.seats()
-                    .groupOf(spelled.getEventId())
-                    .read(
-                        view -> view.counter().quote(spelled, view.revision(), view.timeMs()),
-                        call.timeout()))
+                call.read(
+                    spelled.getEventId(),
+                    view -> view.counter().quote(spelled, view.revision(), view.timeMs())))
         .thenApply(
             result -> {
               if (result.hasRefusal()) {
@@ -62,100 +53,94 @@ record CounterSaleRpcHandler(
   }
 
   CompletionStage<Hold> hold(HoldSeatsRequest in, CallContext call) {
-    var violations = new Violations();
-    var seats = parseChoice(in.getParent(), in.getChoice(), call, violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var key = RequestIds.idempotencyKey(call.userId(), "HoldSeats", requestId);
-    seats.setHoldId(ResourceIds.holdId(call.userId(), key));
-    return SeatRequests.spell(seats, log.seats(), call)
+    var seats = parseChoice(in.getParent(), in.getChoice(), call);
+    call.checkWithRequestId();
+
+    seats.setHoldId(ResourceIds.holdId(call.userId(), call.requestKey()));
+    return SeatRequests.spell(seats, call)
         .thenApply(spelled -> SeatCommand.newBuilder().setHoldAtCounter(spelled))
-        .thenCompose(command -> log.propose(key, seats.getEventId(), command, call))
+        .thenCompose(command -> call.propose(command.build()))
         .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
   }
 
   CompletionStage<Empty> release(ReleaseSeatsRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", violations);
-    violations.check();
+    var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
+    call.check();
     var command = SeatCommand.newBuilder();
     command
         .getDeleteHoldBuilder()
         .setEventId(name.eventId())
         .setHoldId(name.id())
         .setUserId(call.userId());
-    return log.propose("", name.eventId(), command, call)
-        .thenApply(done -> Empty.getDefaultInstance());
+    return call.propose("", command.build()).thenApply(done -> Empty.getDefaultInstance());
   }
 
   CompletionStage<Booking> sell(SellTicketsRequest in, CallContext call) {
-    var violations = new Violations();
-    var sale = parseSale(in, call, violations);
-    var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call, violations);
-    sale.setExpected(TillPayment.expected(in.getExpectedTotal(), violations))
+    var sale = parseSale(in, call);
+    var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call);
+    sale.setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()))
         .setFreeReason(
-            violations.lines("free_reason", in.getFreeReason(), SeatLimits.MAX_TEXT_LENGTH));
+            call.fields().lines("free_reason", in.getFreeReason(), SeatLimits.MAX_TEXT_LENGTH));
     if (in.hasTender() != sale.getFreeReason().isEmpty()) {
-      violations.add("tender", "give either tender or free_reason");
+      call.fields().add("tender", "give either tender or free_reason");
     }
     if (!in.hasTender()) {
-      violations.check();
+      call.check();
       return propose(sale, customer, call);
     }
-    var payment = TillPayment.parse(in.getTender(), violations);
-    violations.check();
+    var payment = TillPayment.parse(in.getTender(), call.fields());
+    call.check();
     return payment
-        .findShift(directory, call)
+        .findShift(call)
         .thenCompose(
             shift -> propose(sale.addPayments(payment.money()).setShift(shift), customer, call));
   }
 
   CompletionStage<Booking> reserve(ReserveTicketsRequest in, CallContext call) {
-    var violations = new Violations();
     var common =
         SellTicketsRequest.newBuilder()
             .setParent(in.getParent())
             .setChoice(in.getChoice())
             .setHold(in.getHold())
             .setRequestId(in.getRequestId());
-    var sale = parseSale(common.build(), call, violations).setPayByMillis(0);
-    var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call, violations);
+    var sale = parseSale(common.build(), call).setPayByMillis(0);
+    var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call);
     if (in.hasPayByTime() && !Timestamps.isValid(in.getPayByTime())) {
-      violations.add("pay_by_time", "is not a valid time");
+      call.fields().add("pay_by_time", "is not a valid time");
     } else if (in.hasPayByTime()) {
       sale.setPayByMillis(Math.max(1, Timestamps.toMillis(in.getPayByTime())));
     }
-    violations.check();
+    call.check();
     return propose(sale, customer, call);
   }
 
   /** Reads the seats and the request id. */
-  private static SellTickets.Builder parseSale(
-      SellTicketsRequest in, CallContext call, Violations violations) {
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    var seats = SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call, violations);
-    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+  private static SellTickets.Builder parseSale(SellTicketsRequest in, CallContext call) {
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    var seats = SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call);
+    var requestId =
+        call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     return SellTickets.newBuilder()
         .setSeats(seats)
         .setBookingId(ResourceIds.counterBookingId(call.userId(), seats.getEventId(), requestId));
   }
 
   private static CreateHold.Builder parseChoice(
-      String parent, SeatChoice choice, CallContext call, Violations violations) {
-    var eventId = ResourceNames.parse(parent, "events", "parent", violations);
-    return SeatRequests.ofSale(eventId, choice, "", call, violations);
+      String parent, SeatChoice choice, CallContext call) {
+    var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
+    return SeatRequests.ofSale(eventId, choice, "", call);
   }
 
   private CompletionStage<Booking> propose(
       SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
-    return SeatRequests.spell(sale.getSeats().toBuilder(), log.seats(), call)
+    return SeatRequests.spell(sale.getSeats().toBuilder(), call)
         .thenAccept(sale::setSeats)
-        .thenCompose(spelled -> customer.resolve(directory, isUnproved, call))
+        .thenCompose(spelled -> customer.resolve(isUnproved, call))
         .thenCompose(
             userId -> {
               sale.setUserId(userId).setNoCustomer(customer.isNobody());
               var command = SeatCommand.newBuilder().setSellTickets(withDigest(sale));
-              return log.change(sale.getSeats().getEventId(), command, call);
+              return log.change(command, call);
             });
   }
 

@@ -9,13 +9,11 @@ import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
@@ -31,14 +29,13 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Lists and settles the bookings that wait for the counter: reservations, and payouts. */
-record OpenBookingRpcHandler(CounterLog log, AccountDirectoryClient directory) {
+record OpenBookingRpcHandler(CounterLog log) {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
 
   CompletionStage<Booking> pay(PayBookingRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var payment = TillPayment.parse(in.getTender(), violations);
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var payment = TillPayment.parse(in.getTender(), call.fields());
     var command = SeatCommand.newBuilder();
     PayBooking.Builder pay =
         command
@@ -46,20 +43,19 @@ record OpenBookingRpcHandler(CounterLog log, AccountDirectoryClient directory) {
             .setEventId(name.eventId())
             .setBookingId(name.id())
             .setStaffUserId(call.userId())
-            .setRequestId(requestId(in.getRequestId(), call, violations))
+            .setRequestId(requestId(in.getRequestId(), call))
             .addPayments(payment.money())
-            .setExpected(TillPayment.expected(in.getExpectedTotal(), violations));
-    violations.check();
+            .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+    call.check();
     return payment
-        .findShift(directory, call)
+        .findShift(call)
         .thenApply(pay::setShift)
-        .thenCompose(complete -> log.change(name.eventId(), command, call));
+        .thenCompose(complete -> log.change(command, call));
   }
 
   CompletionStage<Booking> payOut(RecordPayoutRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var payment = TillPayment.parse(in.getTender(), violations);
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var payment = TillPayment.parse(in.getTender(), call.fields());
     var command = SeatCommand.newBuilder();
     RecordPayout.Builder payout =
         command
@@ -67,19 +63,19 @@ record OpenBookingRpcHandler(CounterLog log, AccountDirectoryClient directory) {
             .setEventId(name.eventId())
             .setBookingId(name.id())
             .setStaffUserId(call.userId())
-            .setRequestId(requestId(in.getRequestId(), call, violations))
+            .setRequestId(requestId(in.getRequestId(), call))
             .setMoney(payment.money())
-            .setExpected(TillPayment.expected(in.getExpectedTotal(), violations));
-    violations.check();
+            .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+    call.check();
     return payment
-        .findShift(directory, call)
+        .findShift(call)
         .thenApply(payout::setShift)
-        .thenCompose(complete -> log.change(name.eventId(), command, call));
+        .thenCompose(complete -> log.change(command, call));
   }
 
-  private static String requestId(String given, CallContext call, Violations violations) {
+  private static String requestId(String given, CallContext call) {
     return ResourceIds.counterRequestId(
-        call.userId(), violations.required("request_id", given, RequestIds.MAX_ID_LENGTH));
+        call.userId(), call.fields().required("request_id", given, RequestIds.MAX_ID_LENGTH));
   }
 
   CompletionStage<ListReservationsResponse> reservations(
@@ -113,11 +109,10 @@ record OpenBookingRpcHandler(CounterLog log, AccountDirectoryClient directory) {
       Listing in,
       BiFunction<CounterView, CounterView.Page, List<BookingRecord>> table,
       CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.parent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.parent(), "events", "parent", call.fields());
     var pages = new Paginator(in.method() + " " + eventId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-    var window = pages.window(in.pageSize(), in.pageToken(), violations);
-    violations.check();
+    var window = pages.window(in.pageSize(), in.pageToken(), call.fields());
+    call.check();
     boolean isOfAll = eventId.equals(ResourceNames.ANY);
     // One more than the page shows whether another page follows.
     var wanted = new CounterView.Page(isOfAll ? "" : eventId, window.after(), window.size() + 1);
@@ -125,20 +120,17 @@ record OpenBookingRpcHandler(CounterLog log, AccountDirectoryClient directory) {
         view -> table.apply(view.counter(), wanted);
     var found =
         isOfAll
-            ? log.seats()
-                .readAll(
-                    query, Comparator.comparing(OpenBookingRpcHandler::position), call.timeout())
-            : log.seats().groupOf(eventId).read(query, call.timeout());
+            ? call.readAll(query, Comparator.comparing(OpenBookingRpcHandler::position))
+            : call.read(eventId, query);
     return found
         .thenApply(next -> pages.pageOfNext(next, window, OpenBookingRpcHandler::position))
         .thenCompose(
             page ->
-                directory.read(
+                call.readDirectory(
                     view ->
                         new Paginator.Page<>(
                             page.items().stream().map(each -> withCustomer(each, view)).toList(),
-                            page.nextToken()),
-                    call.timeout()));
+                            page.nextToken())));
   }
 
   private static String position(BookingRecord booking) {

@@ -1,6 +1,5 @@
 package dev.usher.grpc.counter;
 
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.till.ShiftTable;
@@ -36,21 +35,17 @@ public record ShiftName(String tillId, long number) {
   }
 
   /** From this node's replica, which may not know of its close; else like {@link #read}. */
-  CompletionStage<ShiftRecord> find(AccountDirectoryClient directory, CallContext call) {
-    return directory
+  CompletionStage<ShiftRecord> find(CallContext call) {
+    return call.directory()
         .replica()
         .readStale(this::in)
         .thenCompose(
-            local ->
-                local
-                    .map(CompletableFuture::completedStage)
-                    .orElseGet(() -> read(directory, call)));
+            local -> local.map(CompletableFuture::completedStage).orElseGet(() -> read(call)));
   }
 
   /** Linearizable. Fails with NOT_FOUND. */
-  CompletionStage<ShiftRecord> read(AccountDirectoryClient directory, CallContext call) {
-    return directory
-        .read(this::in, call.timeout())
+  CompletionStage<ShiftRecord> read(CallContext call) {
+    return call.readDirectory(this::in)
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ShiftTable.name(tillId, number))));
   }

@@ -9,7 +9,6 @@ import dev.usher.api.counter.v1.ListShiftsResponse;
 import dev.usher.api.counter.v1.OpenShiftRequest;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.EndShift;
 import dev.usher.directory.proto.ShiftRecord;
@@ -21,11 +20,10 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
-import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.FenceShift;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShiftTotals;
@@ -40,19 +38,18 @@ import java.util.function.Function;
  * its final sums there, and then stores them in the system group (G17). Both steps can be repeated,
  * on any node.
  */
-record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, RequestIds requestIds) {
+final class ShiftRpcHandler {
   private static final int DEFAULT_PAGE_SIZE = 50;
   private static final int MAX_PAGE_SIZE = 500;
 
   CompletionStage<Shift> open(OpenShiftRequest in, CallContext call) {
-    var violations = new Violations();
-    var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", violations);
+    var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", call.fields());
     if (!tillId.isEmpty()) {
-      ResourceNames.validateId(tillId, "parent", violations);
+      ResourceNames.validateId(tillId, "parent", call.fields());
     }
-    var cash = parseCash(in.getOpeningFloat(), "opening_float", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var cash = parseCash(in.getOpeningFloat(), "opening_float", call.fields());
+    var requestId = call.requestId();
+    call.check();
     var start =
         StartShift.newBuilder()
             .setTillId(tillId)
@@ -60,14 +57,11 @@ record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, Reque
             .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId))
             .setFloatMinor(cash.minor())
             .setCurrency(cash.currency());
-    return propose(DirectoryCommand.newBuilder().setStartShift(start), call)
+    return call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setStartShift(start).build())
         .thenCompose(
             done ->
                 ApiErrors.readBack(
-                    directory
-                        .read(
-                            view -> view.shifts().openedBy(tillId, start.getRequestId()),
-                            call.timeout())
+                    call.readDirectory(view -> view.shifts().openedBy(tillId, start.getRequestId()))
                         .thenCompose(shift -> describe(shift.orElseThrow(), call))));
   }
 
@@ -80,27 +74,24 @@ record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, Reque
   }
 
   CompletionStage<Shift> get(GetShiftRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ShiftName.parse(in.getName(), "name", violations);
-    violations.check();
-    return name.read(directory, call).thenCompose(shift -> describe(shift, call));
+    var name = ShiftName.parse(in.getName(), "name", call.fields());
+    call.check();
+    return name.read(call).thenCompose(shift -> describe(shift, call));
   }
 
   CompletionStage<ListShiftsResponse> list(ListShiftsRequest in, CallContext call) {
-    var violations = new Violations();
-    var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", violations);
+    var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", call.fields());
     var pages = new Paginator("ListShifts " + tillId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     boolean isOfAll = tillId.equals(ResourceNames.ANY);
     Function<ShiftRecord, String> position =
         shift ->
             isOfAll
                 ? shift.getStart().getTillId()
                 : Long.toString(Long.MAX_VALUE - shift.getNumber());
-    return directory
-        .read(
-            view -> isOfAll ? view.shifts().newest() : view.shifts().ofTill(tillId), call.timeout())
+    return call.readDirectory(
+            view -> isOfAll ? view.shifts().newest() : view.shifts().ofTill(tillId))
         .thenApply(
             shifts ->
                 pages.page(
@@ -120,22 +111,24 @@ record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, Reque
   }
 
   CompletionStage<Shift> close(CloseShiftRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ShiftName.parse(in.getName(), "name", violations);
-    var counted = parseCash(in.getCountedCash(), "counted_cash", violations);
-    violations.check();
+    var name = ShiftName.parse(in.getName(), "name", call.fields());
+    var counted = parseCash(in.getCountedCash(), "counted_cash", call.fields());
+    call.check();
     var end =
         EndShift.newBuilder()
             .setTillId(name.tillId())
             .setNumber(name.number())
             .setUserId(call.userId())
             .setCountedMinor(counted.minor());
-    return name.find(directory, call)
+    return name.find(call)
         .thenCompose(shift -> fence(requireCurrency(shift, counted.currency()), call))
         .thenCompose(
             totals ->
-                propose(DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))), call))
-        .thenCompose(done -> ApiErrors.readBack(name.read(directory, call)))
+                call.propose(
+                    "",
+                    Bytes.EMPTY,
+                    DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))).build()))
+        .thenCompose(done -> ApiErrors.readBack(name.read(call)))
         .thenCompose(shift -> describe(shift, call));
   }
 
@@ -153,16 +146,8 @@ record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, Reque
     var fence = FenceShift.newBuilder().setShift(ShiftName.refOf(shift));
     var command = SeatCommand.newBuilder().setFenceShift(fence).build();
     return allOf(
-        seats.all().stream()
-            .map(
-                group ->
-                    seats
-                        .proposeTo(group, command, call.timeout())
-                        .thenApply(
-                            outcome ->
-                                ApiErrors.requireApplied(outcome, group.leader())
-                                    .done()
-                                    .getShift()))
+        call.seats().all().stream()
+            .map(group -> call.propose(group, "", command).thenApply(Done::getShift))
             .toList());
   }
 
@@ -170,12 +155,6 @@ record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, Reque
     var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
     return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
         .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
-  }
-
-  private CompletionStage<?> propose(DirectoryCommand.Builder command, CallContext call) {
-    return directory
-        .propose("", Bytes.EMPTY, command.build(), call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
   }
 
   private static ShiftSums sum(List<ShiftTotals> totals) {
@@ -192,11 +171,9 @@ record ShiftRpcHandler(SeatGroups seats, AccountDirectoryClient directory, Reque
     if (shift.hasEnd()) {
       return CompletableFuture.completedStage(closed(shift));
     }
-    return seats
-        .readAll(
+    return call.readAll(
             view -> List.of(view.counter().shift(shift.getStart().getTillId(), shift.getNumber())),
-            Comparator.comparingLong(ShiftTotals::getNumber),
-            call.timeout())
+            Comparator.comparingLong(ShiftTotals::getNumber))
         .thenApply(
             totals ->
                 message(shift, sum(totals))

@@ -2,7 +2,6 @@ package dev.usher.grpc.counter;
 
 import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
@@ -57,7 +56,7 @@ public record TillPayment(MoneyMovement money, ShiftName shift) {
    * Fails with NOT_FOUND for a shift that never was. A closed one is left to the seat group, which
    * alone can tell a late payment from a repeated one.
    */
-  public CompletionStage<ShiftRef> findShift(AccountDirectoryClient directory, CallContext call) {
-    return shift.find(directory, call).thenApply(ShiftName::refOf);
+  public CompletionStage<ShiftRef> findShift(CallContext call) {
+    return shift.find(call).thenApply(ShiftName::refOf);
   }
 }

@@ -2,15 +2,17 @@ package dev.usher.grpc.exchange;
 
 import com.google.protobuf.ByteString;
 import com.google.type.Money;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
 import dev.usher.api.exchange.v1.ExchangeSums;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
+import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.ExchangeSaga.Exchanged;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
@@ -19,6 +21,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.SeatRequests;
@@ -26,8 +29,8 @@ import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.booking.TicketKinds;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -36,7 +39,9 @@ import dev.usher.seats.exchange.ExchangeSale;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
 import java.util.HexFormat;
@@ -45,32 +50,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Exchanges tickets. */
+/** Exchanges tickets, and moves them to other seats. */
 public record ExchangeRpcHandler(
-    SeatGroups seats,
-    AccountDirectoryClient directory,
-    BookingCoordinator bookings,
-    TicketCodeService ticketCodes,
-    Environment environment) {
+    BookingCoordinator bookings, TicketCodeService ticketCodes, Environment environment) {
 
-  CompletionStage<ExchangeTicketsResponse> exchange(ExchangeTicketsRequest in, CallContext call) {
-    var violations = new Violations();
-    var lock = parseLock(in, call, violations);
-    var terms = parseTerms(in, lock.getLock().getNewBooking().getEventId(), call, violations);
+  public void register(RpcRegistry all) {
+    var rpcs =
+        all.requiring(
+            call -> ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(call.seats().all())));
+    rpcs.unary(ExchangeServiceGrpc.getMoveTicketMethod(), this::move);
+    rpcs.unary(ExchangeServiceGrpc.getExchangeTicketsMethod(), this::exchange);
+  }
+
+  private CompletionStage<ExchangeTicketsResponse> exchange(
+      ExchangeTicketsRequest in, CallContext call) {
+    var lock = parseLock(in, call);
+    var terms = parseTerms(in, lock.getLock().getNewBooking().getEventId(), call);
     var payment =
         Optional.of(in)
             .filter(ExchangeTicketsRequest::hasTender)
-            .map(paid -> TillPayment.parse(paid.getTender(), violations));
-    violations.check();
+            .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
+    call.check();
     var shift =
         payment
             .map(
                 paid ->
-                    paid.findShift(directory, call)
+                    paid.findShift(call)
                         .thenAccept(ref -> terms.addPayments(paid.money()).setShift(ref)))
             .orElseGet(() -> CompletableFuture.completedStage(null));
     return shift
-        .thenCompose(found -> SeatRequests.spell(terms.getSeats().toBuilder(), seats, call))
+        .thenCompose(found -> SeatRequests.spell(terms.getSeats().toBuilder(), call))
         .thenApply(spelled -> new ExchangeOrder(lock, terms.setSeats(spelled).build()))
         .thenCompose(
             order ->
@@ -85,13 +94,11 @@ public record ExchangeRpcHandler(
   private CompletionStage<Void> passAddress(ExchangeOrder order, CallContext call) {
     var old = order.oldBooking();
     var next = order.newBooking();
-    return seats
-        .groupOf(old.getEventId())
-        .read(
+    return call.read(
+            old.getEventId(),
             view ->
-                view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId),
-            call.timeout())
-        .thenCompose(userId -> directory.read(view -> userId.flatMap(view::user), call.timeout()))
+                view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId))
+        .thenCompose(userId -> call.readDirectory(view -> userId.flatMap(view::user)))
         .thenCompose(
             buyer -> {
               var user = buyer.orElse(null);
@@ -113,22 +120,18 @@ public record ExchangeRpcHandler(
                   .setUserId(user.userId())
                   .setBooking(User.bookingKey(next.getEventId(), next.getBookingId()))
                   .setEmail(email);
-              return directory
-                  .propose("", Bytes.EMPTY, command.build(), call.timeout())
-                  .thenAccept(
-                      outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+              return call.propose("", Bytes.EMPTY, command.build());
             });
   }
 
-  private static ExchangeCommand parseLock(
-      ExchangeTicketsRequest in, CallContext call, Violations violations) {
-    var old = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var newEventId = ResourceNames.parse(in.getNewEvent(), "events", "new_event", violations);
+  private static ExchangeCommand parseLock(ExchangeTicketsRequest in, CallContext call) {
+    var old = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var newEventId = ResourceNames.parse(in.getNewEvent(), "events", "new_event", call.fields());
     // No exchange has the empty request id, so a preview never finds an earlier one.
     var requestId =
         in.getValidateOnly()
             ? ""
-            : violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+            : call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     byte[] digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
     var command = ExchangeCommand.newBuilder().setBooking(Exchanges.ref(old.eventId(), old.id()));
     var lock =
@@ -139,29 +142,29 @@ public record ExchangeRpcHandler(
                     newEventId,
                     ResourceIds.exchangeId(call.userId(), old.id(), newEventId, requestId)))
             .setStaffUserId(call.userId())
-            .setReason(violations.lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
+            .setReason(call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
             .setOrderDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
     if (in.getSeatsCount() > 0) {
       lock.addAllSeatIds(
-          ResourceNames.parseSeats(in.getSeatsList(), old.eventId(), "seats", violations));
+          ResourceNames.parseSeats(in.getSeatsList(), old.eventId(), "seats", call.fields()));
     }
     if (in.getWaive() && lock.getReason().isEmpty() && !in.getValidateOnly()) {
-      violations.add("reason", "is required to waive a difference");
+      call.fields().add("reason", "is required to waive a difference");
     }
     return command.build();
   }
 
   private static SellTickets.Builder parseTerms(
-      ExchangeTicketsRequest in, String eventId, CallContext call, Violations violations) {
+      ExchangeTicketsRequest in, String eventId, CallContext call) {
     var terms =
         SellTickets.newBuilder()
-            .setSeats(SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call, violations));
+            .setSeats(SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call));
     var offer = terms.getExchangeBuilder().setWaive(in.getWaive());
     if (in.getWaive() && in.hasTender()) {
-      violations.add("waive", "give either tender or waive");
+      call.fields().add("waive", "give either tender or waive");
     }
     if (in.hasExpectedDifference()) {
-      offer.setExpectedDifferenceMinor(parseSigned(in.getExpectedDifference(), violations));
+      offer.setExpectedDifferenceMinor(parseSigned(in.getExpectedDifference(), call.fields()));
     }
     return terms;
   }
@@ -204,9 +207,7 @@ public record ExchangeRpcHandler(
 
   private CompletionStage<Done> read(
       String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {
-    return seats
-        .groupOf(eventId)
-        .read(query, call.timeout())
+    return call.read(eventId, query)
         .thenApply(
             result -> {
               if (result.hasRefusal()) {
@@ -217,9 +218,9 @@ public record ExchangeRpcHandler(
   }
 
   private CompletionStage<ExchangeTicketsResponse> run(ExchangeOrder order, CallContext call) {
-    return new ExchangeSaga(seats, call.timeout().dividedBy(2))
+    return new ExchangeSaga(call.seats(), call.timeout().dividedBy(2))
         .run(order)
-        .exceptionallyCompose(this::asApiError)
+        .exceptionallyCompose(failure -> asApiError(failure, call))
         .thenCompose(
             both ->
                 refund(both.oldBooking(), call)
@@ -227,10 +228,10 @@ public record ExchangeRpcHandler(
         .thenCompose(both -> answer(both, call));
   }
 
-  private CompletionStage<Exchanged> asApiError(Throwable failure) {
+  private CompletionStage<Exchanged> asApiError(Throwable failure, CallContext call) {
     if (failure.getCause() instanceof ExchangeSaga.StepException step) {
       // Throws, since the step was not applied.
-      ApiErrors.requireApplied(step.outcome(), seats.groupOf(step.eventId()).leader());
+      ApiErrors.requireApplied(step.outcome(), call.seats().groupOf(step.eventId()).leader());
     }
     return CompletableFuture.failedStage(failure);
   }
@@ -282,5 +283,29 @@ public record ExchangeRpcHandler(
             .setPayout(MoneyCodec.toProto(payoutMinor, currency));
     price.lines().forEach(line -> sums.addNewPrices(TicketKinds.toProto(eventId, currency, line)));
     return sums.build();
+  }
+
+  private CompletionStage<Booking> move(MoveTicketRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var eventId = name.eventId();
+    var command =
+        MoveTickets.newBuilder()
+            .setEventId(eventId)
+            .setBookingId(name.id())
+            .setStaffUserId(call.userId())
+            .addAllSeatIds(
+                ResourceNames.parseSeats(in.getSeatsList(), eventId, "seats", call.fields()))
+            .addAllNewSeatIds(
+                ResourceNames.parseSeats(in.getNewSeatsList(), eventId, "new_seats", call.fields()))
+            .setAllowCompanionAlone(in.getAllowCompanionAlone());
+    if (in.getNewSeatsCount() != in.getSeatsCount()) {
+      call.fields()
+          .add("new_seats", "needs one seat for each of the " + in.getSeatsCount() + " tickets");
+    } else if (in.getSeatsCount() > 0 && in.getNewSeatsList().equals(in.getSeatsList())) {
+      call.fields().add("new_seats", "the tickets have these seats already");
+    }
+    call.checkWithRequestId();
+    return call.propose(SeatCommand.newBuilder().setMoveTickets(command).build())
+        .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow());
   }
 }

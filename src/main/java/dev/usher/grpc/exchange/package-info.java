@@ -1,6 +1,6 @@
 /**
  * ExchangeService: seat moves and exchanges. Start with {@link
- * dev.usher.grpc.exchange.ExchangeGrpcService}.
+ * dev.usher.grpc.exchange.ExchangeRpcHandler}.
  *
  * <p>Depends on {@code grpc}, {@code grpc.booking}, {@code booking} and {@code seats}.
  */

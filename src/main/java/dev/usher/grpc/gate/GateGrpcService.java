@@ -1,28 +1,18 @@
 package dev.usher.grpc.gate;
 
-import dev.usher.api.gate.v1.Attendance;
 import dev.usher.api.gate.v1.DrawSetupLinkRequest;
 import dev.usher.api.gate.v1.DrawSetupLinkResponse;
-import dev.usher.api.gate.v1.GateServicePowerApi;
+import dev.usher.api.gate.v1.GateServiceGrpc;
 import dev.usher.api.gate.v1.GateTicket;
-import dev.usher.api.gate.v1.GetAttendanceRequest;
-import dev.usher.api.gate.v1.ListGateTicketsRequest;
-import dev.usher.api.gate.v1.ListGateTicketsResponse;
 import dev.usher.api.gate.v1.ListScanConflictsRequest;
 import dev.usher.api.gate.v1.ListScanConflictsResponse;
-import dev.usher.api.gate.v1.RecordScansRequest;
-import dev.usher.api.gate.v1.RecordScansResponse;
-import dev.usher.api.gate.v1.ScanResult;
-import dev.usher.api.gate.v1.ScanTicketRequest;
 import dev.usher.api.gate.v1.UndoScanRequest;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
@@ -34,10 +24,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Admission to events. */
-public final class GateGrpcService implements GateServicePowerApi {
+public final class GateGrpcService {
   /** Enough for 100 devices that ask at the same moment. */
   private static final int MAX_WAITING = 200;
 
@@ -46,94 +35,57 @@ public final class GateGrpcService implements GateServicePowerApi {
   private record Conflicts(
       GateMapper mapper, List<KeptScan> all, boolean isFull, int unlistedCount) {}
 
-  private final CallAuthorizer authorizer;
-  private final SeatGroups seats;
   private final TicketListRpcHandler tickets;
   private final ScanRpcHandler scans;
 
-  public GateGrpcService(
-      CallAuthorizer authorizer,
-      SeatGroups seats,
-      TicketCodeService codes,
-      RequestIds requestIds,
-      Environment environment) {
+  public GateGrpcService(SeatGroups seats, TicketCodeService codes, Environment environment) {
     // Its own, so that a gate never waits behind a report.
     var pool = new ScanPool(environment, "gate", MAX_WAITING);
-    this.authorizer = authorizer;
-    this.seats = seats;
     this.tickets = new TicketListRpcHandler(seats, codes, pool);
-    this.scans = new ScanRpcHandler(seats, codes, requestIds, pool);
+    this.scans = new ScanRpcHandler(codes, pool);
   }
 
-  @Override
-  public CompletionStage<ListGateTicketsResponse> listGateTickets(
-      ListGateTicketsRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> tickets.list(eventOf(in.getParent()), in.getSyncToken(), call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(
+        GateServiceGrpc.getListGateTicketsMethod(),
+        (in, call) -> tickets.list(eventOf(in.getParent(), call), in.getSyncToken(), call));
+    rpcs.unary(
+        GateServiceGrpc.getScanTicketMethod(),
+        (in, call) -> scans.scan(eventOf(in.getParent(), call), in.getScan(), call));
+    rpcs.unary(
+        GateServiceGrpc.getRecordScansMethod(),
+        (in, call) -> scans.record(eventOf(in.getParent(), call), in.getScansList(), call));
+    rpcs.unary(GateServiceGrpc.getUndoScanMethod(), this::undoScan);
+    rpcs.unary(
+        GateServiceGrpc.getGetAttendanceMethod(),
+        (in, call) -> tickets.count(eventOf(in.getParent(), call), call));
+    rpcs.unary(
+        GateServiceGrpc.getListScanConflictsMethod(),
+        (in, call) -> conflicts(eventOf(in.getParent(), call), in, call));
+    rpcs.unary(GateServiceGrpc.getDrawSetupLinkMethod(), this::drawSetupLink);
   }
 
-  @Override
-  public CompletionStage<ScanResult> scanTicket(ScanTicketRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> scans.scan(eventOf(in.getParent()), in.getScan(), call));
+  private CompletionStage<GateTicket> undoScan(UndoScanRequest in, CallContext call) {
+    var ticket = ResourceNames.parseTicket(in.getName(), "name", call.fields());
+    call.check();
+    requireGates(ticket.eventId(), call);
+    return scans.undo(ticket, in, call);
   }
 
-  @Override
-  public CompletionStage<RecordScansResponse> recordScans(
-      RecordScansRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> scans.record(eventOf(in.getParent()), in.getScansList(), call));
-  }
-
-  @Override
-  public CompletionStage<GateTicket> undoScan(UndoScanRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var violations = new Violations();
-          var ticket = ResourceNames.parseTicket(in.getName(), "name", violations);
-          violations.check();
-          requireGates(ticket.eventId());
-          return scans.undo(ticket, in, call);
-        });
-  }
-
-  @Override
-  public CompletionStage<Attendance> getAttendance(GetAttendanceRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> tickets.count(eventOf(in.getParent()), call));
-  }
-
-  @Override
-  public CompletionStage<ListScanConflictsResponse> listScanConflicts(
-      ListScanConflictsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> conflicts(eventOf(in.getParent()), in, call));
-  }
-
-  @Override
-  public CompletionStage<DrawSetupLinkResponse> drawSetupLink(
-      DrawSetupLinkRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var violations = new Violations();
-          var uri = violations.required("uri", in.getUri(), MAX_LINK_LENGTH);
-          violations.check();
-          return CompletableFuture.completedStage(
-              DrawSetupLinkResponse.newBuilder().setQrCodeSvg(QrCode.svg(uri)).build());
-        });
+  private CompletionStage<DrawSetupLinkResponse> drawSetupLink(
+      DrawSetupLinkRequest in, CallContext call) {
+    var uri = call.fields().required("uri", in.getUri(), MAX_LINK_LENGTH);
+    call.check();
+    return CompletableFuture.completedStage(
+        DrawSetupLinkResponse.newBuilder().setQrCodeSvg(QrCode.svg(uri)).build());
   }
 
   private CompletionStage<ListScanConflictsResponse> conflicts(
       String eventId, ListScanConflictsRequest in, CallContext call) {
-    var violations = new Violations();
     var pages = new Paginator("ListScanConflicts/" + eventId, 100, 1000);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
-    return seats
-        .groupOf(eventId)
-        .read(
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    return call.read(
+            eventId,
             view ->
                 view.event(eventId)
                     .map(
@@ -142,8 +94,7 @@ public final class GateGrpcService implements GateServicePowerApi {
                                 GateMapper.of(eventId, view),
                                 view.scans().conflicts(eventId),
                                 view.scans().isFull(eventId),
-                                view.scans().unlistedCount(eventId))),
-            call.timeout())
+                                view.scans().unlistedCount(eventId))))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
         .thenApply(
             found -> {
@@ -169,15 +120,14 @@ public final class GateGrpcService implements GateServicePowerApi {
     return HexFormat.of().toHexDigits(scan.getRecordNumber());
   }
 
-  private String eventOf(String parent) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(parent, "events", "parent", violations);
-    violations.check();
-    requireGates(eventId);
+  private static String eventOf(String parent, CallContext call) {
+    var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
+    call.check();
+    requireGates(eventId, call);
     return eventId;
   }
 
-  private void requireGates(String eventId) {
-    ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(seats.groupOf(eventId)));
+  private static void requireGates(String eventId, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(call.seats().groupOf(eventId)));
   }
 }

@@ -14,7 +14,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.gate.ScanRules;
@@ -40,36 +39,30 @@ final class ScanRpcHandler {
 
   private record ReadScan(String deviceId, ScanRecord record) {}
 
-  private final SeatGroups seats;
   private final TicketCodeService codes;
-  private final RequestIds requestIds;
   private final ScanPool pool;
 
-  ScanRpcHandler(SeatGroups seats, TicketCodeService codes, RequestIds requestIds, ScanPool pool) {
-    this.seats = seats;
+  ScanRpcHandler(TicketCodeService codes, ScanPool pool) {
     this.codes = codes;
-    this.requestIds = requestIds;
     this.pool = pool;
   }
 
   CompletionStage<ScanResult> scan(String eventId, Scan scan, CallContext call) {
-    var violations = new Violations();
-    check("scan", scan, violations);
-    violations.check();
+    check("scan", scan, call.fields());
+    call.check();
     return read(eventId, scan, false, call)
         .thenCompose(read -> propose(eventId, List.of(read), call))
         .thenApply(List::getFirst);
   }
 
   CompletionStage<RecordScansResponse> record(String eventId, List<Scan> scans, CallContext call) {
-    var violations = new Violations();
     if (scans.size() > MAX_SCANS_PER_UPLOAD) {
-      violations.add("scans", "has more than " + MAX_SCANS_PER_UPLOAD + "; send them in parts");
+      call.fields().add("scans", "has more than " + MAX_SCANS_PER_UPLOAD + "; send them in parts");
     }
     for (int i = 0; i < scans.size(); i++) {
-      check("scans[" + i + "]", scans.get(i), violations);
+      check("scans[" + i + "]", scans.get(i), call.fields());
     }
-    violations.check();
+    call.check();
     CompletionStage<RecordScansResponse.Builder> response =
         CompletableFuture.completedStage(RecordScansResponse.newBuilder());
     for (int i = 0; i < scans.size(); i += ScanRules.MAX_SCANS_PER_ENTRY) {
@@ -158,8 +151,9 @@ final class ScanRpcHandler {
       String eventId, List<ReadScan> scans, CallContext call) {
     var command = ApplyScans.newBuilder().setEventId(eventId);
     scans.forEach(scan -> command.addScans(scan.record()));
-    return propose(eventId, "", SeatCommand.newBuilder().setApplyScans(command), call)
-        .thenCompose(done -> mapper(eventId).thenApply(mapper -> results(scans, done, mapper)));
+    return call.propose("", SeatCommand.newBuilder().setApplyScans(command).build())
+        .thenCompose(
+            done -> mapper(eventId, call).thenApply(mapper -> results(scans, done, mapper)));
   }
 
   private static List<ScanResult> results(List<ReadScan> scans, Done done, GateMapper mapper) {
@@ -173,9 +167,7 @@ final class ScanRpcHandler {
 
   CompletionStage<GateTicket> undo(
       ResourceNames.TicketResource ticket, UndoScanRequest in, CallContext call) {
-    var violations = new Violations();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     var command =
         UndoRedemption.newBuilder()
             .setEventId(ticket.eventId())
@@ -183,23 +175,16 @@ final class ScanRpcHandler {
             .setSeatId(ticket.seatId())
             .setRevision(in.getRevision())
             .setStaffUserId(call.userId());
-    var key = RequestIds.idempotencyKey(call.userId(), "UndoScan", requestId);
-    return propose(ticket.eventId(), key, SeatCommand.newBuilder().setUndoRedemption(command), call)
+
+    return call.propose(SeatCommand.newBuilder().setUndoRedemption(command).build())
         .thenApply(done -> ScannedTickets.of(done.getBooking(), ticket.seatId()))
         .thenCompose(
-            undone -> mapper(ticket.eventId()).thenApply(mapper -> mapper.ticket(undone).build()));
+            undone ->
+                mapper(ticket.eventId(), call).thenApply(mapper -> mapper.ticket(undone).build()));
   }
 
-  private CompletionStage<Done> propose(
-      String eventId, String requestKey, SeatCommand.Builder command, CallContext call) {
-    return seats
-        .propose(requestKey, command.build(), call.timeout())
-        .thenApply(
-            outcome -> ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader()).done());
-  }
-
-  private CompletionStage<GateMapper> mapper(String eventId) {
+  private CompletionStage<GateMapper> mapper(String eventId, CallContext call) {
     return ApiErrors.readBack(
-        seats.groupOf(eventId).readStale(view -> GateMapper.of(eventId, view)));
+        call.seats().groupOf(eventId).readStale(view -> GateMapper.of(eventId, view)));
   }
 }

@@ -102,9 +102,8 @@ final class TicketListRpcHandler {
 
   /** Linearizable, so this node's replica is recent enough for the reads that follow. */
   private CompletionStage<Head> head(String eventId, CallContext call) {
-    return seats
-        .groupOf(eventId)
-        .read(
+    return call.read(
+            eventId,
             view ->
                 view.event(eventId)
                     .map(
@@ -115,8 +114,7 @@ final class TicketListRpcHandler {
                                 view.ledger().lastNumber(),
                                 event.row().hasCancellation(),
                                 view.scans().conflictCount(eventId),
-                                view.scans().unlistedCount(eventId))),
-            call.timeout())
+                                view.scans().unlistedCount(eventId))))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
   }

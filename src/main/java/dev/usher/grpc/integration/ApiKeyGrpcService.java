@@ -6,16 +6,14 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.apikey.v1.ApiKey;
-import dev.usher.api.apikey.v1.ApiKeyServicePowerApi;
+import dev.usher.api.apikey.v1.ApiKeyServiceGrpc;
 import dev.usher.api.apikey.v1.CreateApiKeyRequest;
 import dev.usher.api.apikey.v1.GetCurrentApiKeyRequest;
-import dev.usher.api.apikey.v1.ListApiKeysRequest;
 import dev.usher.api.apikey.v1.ListApiKeysResponse;
 import dev.usher.api.apikey.v1.RevokeApiKeyRequest;
 import dev.usher.api.apikey.v1.RotateApiKeyRequest;
 import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.integration.ApiKeyTable;
 import dev.usher.directory.proto.ApiKeyCommand;
 import dev.usher.directory.proto.ApiKeyGrant;
@@ -24,12 +22,10 @@ import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
-import dev.usher.seats.SeatGroups;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,46 +33,34 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Creates, lists, rotates and revokes API keys. */
-public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
+public final class ApiKeyGrpcService {
   private static final String COLLECTION = "apiKeys";
   private static final String ROLE_PREFIX = "ROLE_";
 
-  private final CallAuthorizer authorizer;
-  private final AccountDirectoryClient directory;
-  private final SeatGroups seats;
-  private final RequestIds requestIds;
   private final RandomGenerator random;
 
   /**
    * @param random cryptographically strong
    */
-  public ApiKeyGrpcService(
-      CallAuthorizer authorizer,
-      AccountDirectoryClient directory,
-      SeatGroups seats,
-      RandomGenerator random) {
-    this.authorizer = authorizer;
-    this.directory = directory;
-    this.seats = seats;
-    this.requestIds = new RequestIds(random);
+  public ApiKeyGrpcService(RandomGenerator random) {
     this.random = random;
   }
 
-  @Override
-  public CompletionStage<ApiKey> createApiKey(CreateApiKeyRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> create(in, call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(ApiKeyServiceGrpc.getCreateApiKeyMethod(), this::create);
+    rpcs.unary(ApiKeyServiceGrpc.getGetCurrentApiKeyMethod(), this::getCurrentApiKey);
+    rpcs.unary(ApiKeyServiceGrpc.getListApiKeysMethod(), (in, call) -> list(call));
+    rpcs.unary(ApiKeyServiceGrpc.getRotateApiKeyMethod(), this::rotate);
+    rpcs.unary(ApiKeyServiceGrpc.getRevokeApiKeyMethod(), this::revoke);
   }
 
   private CompletionStage<ApiKey> create(CreateApiKeyRequest in, CallContext call) {
-    var violations = new Violations();
-    var grant = parseGrant(in.getApiKey(), violations).setCreatorId(call.userId()).build();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var grant = parseGrant(in.getApiKey(), call.fields()).setCreatorId(call.userId()).build();
+    call.checkWithRequestId();
     requireManager(call, grant);
-    var writer = new DirectoryWriter(directory, call, in, requestId);
+    var writer = new DirectoryWriter(call, in);
     var command = ApiKeyCommand.newBuilder().setKeyId(writer.newId("k")).setCreate(grant);
     return requireEvents(grant.getEventIdsList(), call)
         .thenCompose(found -> withNewSecret(writer, command));
@@ -125,9 +109,7 @@ public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
         eventIds.stream()
             .map(
                 id ->
-                    seats
-                        .groupOf(id)
-                        .read(view -> view.event(id).isPresent(), call.timeout())
+                    call.read(id, view -> view.event(id).isPresent())
                         .thenAccept(
                             exists -> {
                               if (!exists) {
@@ -155,28 +137,16 @@ public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
                     .build());
   }
 
-  @Override
-  public CompletionStage<ApiKey> getCurrentApiKey(GetCurrentApiKeyRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            find(call.userId(), call)
-                .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(name("current"))))
-                .thenApply(row -> toProto(row).build()));
-  }
-
-  @Override
-  public CompletionStage<ListApiKeysResponse> listApiKeys(
-      ListApiKeysRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, this::list);
+  private CompletionStage<ApiKey> getCurrentApiKey(GetCurrentApiKeyRequest in, CallContext call) {
+    return find(call.userId(), call)
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(name("current"))))
+        .thenApply(row -> toProto(row).build());
   }
 
   private CompletionStage<ListApiKeysResponse> list(CallContext call) {
     requirePerson(call);
     boolean seesAll = call.has(Role.OPERATOR) || call.has(Role.AUDITOR);
-    return directory
-        .read(view -> view.apiKeys().all(), call.timeout())
+    return call.readDirectory(view -> view.apiKeys().all())
         .thenApply(
             rows ->
                 rows.stream()
@@ -187,24 +157,17 @@ public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
         .thenApply(keys -> ListApiKeysResponse.newBuilder().addAllApiKeys(keys).build());
   }
 
-  @Override
-  public CompletionStage<ApiKey> rotateApiKey(RotateApiKeyRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> rotate(in, call));
-  }
-
   private CompletionStage<ApiKey> rotate(RotateApiKeyRequest in, CallContext call) {
-    var violations = new Violations();
-    var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", violations);
+    var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", call.fields());
     var rotation = ApiKeyRotation.newBuilder();
     long overlapMs = Durations.isValid(in.getOverlap()) ? Durations.toMillis(in.getOverlap()) : -1;
     if (overlapMs < 0 || overlapMs > ApiKeyTable.MAX_OVERLAP.toMillis()) {
-      violations.add("overlap", "must be 0 to " + ApiKeyTable.MAX_OVERLAP.toDays() + " days");
+      call.fields().add("overlap", "must be 0 to " + ApiKeyTable.MAX_OVERLAP.toDays() + " days");
     }
     if (in.hasExpireTime()) {
-      rotation.setExpireTimeMillis(millis("expire_time", in.getExpireTime(), violations));
+      rotation.setExpireTimeMillis(millis("expire_time", in.getExpireTime(), call.fields()));
     }
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     var command =
         ApiKeyCommand.newBuilder().setKeyId(keyId).setRotate(rotation.setOverlapMillis(overlapMs));
     return find(keyId, call)
@@ -212,20 +175,14 @@ public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
             found -> {
               requireManager(
                   call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
-              return withNewSecret(new DirectoryWriter(directory, call, in, requestId), command);
+              return withNewSecret(new DirectoryWriter(call, in), command);
             });
   }
 
-  @Override
-  public CompletionStage<Empty> revokeApiKey(RevokeApiKeyRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> revoke(in, call));
-  }
-
   private CompletionStage<Empty> revoke(RevokeApiKeyRequest in, CallContext call) {
-    var violations = new Violations();
-    var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", violations);
-    var writer = new DirectoryWriter(directory, call, in, requestIds.orRandom("", violations));
-    violations.check();
+    var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", call.fields());
+    var writer = new DirectoryWriter(call, in);
+    call.check();
     var command =
         DirectoryCommand.newBuilder()
             .setApiKey(ApiKeyCommand.newBuilder().setKeyId(keyId).setRevoke(true));
@@ -239,7 +196,7 @@ public final class ApiKeyGrpcService implements ApiKeyServicePowerApi {
   }
 
   private CompletionStage<Optional<ApiKeyState>> find(String keyId, CallContext call) {
-    return directory.read(view -> view.apiKeys().find(keyId), call.timeout());
+    return call.readDirectory(view -> view.apiKeys().find(keyId));
   }
 
   private static void requireManager(CallContext call, ApiKeyGrant grant) {

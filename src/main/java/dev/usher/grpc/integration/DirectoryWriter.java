@@ -1,7 +1,6 @@
 package dev.usher.grpc.integration;
 
 import com.google.protobuf.Message;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.ApiErrors;
@@ -13,8 +12,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Changes the system group for one request, at most once. */
-record DirectoryWriter(
-    AccountDirectoryClient directory, CallContext call, Message request, String requestId) {
+record DirectoryWriter(CallContext call, Message request) {
   private static final int ID_BYTES = 16;
 
   /** An id that is the same whenever the request is repeated. */
@@ -26,15 +24,13 @@ record DirectoryWriter(
   <R> CompletionStage<R> apply(
       DirectoryCommand.Builder command, Function<AccountDirectoryView, R> query) {
     // The fingerprint is the request's: the command has a new secret each time.
-    return directory
-        .propose(
-            requestKey(), new StateDigest().add(request).finish(), command.build(), call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
-        .thenCompose(applied -> ApiErrors.readBack(directory.read(query, call.timeout())));
+    return call.propose(requestKey(), new StateDigest().add(request).finish(), command.build())
+        .thenCompose(applied -> ApiErrors.readBack(call.readDirectory(query)));
   }
 
+  /** Stored keys of these methods have the request's name in place of the method's. */
   private String requestKey() {
     return RequestIds.idempotencyKey(
-        call.userId(), request.getDescriptorForType().getName(), requestId);
+        call.userId(), request.getDescriptorForType().getName(), call.requestId());
   }
 }

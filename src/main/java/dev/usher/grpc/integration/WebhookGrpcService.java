@@ -14,8 +14,7 @@ import dev.usher.api.webhook.v1.SendTestWebhookRequest;
 import dev.usher.api.webhook.v1.SendTestWebhookResponse;
 import dev.usher.api.webhook.v1.UpdateWebhookEndpointRequest;
 import dev.usher.api.webhook.v1.WebhookEndpoint;
-import dev.usher.api.webhook.v1.WebhookServicePowerApi;
-import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.api.webhook.v1.WebhookServiceGrpc;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.integration.WebhookTable;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -24,12 +23,10 @@ import dev.usher.directory.proto.WebhookState;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
-import dev.usher.seats.SeatGroups;
 import dev.usher.webhook.WebhookMessage;
 import dev.usher.webhook.WebhookPoster;
 import dev.usher.webhook.WebhookProgress;
@@ -40,63 +37,48 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /**
  * Manages webhook endpoints. Each change is one command of the system group, so none is half done;
  * the seat groups' leaders follow it.
  */
-public final class WebhookGrpcService implements WebhookServicePowerApi {
-  private final CallAuthorizer authorizer;
-  private final AccountDirectoryClient directory;
-  private final SeatGroups seats;
+public final class WebhookGrpcService {
   private final WebhookTransport poster;
   private final Environment environment;
 
-  public WebhookGrpcService(
-      CallAuthorizer authorizer,
-      AccountDirectoryClient directory,
-      SeatGroups seats,
-      WebhookTransport poster,
-      Environment environment) {
-    this.authorizer = authorizer;
-    this.directory = directory;
-    this.seats = seats;
+  public WebhookGrpcService(WebhookTransport poster, Environment environment) {
     this.poster = poster;
     this.environment = environment;
   }
 
-  @Override
-  public CompletionStage<WebhookEndpoint> createWebhookEndpoint(
-      CreateWebhookEndpointRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> create(in, call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(WebhookServiceGrpc.getCreateWebhookEndpointMethod(), this::create);
+    rpcs.unary(WebhookServiceGrpc.getListWebhookEndpointsMethod(), this::listWebhookEndpoints);
+    rpcs.unary(WebhookServiceGrpc.getUpdateWebhookEndpointMethod(), this::updateWebhookEndpoint);
+    rpcs.unary(WebhookServiceGrpc.getRotateWebhookSecretMethod(), this::rotateWebhookSecret);
+    rpcs.unary(WebhookServiceGrpc.getResumeWebhookEndpointMethod(), this::resume);
+    rpcs.unary(WebhookServiceGrpc.getSendTestWebhookMethod(), this::sendTest);
+    rpcs.unary(WebhookServiceGrpc.getDeleteWebhookEndpointMethod(), this::deleteWebhookEndpoint);
   }
 
   private CompletionStage<WebhookEndpoint> create(
       CreateWebhookEndpointRequest in, CallContext call) {
-    var violations = new Violations();
-    var target = WebhookMapper.parse(in.getWebhookEndpoint(), poster.rule(), violations);
-    var writer = writer(call, in, in.getRequestId(), violations);
+    var target = WebhookMapper.parse(in.getWebhookEndpoint(), poster.rule(), call.fields());
+    var writer = writer(call, in);
     var command =
         WebhookCommand.newBuilder()
             .setEndpointId(writer.newId("w"))
             .setCreate(target)
             .setSecret(newSecret());
-    return seats
+    return call.seats()
         .readEach((group, view) -> view.ledger().lastNumber(), call.timeout())
         .thenCompose(ends -> apply(writer, command.addAllStartNumbers(ends)));
   }
 
-  @Override
-  public CompletionStage<ListWebhookEndpointsResponse> listWebhookEndpoints(
-      ListWebhookEndpointsRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            directory
-                .read(AccountDirectoryView::webhookEndpoints, call.timeout())
-                .thenCompose(rows -> list(rows, call)));
+  private CompletionStage<ListWebhookEndpointsResponse> listWebhookEndpoints(
+      ListWebhookEndpointsRequest in, CallContext call) {
+    return call.readDirectory(AccountDirectoryView::webhookEndpoints)
+        .thenCompose(rows -> list(rows, call));
   }
 
   private CompletionStage<ListWebhookEndpointsResponse> list(
@@ -115,64 +97,44 @@ public final class WebhookGrpcService implements WebhookServicePowerApi {
     return response.thenApply(ListWebhookEndpointsResponse.Builder::build);
   }
 
-  @Override
-  public CompletionStage<WebhookEndpoint> updateWebhookEndpoint(
-      UpdateWebhookEndpointRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var violations = new Violations();
-          var endpoint = in.getWebhookEndpoint();
-          var command =
-              commandFor("webhook_endpoint.name", endpoint.getName(), violations)
-                  .setUpdate(WebhookMapper.parse(endpoint, poster.rule(), violations));
-          return apply(writer(call, in, in.getRequestId(), violations), command);
-        });
+  private CompletionStage<WebhookEndpoint> updateWebhookEndpoint(
+      UpdateWebhookEndpointRequest in, CallContext call) {
+    var endpoint = in.getWebhookEndpoint();
+    var command =
+        commandFor("webhook_endpoint.name", endpoint.getName(), call.fields())
+            .setUpdate(WebhookMapper.parse(endpoint, poster.rule(), call.fields()));
+    return apply(writer(call, in), command);
   }
 
-  @Override
-  public CompletionStage<WebhookEndpoint> rotateWebhookSecret(
-      RotateWebhookSecretRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var violations = new Violations();
-          var command =
-              commandFor("name", in.getName(), violations).setRotate(true).setSecret(newSecret());
-          return apply(writer(call, in, in.getRequestId(), violations), command);
-        });
-  }
-
-  @Override
-  public CompletionStage<WebhookEndpoint> resumeWebhookEndpoint(
-      ResumeWebhookEndpointRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> resume(in, call));
+  private CompletionStage<WebhookEndpoint> rotateWebhookSecret(
+      RotateWebhookSecretRequest in, CallContext call) {
+    var command =
+        commandFor("name", in.getName(), call.fields()).setRotate(true).setSecret(newSecret());
+    return apply(writer(call, in), command);
   }
 
   private CompletionStage<WebhookEndpoint> resume(
       ResumeWebhookEndpointRequest in, CallContext call) {
-    var violations = new Violations();
-    var command = commandFor("name", in.getName(), violations).setResume(true);
-    var groups = seats.all().stream().map(group -> group.group().value()).toList();
+    var groups = call.seats().all().stream().map(group -> group.group().value()).toList();
+    var command = commandFor("name", in.getName(), call.fields()).setResume(true);
     var group = in.getGroup().isEmpty() && groups.size() == 1 ? groups.getFirst() : in.getGroup();
     if (in.hasFirstNumber() && !groups.contains(group)) {
-      violations.add("group", "must be one of " + String.join(", ", groups));
+      call.fields().add("group", "must be one of " + String.join(", ", groups));
     } else if (!in.hasFirstNumber() && !in.getGroup().isEmpty()) {
-      violations.add("first_number", "is required with a group");
+      call.fields().add("first_number", "is required with a group");
     }
     if (!Timestamps.isValid(in.getStartTime())) {
-      violations.add("start_time", "is not a valid time");
+      call.fields().add("start_time", "is not a valid time");
     }
-    var writer = writer(call, in, in.getRequestId(), violations);
+    var writer = writer(call, in);
     long startMs = Timestamps.toMillis(in.getStartTime());
     CompletionStage<List<Long>> starts =
         in.hasStartTime()
-            ? seats.readEach(
-                (number, view) -> view.ledger().firstNumberAt(startMs) - 1, call.timeout())
+            ? call.seats()
+                .readEach(
+                    (number, view) -> view.ledger().firstNumberAt(startMs) - 1, call.timeout())
             : find(command.getEndpointId(), call)
-                .thenCompose(row -> WebhookProgress.read(row, seats, call.timeout()))
+                .thenCompose(row -> WebhookProgress.read(row, call.seats(), call.timeout()))
                 .thenApply(all -> all.stream().map(each -> start(each, group, in)).toList());
     return starts.thenCompose(numbers -> apply(writer, command.addAllStartNumbers(numbers)));
   }
@@ -191,18 +153,11 @@ public final class WebhookGrpcService implements WebhookServicePowerApi {
     return in.getFirstNumber() - 1;
   }
 
-  @Override
-  public CompletionStage<SendTestWebhookResponse> sendTestWebhook(
-      SendTestWebhookRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> sendTest(in, call));
-  }
-
   private CompletionStage<SendTestWebhookResponse> sendTest(
       SendTestWebhookRequest in, CallContext call) {
-    var violations = new Violations();
     var endpointId =
-        ResourceNames.parse(in.getName(), WebhookMapper.COLLECTION, "name", violations);
-    violations.check();
+        ResourceNames.parse(in.getName(), WebhookMapper.COLLECTION, "name", call.fields());
+    call.check();
     return find(endpointId, call)
         .thenApplyAsync(
             row ->
@@ -215,20 +170,12 @@ public final class WebhookGrpcService implements WebhookServicePowerApi {
             problem -> SendTestWebhookResponse.newBuilder().setProblem(problem.orElse("")).build());
   }
 
-  @Override
-  public CompletionStage<Empty> deleteWebhookEndpoint(
-      DeleteWebhookEndpointRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var violations = new Violations();
-          var command = commandFor("name", in.getName(), violations).setDelete(true);
-          return writer(call, in, in.getRequestId(), violations)
-              .apply(
-                  DirectoryCommand.newBuilder().setWebhook(command),
-                  view -> Empty.getDefaultInstance());
-        });
+  private CompletionStage<Empty> deleteWebhookEndpoint(
+      DeleteWebhookEndpointRequest in, CallContext call) {
+    var command = commandFor("name", in.getName(), call.fields()).setDelete(true);
+    return writer(call, in)
+        .apply(
+            DirectoryCommand.newBuilder().setWebhook(command), view -> Empty.getDefaultInstance());
   }
 
   private static WebhookCommand.Builder commandFor(
@@ -238,11 +185,9 @@ public final class WebhookGrpcService implements WebhookServicePowerApi {
   }
 
   /** Throws if there are violations. */
-  private DirectoryWriter writer(
-      CallContext call, Message request, String requestId, Violations violations) {
-    var id = new RequestIds(environment.random()).orRandom(requestId, violations);
-    violations.check();
-    return new DirectoryWriter(directory, call, request, id);
+  private static DirectoryWriter writer(CallContext call, Message request) {
+    call.checkWithRequestId();
+    return new DirectoryWriter(call, request);
   }
 
   private ByteString newSecret() {
@@ -272,8 +217,7 @@ public final class WebhookGrpcService implements WebhookServicePowerApi {
   }
 
   private CompletionStage<WebhookState> find(String endpointId, CallContext call) {
-    return directory
-        .read(view -> view.webhookEndpoint(endpointId), call.timeout())
+    return call.readDirectory(view -> view.webhookEndpoint(endpointId))
         .thenApply(found -> require(found, endpointId));
   }
 
@@ -282,7 +226,7 @@ public final class WebhookGrpcService implements WebhookServicePowerApi {
   }
 
   private CompletionStage<WebhookEndpoint> withStatus(WebhookState row, CallContext call) {
-    return WebhookProgress.read(row, seats, call.timeout())
+    return WebhookProgress.read(row, call.seats(), call.timeout())
         .thenApply(groups -> WebhookMapper.toProto(row, groups, environment.millis()));
   }
 }

@@ -10,7 +10,6 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerScan.PageLimits;
 import dev.usher.seats.SeatGroupView;
@@ -77,18 +76,17 @@ public final class EventBookingScan {
 
   public CompletionStage<ListEventBookingsResponse> list(
       ListEventBookingsRequest in, CallContext call) {
-    var violations = new Violations();
     var eventId =
         in.getParent().equals(ResourceNames.event(ResourceNames.ANY))
             ? ""
-            : ResourceNames.parse(in.getParent(), "events", "parent", violations);
+            : ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var number = BookingNumber.parse(in.getNumber()).orElse("");
     if (number.isEmpty() && !in.getNumber().isEmpty()) {
-      violations.add("number", "must be a booking number of 8 characters, such as 7KQ2-M9XD");
+      call.fields().add("number", "must be a booking number of 8 characters, such as 7KQ2-M9XD");
     }
     var pages = new Paginator("ListEventBookings/" + eventId + "/" + number, 100, 1000);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     var after = Position.parse(window.after());
     return scans.run(
         () -> {

@@ -10,7 +10,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
-import dev.usher.grpc.Violations;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -48,12 +47,11 @@ public final class LedgerScan {
 
   public CompletionStage<ListLedgerRecordsResponse> list(
       ListLedgerRecordsRequest in, CallContext call) {
-    var violations = new Violations();
-    var query = LedgerQuery.parse(in.getFilter(), seats, violations);
+    var query = LedgerQuery.parse(in.getFilter(), seats, call.fields());
     var scope = "ListLedgerRecords/" + HexFormat.of().formatHex(in.getFilter().toByteArray());
     var pages = new Paginator(scope, 100, 1000);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     // The index of a group, and the next number in it.
     var position = window.after().isEmpty() ? "0/0" : window.after();
     if (!position.matches("[0-9]{1,4}/[0-9]{1,18}")) {
@@ -106,9 +104,8 @@ public final class LedgerScan {
   }
 
   CompletionStage<LedgerSummary> summarize(SummarizeLedgerRequest in, CallContext call) {
-    var violations = new Violations();
-    var query = LedgerQuery.parse(in.getFilter(), seats, violations);
-    violations.check();
+    var query = LedgerQuery.parse(in.getFilter(), seats, call.fields());
+    call.check();
     return scans.run(() -> summary(query, call));
   }
 

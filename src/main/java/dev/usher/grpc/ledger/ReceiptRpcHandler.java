@@ -7,7 +7,6 @@ import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
@@ -22,7 +21,6 @@ import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -42,20 +40,10 @@ final class ReceiptRpcHandler {
   private static final String COLLECTION = "receipts/";
   private static final int MAX_ADDRESS_LINES = 6;
 
-  private final SeatGroups seats;
-  private final AccountDirectoryClient directory;
   private final ZoneId clusterZone;
-  private final RequestIds requestIds;
 
-  ReceiptRpcHandler(
-      SeatGroups seats,
-      AccountDirectoryClient directory,
-      ZoneId clusterZone,
-      RequestIds requestIds) {
-    this.seats = seats;
-    this.directory = directory;
+  ReceiptRpcHandler(ZoneId clusterZone) {
     this.clusterZone = clusterZone;
-    this.requestIds = requestIds;
   }
 
   CompletionStage<Receipt> get(GetReceiptRequest in, CallContext call) {
@@ -69,11 +57,9 @@ final class ReceiptRpcHandler {
                         ErrorReason.FIELD_INVALID,
                         "name",
                         "must be receipts/ and a number, such as receipts/A-000128"));
-    return seats
-        .readAll(
+    return call.readAll(
             view -> recordsAround(view, number, call),
-            Comparator.comparingLong(LedgerRecord::getNumber),
-            call.timeout())
+            Comparator.comparingLong(LedgerRecord::getNumber))
         .thenCompose(records -> documents(records, call))
         .thenApply(
             documents ->
@@ -96,13 +82,10 @@ final class ReceiptRpcHandler {
   }
 
   CompletionStage<ListReceiptsResponse> list(ListReceiptsRequest in, CallContext call) {
-    var violations = new Violations();
     var booking =
-        ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", violations);
-    violations.check();
-    return seats
-        .groupOf(booking.eventId())
-        .read(view -> recordsOf(view, booking.eventId(), booking.id(), call), call.timeout())
+        ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", call.fields());
+    return call.read(
+            booking.eventId(), view -> recordsOf(view, booking.eventId(), booking.id(), call))
         .thenApply(records -> records.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
         .thenCompose(records -> documents(records, call))
         .thenApply(
@@ -113,15 +96,12 @@ final class ReceiptRpcHandler {
   }
 
   CompletionStage<Empty> setBuyer(SetReceiptBuyerRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", violations);
-    var buyer = parseBuyer(in, violations).setEventId(name.eventId()).setBookingId(name.id());
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(directory.replica()));
-    return seats
-        .groupOf(name.eventId())
-        .read(view -> bookingOf(view, name.eventId(), name.id(), call), call.timeout())
+    var name =
+        ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", call.fields());
+    var buyer = parseBuyer(in, call.fields()).setEventId(name.eventId()).setBookingId(name.id());
+    call.checkWithRequestId();
+    ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(call.directory().replica()));
+    return call.read(name.eventId(), view -> bookingOf(view, name.eventId(), name.id(), call))
         .thenCompose(
             found -> {
               var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
@@ -130,16 +110,14 @@ final class ReceiptRpcHandler {
               }
               buyer.setUserId(booking.getCounter().getNoCustomer() ? "" : booking.getUserId());
               var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
-              return directory.propose(
-                  RequestIds.idempotencyKey(call.userId(), "SetReceiptBuyer", requestId),
+              return call.propose(
+                  call.requestKey(),
                   Bytes.wrap(
                       RequestIds.sha256(
                           in.getParent(),
                           buyer.getDisplayName() + "\n" + buyer.getPostalAddress())),
-                  command,
-                  call.timeout());
+                  command);
             })
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
         .thenApply(applied -> Empty.getDefaultInstance());
   }
 
@@ -185,10 +163,8 @@ final class ReceiptRpcHandler {
       return CompletableFuture.completedStage(List.of());
     }
     var first = ofBooking.getFirst();
-    return directory
-        .read(
-            view -> ReceiptParties.of(view, first.getEvent().getEventId(), first.getBookingId()),
-            call.timeout())
+    return call.readDirectory(
+            view -> ReceiptParties.of(view, first.getEvent().getEventId(), first.getBookingId()))
         .thenApply(parties -> ReceiptDocument.allOf(ofBooking, parties, clusterZone));
   }
 }

@@ -4,20 +4,15 @@ import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.mail.outbox.JobMailer;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
@@ -35,27 +30,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Queues the mails that staff ask for. */
-record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestIds requestIds) {
+final class HolderMails {
   private static final int BOOKINGS_PER_READ = 500;
   private static final int MAX_LISTED = 100;
 
   CompletionStage<ResendTicketsResponse> resend(ResendTicketsRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var group = seats.groupOf(name.eventId());
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    call.checkWithRequestId();
+    var group = call.seats().groupOf(name.eventId());
     var command =
         MailCommand.newBuilder()
             .setQueueTickets(
                 QueueTickets.newBuilder().setEventId(name.eventId()).setBookingId(name.id()))
             .build();
-    return group
-        .read(view -> view.booking(name.eventId(), name.id()), call.timeout())
+    return call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenApply(booking -> requireTickets(booking, in.getName()))
-        .thenCompose(
-            booking -> directory.read(view -> view.user(booking.getUserId()), call.timeout()))
+        .thenCompose(booking -> call.readDirectory(view -> view.user(booking.getUserId())))
         .thenApply(
             buyer ->
                 buyer
@@ -69,7 +60,7 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
                                     + " instead.")))
         .thenCompose(
             email ->
-                propose(group, "ResendTickets", requestId, command, call)
+                propose(group, command, call)
                     .thenApply(done -> ResendTicketsResponse.newBuilder().setEmail(email).build()));
   }
 
@@ -95,39 +86,35 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
   }
 
   CompletionStage<MessageHoldersResponse> message(MessageHoldersRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     var subject = Characters.singleSpaced(in.getSubject());
     var text = Characters.trim(in.getText().replaceAll("\\R", "\n"));
     if (text.chars().anyMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t')) {
-      violations.add("text", "must be plain text, but has control characters");
+      call.fields().add("text", "must be plain text, but has control characters");
     }
     var message =
         QueueMessage.newBuilder()
             .setEventId(eventId)
-            .setSubject(violations.required("subject", subject, MailTables.MAX_SUBJECT_LENGTH))
-            .setText(violations.required("text", text, MailTables.MAX_TEXT_LENGTH));
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var group = seats.groupOf(eventId);
+            .setSubject(call.fields().required("subject", subject, MailTables.MAX_SUBJECT_LENGTH))
+            .setText(call.fields().required("text", text, MailTables.MAX_TEXT_LENGTH));
+    call.checkWithRequestId();
+    var group = call.seats().groupOf(eventId);
     requireVersion(group);
     var command = MailCommand.newBuilder().setQueueMessage(message).build();
-    return group
-        .read(view -> view.event(eventId), call.timeout())
+    return call.read(eventId, view -> view.event(eventId))
         .thenApply(event -> event.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(event -> count(eventId, "", MessageHoldersResponse.newBuilder(), call))
         .thenCompose(
             counts ->
                 in.getValidateOnly()
                     ? CompletableFuture.completedStage(counts)
-                    : propose(group, "MessageHolders", requestId, command, call)
-                        .thenApply(done -> counts));
+                    : propose(group, command, call).thenApply(done -> counts));
   }
 
   /** Reads page by page, so that the group goes on selling in between. */
   private CompletionStage<MessageHoldersResponse> count(
       String eventId, String afterId, MessageHoldersResponse.Builder counts, CallContext call) {
-    return seats
+    return call.seats()
         .groupOf(eventId)
         .readStale(view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ))
         .thenApply(all -> all.stream().filter(each -> each.getEventId().equals(eventId)).toList())
@@ -143,10 +130,8 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
 
   private CompletionStage<MessageHoldersResponse.Builder> add(
       List<BookingRecord> bookings, MessageHoldersResponse.Builder counts, CallContext call) {
-    return directory
-        .read(
-            view -> bookings.stream().map(booking -> reached(view, booking)).toList(),
-            call.timeout())
+    return call.readDirectory(
+            view -> bookings.stream().map(booking -> reached(view, booking)).toList())
         .thenApply(
             reached -> {
               for (int i = 0; i < bookings.size(); i++) {
@@ -186,19 +171,11 @@ record HolderMails(SeatGroups seats, AccountDirectoryClient directory, RequestId
             .count();
   }
 
-  CompletionStage<SeatOutcome.Applied> propose(
-      Replica<SeatGroupView> group,
-      String method,
-      String requestId,
-      MailCommand command,
-      CallContext call) {
+  CompletionStage<?> propose(Replica<SeatGroupView> group, MailCommand command, CallContext call) {
+
     requireVersion(group);
-    return SeatGroups.propose(
-            group,
-            RequestIds.idempotencyKey(call.userId(), method, requestId),
-            SeatCommand.newBuilder().setMail(command).build(),
-            call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()));
+    return call.propose(
+        group, call.requestKey(), SeatCommand.newBuilder().setMail(command).build());
   }
 
   private static void requireVersion(Replica<SeatGroupView> group) {

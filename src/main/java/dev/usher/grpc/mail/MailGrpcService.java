@@ -1,29 +1,21 @@
 package dev.usher.grpc.mail;
 
 import com.google.protobuf.util.Timestamps;
-import dev.usher.api.mail.v1.GetMailStatusRequest;
 import dev.usher.api.mail.v1.GroupMailStatus;
-import dev.usher.api.mail.v1.MailServicePowerApi;
+import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.mail.v1.MailStatus;
-import dev.usher.api.mail.v1.MessageHoldersRequest;
-import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ReleaseQuarantinedMailRequest;
 import dev.usher.api.mail.v1.ResendFailedMailRequest;
-import dev.usher.api.mail.v1.ResendTicketsRequest;
-import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.api.mail.v1.SendTestMailRequest;
 import dev.usher.api.mail.v1.SendTestMailResponse;
 import dev.usher.api.mail.v1.SkipMailBacklogRequest;
 import dev.usher.api.mail.v1.UndeliveredMail;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.outbox.MailProgress;
 import dev.usher.mail.transport.MailTransport;
@@ -31,7 +23,6 @@ import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.FailedMail;
 import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.MailCursor;
@@ -47,10 +38,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** MailService: the operator's calls are here, those of the box office in {@link HolderMails}. */
-public final class MailGrpcService implements MailServicePowerApi {
+public final class MailGrpcService {
   private static final int MAX_FAILURES = 100;
 
   /**
@@ -60,78 +50,35 @@ public final class MailGrpcService implements MailServicePowerApi {
    */
   public record LocalMail(String node, String destination, Supplier<String> problem) {}
 
-  private final CallAuthorizer authorizer;
-  private final SeatGroups seats;
   private final AccountMails atOnce;
   private final LocalMail local;
-  private final RequestIds requestIds;
   private final HolderMails holders;
   private final Environment environment;
 
-  public MailGrpcService(
-      CallAuthorizer authorizer,
-      SeatGroups seats,
-      AccountDirectoryClient directory,
-      AccountMails atOnce,
-      LocalMail local,
-      RequestIds requestIds,
-      Environment environment) {
+  public MailGrpcService(AccountMails atOnce, LocalMail local, Environment environment) {
     this.environment = environment;
-    this.authorizer = authorizer;
-    this.seats = seats;
     this.atOnce = atOnce;
     this.local = local;
-    this.requestIds = requestIds;
-    this.holders = new HolderMails(seats, directory, requestIds);
+    this.holders = new HolderMails();
   }
 
-  @Override
-  public CompletionStage<ResendTicketsResponse> resendTickets(
-      ResendTicketsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> whileOn(() -> holders.resend(in, call)));
+  public void register(RpcRegistry rpcs) {
+    var whileOn = rpcs.requiring(call -> requireOn());
+    whileOn.unary(MailServiceGrpc.getResendTicketsMethod(), holders::resend);
+    whileOn.unary(MailServiceGrpc.getMessageHoldersMethod(), holders::message);
+    whileOn.unary(MailServiceGrpc.getSendTestMailMethod(), this::test);
+    rpcs.unary(MailServiceGrpc.getGetMailStatusMethod(), (in, call) -> status(call));
+    rpcs.unary(MailServiceGrpc.getReleaseQuarantinedMailMethod(), this::release);
+    rpcs.unary(MailServiceGrpc.getSkipMailBacklogMethod(), this::skip);
+    whileOn.unary(MailServiceGrpc.getResendFailedMailMethod(), this::resendFailed);
   }
 
-  @Override
-  public CompletionStage<MessageHoldersResponse> messageHolders(
-      MessageHoldersRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> whileOn(() -> holders.message(in, call)));
-  }
-
-  @Override
-  public CompletionStage<SendTestMailResponse> sendTestMail(
-      SendTestMailRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> whileOn(() -> test(in, call)));
-  }
-
-  @Override
-  public CompletionStage<MailStatus> getMailStatus(GetMailStatusRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, this::status);
-  }
-
-  @Override
-  public CompletionStage<MailStatus> releaseQuarantinedMail(
-      ReleaseQuarantinedMailRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> release(in, call));
-  }
-
-  @Override
-  public CompletionStage<MailStatus> skipMailBacklog(SkipMailBacklogRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> skip(in, call));
-  }
-
-  @Override
-  public CompletionStage<MailStatus> resendFailedMail(
-      ResendFailedMailRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> whileOn(() -> resendFailed(in, call)));
-  }
-
-  private <T> CompletionStage<T> whileOn(Supplier<CompletionStage<T>> call) {
+  private void requireOn() {
     if (!atOnce.isOn()) {
       throw ApiErrors.of(
           ErrorReason.MAIL_UNAVAILABLE,
           "Mail is off on " + local.node() + "; an operator sets it up with usher.mail.");
     }
-    return call.get();
   }
 
   private CompletionStage<SendTestMailResponse> test(SendTestMailRequest in, CallContext call) {
@@ -166,36 +113,33 @@ public final class MailGrpcService implements MailServicePowerApi {
                     .build());
   }
 
-  private void requireVersion6() {
-    ApiErrors.requireSupported(ClusterFeature.MAIL_QUARANTINE.isOn(seats.all()));
+  private static void requireVersion6(CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.MAIL_QUARANTINE.isOn(call.seats().all()));
   }
 
   private CompletionStage<MailStatus> resendFailed(ResendFailedMailRequest in, CallContext call) {
-    requireVersion6();
+    requireVersion6(call);
     var retry =
         MailCommand.newBuilder().setRetryFailed(RetryFailedMail.getDefaultInstance()).build();
-    return inAllGroups("ResendFailedMail", in.getRequestId(), retry, call);
+    return inAllGroups(retry, call);
   }
 
   private CompletionStage<MailStatus> release(ReleaseQuarantinedMailRequest in, CallContext call) {
-    requireVersion6();
+    requireVersion6(call);
     var release = MailCommand.newBuilder().setRelease(ReleaseMail.getDefaultInstance()).build();
-    return inAllGroups("ReleaseQuarantinedMail", in.getRequestId(), release, call);
+    return inAllGroups(release, call);
   }
 
   private CompletionStage<MailStatus> skip(SkipMailBacklogRequest in, CallContext call) {
     var skip = MailCommand.newBuilder().setSkip(SkipMail.getDefaultInstance()).build();
-    return inAllGroups("SkipMailBacklog", in.getRequestId(), skip, call);
+    return inAllGroups(skip, call);
   }
 
-  private CompletionStage<MailStatus> inAllGroups(
-      String method, String givenRequestId, MailCommand command, CallContext call) {
-    var violations = new Violations();
-    var requestId = requestIds.orRandom(givenRequestId, violations);
-    violations.check();
+  private CompletionStage<MailStatus> inAllGroups(MailCommand command, CallContext call) {
+    call.checkWithRequestId();
     var applied =
-        seats.all().stream()
-            .map(group -> holders.propose(group, method, requestId, command, call))
+        call.seats().all().stream()
+            .map(group -> holders.propose(group, command, call))
             .map(CompletionStage::toCompletableFuture)
             .toArray(CompletableFuture[]::new);
     return CompletableFuture.allOf(applied).thenCompose(done -> ApiErrors.readBack(status(call)));
@@ -203,11 +147,9 @@ public final class MailGrpcService implements MailServicePowerApi {
 
   private CompletionStage<MailStatus> status(CallContext call) {
     CompletionStage<MailStatus.Builder> status =
-        seats
-            .readAll(
+        call.readAll(
                 view -> view.mail().failures(MAX_FAILURES),
-                Comparator.comparingLong(FailedMail::getTimeMillis).reversed(),
-                call.timeout())
+                Comparator.comparingLong(FailedMail::getTimeMillis).reversed())
             .thenApply(
                 failures ->
                     MailStatus.newBuilder()
@@ -219,7 +161,7 @@ public final class MailGrpcService implements MailServicePowerApi {
                                 .limit(MAX_FAILURES)
                                 .map(MailGrpcService::failure)
                                 .toList()));
-    for (var group : seats.all()) {
+    for (var group : call.seats().all()) {
       status =
           status.thenCombine(
               group.read(MailProgress::of, call.timeout()),

@@ -8,7 +8,6 @@ import dev.usher.api.payment.v1.CheckPaymentSetupResponse.Finding;
 import dev.usher.api.payment.v1.CreatePaymentRequest;
 import dev.usher.api.payment.v1.CreateRefundRequest;
 import dev.usher.api.payment.v1.Payment;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -38,7 +37,6 @@ import java.util.concurrent.CompletionStage;
  */
 public final class NonBookingPaymentRpcHandler {
   private final PaymentClient payments;
-  private final AccountDirectoryClient directory;
   private final PaymentSetupCheck setupCheck;
   private final InstantSource clock;
 
@@ -46,21 +44,16 @@ public final class NonBookingPaymentRpcHandler {
    * @param clock for the creation time of authorizations
    */
   public NonBookingPaymentRpcHandler(
-      PaymentClient payments,
-      AccountDirectoryClient directory,
-      PaymentSetupCheck setupCheck,
-      InstantSource clock) {
+      PaymentClient payments, PaymentSetupCheck setupCheck, InstantSource clock) {
     this.setupCheck = setupCheck;
     this.payments = payments;
-    this.directory = directory;
     this.clock = clock;
   }
 
   CompletionStage<CheckPaymentSetupResponse> checkSetup(
       CheckPaymentSetupRequest in, CallContext call) {
-    var violations = new Violations();
-    var amount = parseAmount(in.getAmount(), "amount", violations);
-    violations.check();
+    var amount = parseAmount(in.getAmount(), "amount", call.fields());
+    call.check();
     return setupCheck
         .run(call.userId(), amount.minor(), amount.currency())
         .thenApply(
@@ -84,12 +77,12 @@ public final class NonBookingPaymentRpcHandler {
   }
 
   CompletionStage<Payment> create(CreatePaymentRequest in, CallContext call) {
-    var violations = new Violations();
-    var amount = parseAmount(in.getPayment().getAmount(), "payment.amount", violations);
+    var amount = parseAmount(in.getPayment().getAmount(), "payment.amount", call.fields());
     var methodId =
-        ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
-    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
-    violations.check();
+        ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", call.fields());
+    var requestId =
+        call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    call.check();
     var id = HexFormat.of().formatHex(digest(call, requestId), 0, 16);
     var authorization =
         new AuthorizationRequest(
@@ -114,8 +107,7 @@ public final class NonBookingPaymentRpcHandler {
   }
 
   private CompletionStage<Boolean> requireOwnedMethod(String methodId, CallContext call) {
-    return directory
-        .read(view -> view.ownsPaymentMethod(call.userId(), methodId), call.timeout())
+    return call.readDirectory(view -> view.ownsPaymentMethod(call.userId(), methodId))
         .thenApply(
             owned -> {
               if (!owned) {
@@ -180,14 +172,13 @@ public final class NonBookingPaymentRpcHandler {
   }
 
   CompletionStage<Payment> capture(CapturePaymentRequest in, CallContext call) {
-    var violations = new Violations();
-    var id = ResourceNames.parse(in.getName(), "payments", "name", violations);
+    var id = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
     var part =
         in.hasAmount()
-            ? Optional.of(parseAmount(in.getAmount(), "amount", violations))
+            ? Optional.of(parseAmount(in.getAmount(), "amount", call.fields()))
             : Optional.<Amount>empty();
-    violations.limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
-    violations.check();
+    call.fields().limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    call.check();
     return findStandalone(id, call)
         .thenCompose(
             payment -> {
@@ -208,10 +199,9 @@ public final class NonBookingPaymentRpcHandler {
   }
 
   CompletionStage<Payment> cancel(CancelPaymentRequest in, CallContext call) {
-    var violations = new Violations();
-    var id = ResourceNames.parse(in.getName(), "payments", "name", violations);
-    violations.limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
-    violations.check();
+    var id = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
+    call.fields().limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    call.check();
     return findStandalone(id, call)
         .thenCompose(
             payment ->
@@ -221,11 +211,11 @@ public final class NonBookingPaymentRpcHandler {
   }
 
   CompletionStage<Payment> refund(CreateRefundRequest in, CallContext call) {
-    var violations = new Violations();
-    var id = ResourceNames.parse(in.getParent(), "payments", "parent", violations);
-    var amount = parseAmount(in.getAmount(), "amount", violations);
-    var requestId = violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
-    violations.check();
+    var id = ResourceNames.parse(in.getParent(), "payments", "parent", call.fields());
+    var amount = parseAmount(in.getAmount(), "amount", call.fields());
+    var requestId =
+        call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    call.check();
     int number = ByteBuffer.wrap(digest(call, requestId)).getInt() & Integer.MAX_VALUE;
     return findStandalone(id, call)
         .thenCompose(

@@ -1,41 +1,26 @@
 package dev.usher.grpc.payment;
 
-import com.google.protobuf.Empty;
 import com.google.protobuf.util.Timestamps;
-import dev.usher.api.payment.v1.CancelPaymentRequest;
-import dev.usher.api.payment.v1.CapturePaymentRequest;
-import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
-import dev.usher.api.payment.v1.CheckPaymentSetupResponse;
-import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
-import dev.usher.api.payment.v1.CreatePaymentRequest;
-import dev.usher.api.payment.v1.CreateRefundRequest;
-import dev.usher.api.payment.v1.DeletePaymentMethodRequest;
 import dev.usher.api.payment.v1.GetPaymentRequest;
-import dev.usher.api.payment.v1.ListPaymentMethodsRequest;
-import dev.usher.api.payment.v1.ListPaymentMethodsResponse;
 import dev.usher.api.payment.v1.ListPaymentsRequest;
 import dev.usher.api.payment.v1.ListPaymentsResponse;
-import dev.usher.api.payment.v1.ListPendingSettlementsRequest;
-import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.Payment;
 import dev.usher.api.payment.v1.PaymentMethod;
-import dev.usher.api.payment.v1.PaymentServicePowerApi;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
-import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.auth.Role;
 import dev.usher.booking.audit.BookingInvariantChecker;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentProvider;
 import java.util.ArrayList;
@@ -45,16 +30,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Payment methods, payments and reconciliation. */
-public final class PaymentGrpcService implements PaymentServicePowerApi {
+public final class PaymentGrpcService {
   private static final int DEFAULT_PAGE_SIZE = 50;
 
   /** Stripe's limit. */
   private static final int MAX_PAGE_SIZE = 100;
 
-  private final CallAuthorizer authorizer;
   private final PaymentClient payments;
   private final NonBookingPaymentRpcHandler calls;
   private final PaymentMethodRpcHandler methods;
@@ -66,14 +49,12 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
    * @param reportCheck describes where sales reports disagree
    */
   public PaymentGrpcService(
-      CallAuthorizer authorizer,
       PaymentClient payments,
       NonBookingPaymentRpcHandler calls,
       PaymentMethodRpcHandler methods,
       PaymentReconciliation reconciliation,
       Function<CallContext, CompletionStage<List<String>>> reportCheck,
       SettlementRpcHandler settlements) {
-    this.authorizer = authorizer;
     this.payments = payments;
     this.calls = calls;
     this.methods = methods;
@@ -82,33 +63,26 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
     this.settlements = settlements;
   }
 
-  @Override
-  public CompletionStage<PaymentMethod> createPaymentMethod(
-      CreatePaymentMethodRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> methods.create(in, call));
-  }
-
-  @Override
-  public CompletionStage<ListPaymentMethodsResponse> listPaymentMethods(
-      ListPaymentMethodsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> methods.list(in, call));
-  }
-
-  @Override
-  public CompletionStage<Empty> deletePaymentMethod(
-      DeletePaymentMethodRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> methods.delete(in, call));
-  }
-
-  @Override
-  public CompletionStage<Payment> getPayment(GetPaymentRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> getPayment(in, call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethodMethod(), methods::create);
+    rpcs.unary(PaymentServiceGrpc.getListPaymentMethodsMethod(), methods::list);
+    rpcs.unary(PaymentServiceGrpc.getDeletePaymentMethodMethod(), methods::delete);
+    rpcs.unary(PaymentServiceGrpc.getGetPaymentMethod(), this::getPayment);
+    rpcs.unary(PaymentServiceGrpc.getListPaymentsMethod(), this::listPayments);
+    rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethod(), calls::create);
+    rpcs.unary(PaymentServiceGrpc.getCapturePaymentMethod(), calls::capture);
+    rpcs.unary(PaymentServiceGrpc.getCancelPaymentMethod(), calls::cancel);
+    rpcs.unary(PaymentServiceGrpc.getCreateRefundMethod(), calls::refund);
+    rpcs.unary(PaymentServiceGrpc.getCheckPaymentSetupMethod(), calls::checkSetup);
+    rpcs.unary(PaymentServiceGrpc.getReconcilePaymentsMethod(), this::reconcilePayments);
+    rpcs.unary(
+        PaymentServiceGrpc.getListPendingSettlementsMethod(), (in, call) -> settlements.list(call));
+    rpcs.unary(PaymentServiceGrpc.getWriteOffSettlementMethod(), settlements::writeOff);
   }
 
   private CompletionStage<Payment> getPayment(GetPaymentRequest in, CallContext call) {
-    var violations = new Violations();
-    var paymentId = ResourceNames.parse(in.getName(), "payments", "name", violations);
-    violations.check();
+    var paymentId = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
+    call.check();
     return payments
         .withTimeout(call.timeout())
         .find(paymentId)
@@ -121,20 +95,13 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())));
   }
 
-  @Override
-  public CompletionStage<ListPaymentsResponse> listPayments(
-      ListPaymentsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> listPayments(in, call));
-  }
-
   private CompletionStage<ListPaymentsResponse> listPayments(
       ListPaymentsRequest in, CallContext call) {
-    var violations = new Violations();
-    var userId = parseUser(in.getUser(), call, violations);
+    var userId = parseUser(in.getUser(), call);
     var pages =
         new Paginator("ListPayments " + userId.orElse("-"), DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     if (!userId.equals(Optional.of(call.userId())) && !call.has(Role.FINANCE)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
@@ -149,11 +116,11 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
   }
 
   /** The user whose payments are listed; empty for all users. */
-  private static Optional<String> parseUser(String user, CallContext call, Violations violations) {
+  private static Optional<String> parseUser(String user, CallContext call) {
     if (user.isEmpty()) {
       return Optional.of(call.userId());
     }
-    var id = ResourceNames.parse(user, "users", "user", violations);
+    var id = ResourceNames.parse(user, "users", "user", call.fields());
     return switch (id) {
       case "me" -> Optional.of(call.userId());
       case ResourceNames.ANY -> Optional.empty();
@@ -173,65 +140,20 @@ public final class PaymentGrpcService implements PaymentServicePowerApi {
     return response.build();
   }
 
-  @Override
-  public CompletionStage<Payment> createPayment(CreatePaymentRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> calls.create(in, call));
+  private CompletionStage<ReconcilePaymentsResponse> reconcilePayments(
+      ReconcilePaymentsRequest in, CallContext call) {
+    return reconciliation
+        .run(in.getRepair(), startMs(in, call), call::isExpired)
+        .thenCompose(report -> reportCheck.apply(call).thenApply(found -> response(report, found)))
+        .exceptionally(PaymentGrpcService::toError);
   }
 
-  @Override
-  public CompletionStage<Payment> capturePayment(CapturePaymentRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> calls.capture(in, call));
-  }
-
-  @Override
-  public CompletionStage<Payment> cancelPayment(CancelPaymentRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> calls.cancel(in, call));
-  }
-
-  @Override
-  public CompletionStage<Payment> createRefund(CreateRefundRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> calls.refund(in, call));
-  }
-
-  @Override
-  public CompletionStage<CheckPaymentSetupResponse> checkPaymentSetup(
-      CheckPaymentSetupRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> calls.checkSetup(in, call));
-  }
-
-  @Override
-  public CompletionStage<ReconcilePaymentsResponse> reconcilePayments(
-      ReconcilePaymentsRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            reconciliation
-                .run(in.getRepair(), startMs(in), call::isExpired)
-                .thenCompose(
-                    report -> reportCheck.apply(call).thenApply(found -> response(report, found)))
-                .exceptionally(PaymentGrpcService::toError));
-  }
-
-  private static long startMs(ReconcilePaymentsRequest in) {
-    var violations = new Violations();
+  private static long startMs(ReconcilePaymentsRequest in, CallContext call) {
     if (!Timestamps.isValid(in.getStartTime())) {
-      violations.add("start_time", "must be in the years 1 to 9999");
+      call.fields().add("start_time", "must be in the years 1 to 9999");
     }
-    violations.check();
+    call.check();
     return Timestamps.toMillis(in.getStartTime());
-  }
-
-  @Override
-  public CompletionStage<ListPendingSettlementsResponse> listPendingSettlements(
-      ListPendingSettlementsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, settlements::list);
-  }
-
-  @Override
-  public CompletionStage<Empty> writeOffSettlement(
-      WriteOffSettlementRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> settlements.writeOff(in, call));
   }
 
   private static ReconcilePaymentsResponse toError(Throwable failure) {

@@ -8,7 +8,6 @@ import dev.usher.api.payment.v1.ListPaymentMethodsRequest;
 import dev.usher.api.payment.v1.ListPaymentMethodsResponse;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.booking.BookingRefusals;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.AddPaymentMethod;
@@ -39,35 +38,27 @@ public final class PaymentMethodRpcHandler {
           "(payment_method|parameter|invalid|incorrect)_.*|resource_missing|request_id_reused");
 
   private final PaymentClient payments;
-  private final AccountDirectoryClient directory;
   private final DeclineLimiter declines;
   private final BuyerLimits limits;
   private final boolean acceptsCardNumbers;
-  private final RequestIds requestIds;
 
   /**
    * @param acceptsCardNumbers if not, cards have to be entered at the provider
    */
   public PaymentMethodRpcHandler(
       PaymentClient payments,
-      AccountDirectoryClient directory,
       DeclineLimiter declines,
       BuyerLimits limits,
-      boolean acceptsCardNumbers,
-      RequestIds requestIds) {
+      boolean acceptsCardNumbers) {
     this.payments = payments;
     this.acceptsCardNumbers = acceptsCardNumbers;
     this.declines = declines;
     this.limits = limits;
-    this.directory = directory;
-    this.requestIds = requestIds;
   }
 
   CompletionStage<PaymentMethod> create(CreatePaymentMethodRequest in, CallContext call) {
-    var violations = new Violations();
-    var card = parseCard(in, violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var card = parseCard(in, call.fields());
+    call.checkWithRequestId();
     // Stripe asks the issuer as soon as a card is stored.
     declines
         .waitingTime(call.userId())
@@ -75,7 +66,7 @@ public final class PaymentMethodRpcHandler {
             time -> {
               throw ApiErrors.refusal(BookingRefusals.tooManyDeclines(time));
             });
-    var key = RequestIds.idempotencyKey(call.userId(), "CreatePaymentMethod", requestId);
+    var key = call.requestKey();
     limits.checkCards(call, key);
     return payments
         .withTimeout(call.timeout())
@@ -154,10 +145,11 @@ public final class PaymentMethodRpcHandler {
     // Not derived from the card number, which could be guessed from its digest.
     var fingerprint =
         Bytes.wrap(RequestIds.sha256(saved.paymentMethodId(), saved.brand(), saved.last4()));
-    return directory
+    return call.directory()
         .propose(key, fingerprint, command, call.timeout())
         .thenCompose(outcome -> deleteIfOverLimit(outcome, saved.paymentMethodId(), call))
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+        .thenApply(
+            outcome -> ApiErrors.requireApplied(outcome, call.directory().replica().leader()))
         .thenApply(done -> PaymentGrpcService.PaymentMessages.of(saved));
   }
 
@@ -171,11 +163,8 @@ public final class PaymentMethodRpcHandler {
   }
 
   CompletionStage<ListPaymentMethodsResponse> list(ListPaymentMethodsRequest in, CallContext call) {
-    var violations = new Violations();
-    var window = PAGES.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
-    return directory
-        .read(view -> view.paymentMethodsOf(call.userId()), call.timeout())
+    var window = PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
+    return call.readDirectory(view -> view.paymentMethodsOf(call.userId()))
         .thenApply(
             own -> {
               var page =
@@ -200,12 +189,9 @@ public final class PaymentMethodRpcHandler {
    * be deleted again; in the other order it could no longer be deleted at the provider.
    */
   CompletionStage<Empty> delete(DeletePaymentMethodRequest in, CallContext call) {
-    var violations = new Violations();
-    var id = ResourceNames.parsePaymentMethod(in.getName(), "name", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    return directory
-        .read(view -> view.ownsPaymentMethod(call.userId(), id), call.timeout())
+    var id = ResourceNames.parsePaymentMethod(in.getName(), "name", call.fields());
+    call.checkWithRequestId();
+    return call.readDirectory(view -> view.ownsPaymentMethod(call.userId(), id))
         .thenCompose(
             owned ->
                 owned
@@ -214,7 +200,7 @@ public final class PaymentMethodRpcHandler {
         .thenCompose(
             outcome ->
                 switch (outcome) {
-                  case PaymentProvider.Deleted deleted -> remove(id, requestId, call);
+                  case PaymentProvider.Deleted deleted -> remove(id, call);
                   case PaymentProvider.OutcomeUnknown none ->
                       throw PaymentGrpcService.PaymentMessages.providerUnavailable();
                 });
@@ -224,8 +210,7 @@ public final class PaymentMethodRpcHandler {
    * Must run before the user is erased; afterwards the user's cards can no longer be identified.
    */
   public CompletionStage<Void> deleteAllAtProvider(String userId, CallContext call) {
-    return directory
-        .read(view -> view.paymentMethodsOf(userId), call.timeout())
+    return call.readDirectory(view -> view.paymentMethodsOf(userId))
         .thenCompose(
             methods -> {
               CompletionStage<Void> deleted = CompletableFuture.completedFuture(null);
@@ -245,8 +230,7 @@ public final class PaymentMethodRpcHandler {
    */
   public <T> CompletionStage<T> deletingRemoved(
       String userId, CallContext call, Supplier<CompletionStage<T>> change) {
-    return directory
-        .read(view -> view.paymentMethodsOf(userId), call.timeout())
+    return call.readDirectory(view -> view.paymentMethodsOf(userId))
         .thenCompose(
             before ->
                 change
@@ -255,7 +239,7 @@ public final class PaymentMethodRpcHandler {
                         result -> {
                           for (var method : before) {
                             var id = method.paymentMethodId();
-                            directory
+                            call.directory()
                                 .replica()
                                 .readStale(view -> view.paymentMethod(id))
                                 .thenAccept(
@@ -283,19 +267,13 @@ public final class PaymentMethodRpcHandler {
   }
 
   /** Proposed even if it is already deleted, so that a repeated request has the same outcome. */
-  private CompletionStage<Empty> remove(String id, String requestId, CallContext call) {
+  private CompletionStage<Empty> remove(String id, CallContext call) {
     var command =
         DirectoryCommand.newBuilder()
             .setRemovePaymentMethod(
                 RemovePaymentMethod.newBuilder().setUserId(call.userId()).setPaymentMethodId(id))
             .build();
-    return directory
-        .propose(
-            RequestIds.idempotencyKey(call.userId(), "DeletePaymentMethod", requestId),
-            Bytes.wrap(RequestIds.sha256(id)),
-            command,
-            call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
+    return call.propose(call.requestKey(), Bytes.wrap(RequestIds.sha256(id)), command)
         .thenApply(done -> Empty.getDefaultInstance());
   }
 

@@ -5,12 +5,9 @@ import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
-import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
@@ -32,23 +29,15 @@ import java.util.stream.Stream;
 public final class SettlementRpcHandler {
   private static final int MAX_PER_GROUP = 500;
 
-  private final SeatGroups seats;
-
-  public SettlementRpcHandler(SeatGroups seats) {
-    this.seats = seats;
-  }
-
   CompletionStage<ListPendingSettlementsResponse> list(CallContext call) {
-    return seats
-        .readAll(
+    return call.readAll(
             view ->
                 Stream.concat(
                         view.pendingSettlements(MAX_PER_GROUP).stream(),
                         view.withOpenReversals(MAX_PER_GROUP).stream())
                     .distinct()
                     .toList(),
-            Comparator.comparingLong(BookingRecord::getCreateTimeMillis),
-            call.timeout())
+            Comparator.comparingLong(BookingRecord::getCreateTimeMillis))
         .thenApply(
             bookings ->
                 ListPendingSettlementsResponse.newBuilder()
@@ -129,14 +118,13 @@ public final class SettlementRpcHandler {
   }
 
   CompletionStage<Empty> writeOff(WriteOffSettlementRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getBooking(), "bookings", "booking", violations);
-    var reason = violations.requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
+    var name =
+        ResourceNames.parseEventResource(in.getBooking(), "bookings", "booking", call.fields());
+    var reason = call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getRefundNumber() < 0) {
-      violations.add("refund_number", "must not be negative");
+      call.fields().add("refund_number", "must not be negative");
     }
-    violations.check();
-    var group = seats.groupOf(name.eventId());
+    call.check();
     var command =
         SeatCommand.newBuilder()
             .setWriteOffSettlement(
@@ -149,9 +137,6 @@ public final class SettlementRpcHandler {
                             .setUserId(call.userId())
                             .setReason(reason.strip())))
             .build();
-    return seats
-        .propose("", command, call.timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()))
-        .thenApply(done -> Empty.getDefaultInstance());
+    return call.propose("", command).thenApply(done -> Empty.getDefaultInstance());
   }
 }

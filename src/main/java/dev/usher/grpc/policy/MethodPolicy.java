@@ -2,27 +2,27 @@ package dev.usher.grpc.policy;
 
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
-import dev.usher.api.apikey.v1.ApiKeyProto;
-import dev.usher.api.auth.v1.AuthProto;
-import dev.usher.api.booking.v1.BookingProto;
-import dev.usher.api.catalog.v1.CatalogProto;
-import dev.usher.api.chatbot.v1.ChatbotProto;
-import dev.usher.api.cluster.v1.ClusterProto;
-import dev.usher.api.counter.v1.CounterProto;
-import dev.usher.api.customer.v1.CustomerProto;
-import dev.usher.api.exchange.v1.ExchangeProto;
-import dev.usher.api.gate.v1.GateProto;
+import dev.usher.api.apikey.v1.ApiKeyService;
+import dev.usher.api.auth.v1.AuthService;
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.chatbot.v1.ChatbotService;
+import dev.usher.api.cluster.v1.ClusterService;
+import dev.usher.api.counter.v1.CounterService;
+import dev.usher.api.customer.v1.CustomerService;
+import dev.usher.api.exchange.v1.ExchangeService;
+import dev.usher.api.gate.v1.GateService;
 import dev.usher.api.health.v1.Health;
-import dev.usher.api.house.v1.HouseProto;
-import dev.usher.api.ledger.v1.LedgerProto;
-import dev.usher.api.mail.v1.MailProto;
-import dev.usher.api.payment.v1.PaymentProto;
+import dev.usher.api.house.v1.HouseService;
+import dev.usher.api.ledger.v1.LedgerService;
+import dev.usher.api.mail.v1.MailService;
+import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
-import dev.usher.api.report.v1.ReportProto;
-import dev.usher.api.room.v1.RoomProto;
-import dev.usher.api.waitlist.v1.WaitlistProto;
-import dev.usher.api.webhook.v1.WebhookProto;
+import dev.usher.api.report.v1.ReportService;
+import dev.usher.api.room.v1.RoomService;
+import dev.usher.api.waitlist.v1.WaitlistService;
+import dev.usher.api.webhook.v1.WebhookService;
 import dev.usher.auth.Role;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import org.apache.pekko.grpc.ServiceDescription;
 
 /**
  * A method of the API with the policy that its {@code rpc} declares (policy.proto).
@@ -42,6 +42,29 @@ import java.util.stream.Stream;
  */
 public record MethodPolicy(
     String name, MethodDescriptor method, Policy declared, Set<Role> roles, AuditRule audit) {
+  /** All services of the API, in the order in which reflection lists them. */
+  public static final List<ServiceDescription> SERVICES =
+      List.of(
+          AuthService.description,
+          ApiKeyService.description,
+          WebhookService.description,
+          CatalogService.description,
+          HouseService.description,
+          BookingService.description,
+          CounterService.description,
+          ExchangeService.description,
+          GateService.description,
+          LedgerService.description,
+          ReportService.description,
+          PaymentService.description,
+          RoomService.description,
+          CustomerService.description,
+          MailService.description,
+          WaitlistService.description,
+          ChatbotService.description,
+          ClusterService.description,
+          Health.description);
+
   private static final int DEFAULT_REQUEST_KIB = 64;
 
   /** The health service's proto is gRPC's, so its policy is here. */
@@ -52,27 +75,8 @@ public record MethodPolicy(
           .build();
 
   private static final Map<String, MethodPolicy> BY_NAME =
-      Stream.of(
-              ApiKeyProto.getDescriptor(),
-              AuthProto.getDescriptor(),
-              BookingProto.getDescriptor(),
-              CatalogProto.getDescriptor(),
-              ChatbotProto.getDescriptor(),
-              ClusterProto.getDescriptor(),
-              CustomerProto.getDescriptor(),
-              CounterProto.getDescriptor(),
-              ExchangeProto.getDescriptor(),
-              HouseProto.getDescriptor(),
-              GateProto.getDescriptor(),
-              LedgerProto.getDescriptor(),
-              MailProto.getDescriptor(),
-              WaitlistProto.getDescriptor(),
-              PaymentProto.getDescriptor(),
-              WebhookProto.getDescriptor(),
-              ReportProto.getDescriptor(),
-              RoomProto.getDescriptor(),
-              Health.description.descriptor())
-          .flatMap(file -> file.getServices().stream())
+      SERVICES.stream()
+          .flatMap(service -> service.descriptor().getServices().stream())
           .flatMap(service -> service.getMethods().stream())
           .map(method -> of(method, declaredBy(method)))
           .collect(Collectors.toUnmodifiableMap(MethodPolicy::name, Function.identity()));

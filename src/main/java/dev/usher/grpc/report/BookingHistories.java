@@ -8,7 +8,6 @@ import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.seats.SeatGroupView;
@@ -38,9 +37,8 @@ final class BookingHistories {
   }
 
   BookingHistory history(GetBookingHistoryRequest in, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", violations);
-    violations.check();
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    call.check();
     var group = sources.seats().groupOf(name.eventId());
     var stored =
         ReportSources.read(

@@ -12,7 +12,6 @@ import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
@@ -79,13 +78,12 @@ public final class BookingSearch {
   }
 
   public SearchBookingsResponse search(SearchBookingsRequest in, CallContext call) {
-    var violations = new Violations();
     var query =
-        Characters.singleSpaced(violations.limited("query", in.getQuery(), MAX_QUERY_LENGTH));
+        Characters.singleSpaced(call.fields().limited("query", in.getQuery(), MAX_QUERY_LENGTH));
     if (query.length() < MIN_QUERY_LENGTH) {
-      violations.add("query", "must have at least " + MIN_QUERY_LENGTH + " characters");
+      call.fields().add("query", "must have at least " + MIN_QUERY_LENGTH + " characters");
     }
-    violations.check();
+    call.check();
     var hits = new ArrayList<Hit>();
     hits.addAll(byCode(query, call));
     hits.addAll(byName(query, call));

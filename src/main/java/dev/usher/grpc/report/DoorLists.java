@@ -10,7 +10,6 @@ import dev.usher.api.report.v1.DoorTicket;
 import dev.usher.api.report.v1.GetDoorListRequest;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.TicketHolders;
@@ -36,9 +35,8 @@ public final class DoorLists {
   }
 
   public DoorList list(GetDoorListRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
+    call.check();
     var list = DoorList.newBuilder().setEvent(sources.requireEvent(eventId, call));
     var parties = parties(eventId, call);
     var people = sources.people(parties.stream().map(Party::holderId).toList(), call);

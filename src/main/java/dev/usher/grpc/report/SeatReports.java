@@ -5,7 +5,6 @@ import dev.usher.api.report.v1.SeatReport;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -19,9 +18,8 @@ final class SeatReports {
 
   static CompletionStage<SeatReport> report(
       SeatGroups seats, GetSeatReportRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getName(), "events", "name", violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
+    call.check();
     return seats
         .groupOf(eventId)
         .read(view -> view.event(eventId).map(event -> count(view, event)), call.timeout())

@@ -6,16 +6,13 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.room.v1.CreateRoomRequest;
 import dev.usher.api.room.v1.DeleteRoomRequest;
 import dev.usher.api.room.v1.EndRoomRequest;
-import dev.usher.api.room.v1.EnterRoomRequest;
 import dev.usher.api.room.v1.GetRoomEntryRequest;
-import dev.usher.api.room.v1.GetRoomRequest;
 import dev.usher.api.room.v1.GetSealedListRequest;
-import dev.usher.api.room.v1.ListRoomsRequest;
 import dev.usher.api.room.v1.ListRoomsResponse;
 import dev.usher.api.room.v1.RecordRoundRequest;
 import dev.usher.api.room.v1.Room;
 import dev.usher.api.room.v1.RoomEntry;
-import dev.usher.api.room.v1.RoomServicePowerApi;
+import dev.usher.api.room.v1.RoomServiceGrpc;
 import dev.usher.api.room.v1.SealedList;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.draw.DrawTexts;
@@ -29,11 +26,10 @@ import dev.usher.directory.room.RoomView;
 import dev.usher.directory.room.RoomView.Entrant;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.room.WaitingRooms;
 import java.time.Duration;
@@ -45,43 +41,53 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Announces, enters, reads and ends waiting rooms. */
-public final class RoomGrpcService implements RoomServicePowerApi {
-  private final CallAuthorizer authorizer;
+public final class RoomGrpcService {
   private final WaitingRooms rooms;
   private final InstantSource clock;
 
-  public RoomGrpcService(CallAuthorizer authorizer, WaitingRooms rooms, InstantSource clock) {
-    this.authorizer = authorizer;
+  public RoomGrpcService(WaitingRooms rooms, InstantSource clock) {
     this.rooms = rooms;
     this.clock = clock;
   }
 
-  @Override
-  public CompletionStage<Room> createRoom(CreateRoomRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> create(parseTerms(in), call));
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(
+        RoomServiceGrpc.getCreateRoomMethod(), (in, call) -> create(parseTerms(in, call), call));
+    rpcs.unary(
+        RoomServiceGrpc.getGetRoomMethod(),
+        (in, call) -> findByName(in.getName(), call).thenApply(this::toProto));
+    rpcs.unary(
+        RoomServiceGrpc.getListRoomsMethod(),
+        (in, call) -> rooms.read(RoomView::all, call.timeout()).thenApply(this::toProto));
+    rpcs.unary(RoomServiceGrpc.getRecordRoundMethod(), this::recordRound);
+    rpcs.unary(RoomServiceGrpc.getEndRoomMethod(), this::endRoom);
+    rpcs.unary(RoomServiceGrpc.getDeleteRoomMethod(), this::deleteRoom);
+    rpcs.unary(
+        RoomServiceGrpc.getEnterRoomMethod(),
+        (in, call) -> enter(parseName(in.getName(), call), call));
+    rpcs.unary(RoomServiceGrpc.getGetRoomEntryMethod(), this::getRoomEntry);
+    rpcs.unary(RoomServiceGrpc.getGetSealedListMethod(), this::getSealedList);
   }
 
-  private static RoomTerms parseTerms(CreateRoomRequest in) {
-    var violations = new Violations();
+  private static RoomTerms parseTerms(CreateRoomRequest in, CallContext call) {
     var terms =
         RoomTerms.newBuilder()
-            .setRoomId(ResourceNames.validateId(in.getRoomId(), "room_id", violations));
+            .setRoomId(ResourceNames.validateId(in.getRoomId(), "room_id", call.fields()));
     var eventIds = new TreeSet<String>();
     for (var event : in.getRoom().getEventsList()) {
-      eventIds.add(ResourceNames.parse(event, "events", "room.events", violations));
+      eventIds.add(ResourceNames.parse(event, "events", "room.events", call.fields()));
     }
     if (eventIds.isEmpty() || eventIds.size() > RoomLimits.MAX_EVENTS) {
-      violations.add("room.events", "must be 1 to " + RoomLimits.MAX_EVENTS + " events");
+      call.fields().add("room.events", "must be 1 to " + RoomLimits.MAX_EVENTS + " events");
     }
     if (in.getRoom().hasCloseTime() && Timestamps.isValid(in.getRoom().getCloseTime())) {
       terms.setCloseTimeMillis(Timestamps.toMillis(in.getRoom().getCloseTime()));
     } else {
-      violations.add("room.close_time", "is required, and must be before the year 10000");
+      call.fields().add("room.close_time", "is required, and must be before the year 10000");
     }
-    violations.check();
+    call.check();
     return terms.addAllEventIds(eventIds).build();
   }
 
@@ -168,30 +174,17 @@ public final class RoomGrpcService implements RoomServicePowerApi {
   }
 
   private CompletionStage<RoomStatus> findByName(String name, CallContext call) {
-    return find(parseName(name), call);
+    return find(parseName(name, call), call);
   }
 
-  private static String parseName(String name) {
-    var violations = new Violations();
-    var roomId = ResourceNames.parse(name, "rooms", "name", violations);
-    violations.check();
+  private static String parseName(String name, CallContext call) {
+    var roomId = ResourceNames.parse(name, "rooms", "name", call.fields());
+    call.check();
     return roomId;
   }
 
   private Room toProto(RoomStatus room) {
     return RoomMapper.room(room, clock.millis());
-  }
-
-  @Override
-  public CompletionStage<Room> getRoom(GetRoomRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> findByName(in.getName(), call).thenApply(this::toProto));
-  }
-
-  @Override
-  public CompletionStage<ListRoomsResponse> listRooms(ListRoomsRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> rooms.read(RoomView::all, call.timeout()).thenApply(this::toProto));
   }
 
   private ListRoomsResponse toProto(List<RoomStatus> all) {
@@ -200,21 +193,16 @@ public final class RoomGrpcService implements RoomServicePowerApi {
         .build();
   }
 
-  @Override
-  public CompletionStage<Room> recordRound(RecordRoundRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> recordRound(in, call));
-  }
-
   private CompletionStage<Room> recordRound(RecordRoundRequest in, CallContext call) {
-    var violations = new Violations();
     var randomness = in.getRandomness().strip();
     if (in.getRound() <= 0) {
-      violations.add("round", "is required");
+      call.fields().add("round", "is required");
     }
     if (!randomness.matches("[0-9a-fA-F]{64}")) {
-      violations.add("randomness", "must be the round's 64 hexadecimal digits, not its signature");
+      call.fields()
+          .add("randomness", "must be the round's 64 hexadecimal digits, not its signature");
     }
-    violations.check();
+    call.check();
     var draw =
         DrawLots.newBuilder()
             .setRound(in.getRound())
@@ -227,36 +215,19 @@ public final class RoomGrpcService implements RoomServicePowerApi {
         .thenApply(this::toProto);
   }
 
-  @Override
-  public CompletionStage<Room> endRoom(EndRoomRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            findByName(in.getName(), call)
-                .thenCompose(
-                    room -> propose(RoomCommand.newBuilder().setEndRoomId(room.id()), call))
-                .thenCompose(
-                    applied -> ApiErrors.readBack(markEvents(parseName(in.getName()), call))));
+  private CompletionStage<Room> endRoom(EndRoomRequest in, CallContext call) {
+    return findByName(in.getName(), call)
+        .thenCompose(room -> propose(RoomCommand.newBuilder().setEndRoomId(room.id()), call))
+        .thenCompose(
+            applied -> ApiErrors.readBack(markEvents(parseName(in.getName(), call), call)));
   }
 
   /** Afterwards nothing would release the events, so that comes first. */
-  @Override
-  public CompletionStage<Empty> deleteRoom(DeleteRoomRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var roomId = parseName(in.getName());
-          return markEvents(roomId, call)
-              .thenCompose(room -> propose(RoomCommand.newBuilder().setDeleteRoomId(roomId), call))
-              .thenApply(applied -> Empty.getDefaultInstance());
-        });
-  }
-
-  @Override
-  public CompletionStage<RoomEntry> enterRoom(EnterRoomRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> enter(parseName(in.getName()), call));
+  private CompletionStage<Empty> deleteRoom(DeleteRoomRequest in, CallContext call) {
+    var roomId = parseName(in.getName(), call);
+    return markEvents(roomId, call)
+        .thenCompose(room -> propose(RoomCommand.newBuilder().setDeleteRoomId(roomId), call))
+        .thenApply(applied -> Empty.getDefaultInstance());
   }
 
   /** Only the first call of an account that may enter reaches the log. */
@@ -312,34 +283,23 @@ public final class RoomGrpcService implements RoomServicePowerApi {
     return place.thenApply(known -> RoomMapper.entry(entrant, known, clock.millis()));
   }
 
-  @Override
-  public CompletionStage<RoomEntry> getRoomEntry(GetRoomEntryRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call -> {
-          var roomId = parseName(in.getName());
-          return rooms
-              .read(view -> view.entrant(roomId, call.userId()), call.timeout())
-              .thenCompose(
-                  entrant ->
-                      withPlace(
-                          entrant.orElseThrow(
-                              () ->
-                                  ApiErrors.of(
-                                      ErrorReason.RESOURCE_NOT_FOUND,
-                                      "You have no entry in " + in.getName() + "."))));
-        });
+  private CompletionStage<RoomEntry> getRoomEntry(GetRoomEntryRequest in, CallContext call) {
+    var roomId = parseName(in.getName(), call);
+    return rooms
+        .read(view -> view.entrant(roomId, call.userId()), call.timeout())
+        .thenCompose(
+            entrant ->
+                withPlace(
+                    entrant.orElseThrow(
+                        () ->
+                            ApiErrors.of(
+                                ErrorReason.RESOURCE_NOT_FOUND,
+                                "You have no entry in " + in.getName() + "."))));
   }
 
-  @Override
-  public CompletionStage<SealedList> getSealedList(GetSealedListRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            findByName(in.getName(), call)
-                .thenCompose(room -> authorizer.inTurn(call, () -> sealedList(room, call))));
+  private CompletionStage<SealedList> getSealedList(GetSealedListRequest in, CallContext call) {
+    return findByName(in.getName(), call)
+        .thenCompose(room -> call.inTurn(() -> sealedList(room, call)));
   }
 
   private CompletionStage<SealedList> sealedList(RoomStatus room, CallContext call) {

@@ -2,10 +2,8 @@ package dev.usher.grpc.service;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Timestamps;
-import dev.usher.api.auth.v1.AuthServicePowerApi;
+import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.ChangePasswordRequest;
-import dev.usher.api.auth.v1.ConfirmEmailRequest;
-import dev.usher.api.auth.v1.CreateGuestSessionRequest;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateTotpSecretRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
@@ -22,11 +20,7 @@ import dev.usher.api.auth.v1.ListUsersResponse;
 import dev.usher.api.auth.v1.RecoverAccountRequest;
 import dev.usher.api.auth.v1.ResetPasswordRequest;
 import dev.usher.api.auth.v1.ResetPasswordResponse;
-import dev.usher.api.auth.v1.SendBookingLinksRequest;
-import dev.usher.api.auth.v1.SendConfirmationLinkRequest;
-import dev.usher.api.auth.v1.SendPasswordLinkRequest;
 import dev.usher.api.auth.v1.Session;
-import dev.usher.api.auth.v1.SignUpRequest;
 import dev.usher.api.auth.v1.TotpSecret;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.auth.v1.UpdateUserRequest;
@@ -38,11 +32,11 @@ import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.AuthClient;
 import dev.usher.grpc.account.BuyerRpcHandler;
@@ -60,10 +54,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** Accounts and sessions. */
-final class AuthGrpcService implements AuthServicePowerApi {
+final class AuthGrpcService {
   private static final int MAX_PASSWORD_LENGTH = 128;
   private static final int MAX_EMAIL_LENGTH = 254;
   private static final int MAX_NAME_LENGTH = 200;
@@ -72,46 +65,54 @@ final class AuthGrpcService implements AuthServicePowerApi {
   /** Fields of a user that UpdateUser can change. */
   private static final Set<String> UPDATABLE = Set.of("roles", "disabled");
 
-  private final CallAuthorizer authorizer;
   private final AuthClient auth;
   private final BuyerRpcHandler buyers;
   private final LinkMailer links;
   private final PaymentMethodRpcHandler cards;
-  private final RequestIds requestIds;
 
   AuthGrpcService(
-      CallAuthorizer authorizer,
-      AuthClient auth,
-      BuyerRpcHandler buyers,
-      LinkMailer links,
-      PaymentMethodRpcHandler cards,
-      RequestIds requestIds) {
-    this.authorizer = authorizer;
+      AuthClient auth, BuyerRpcHandler buyers, LinkMailer links, PaymentMethodRpcHandler cards) {
     this.buyers = buyers;
     this.links = links;
     this.auth = auth;
     this.cards = cards;
-    this.requestIds = requestIds;
   }
 
-  @Override
-  public CompletionStage<User> createUser(CreateUserRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> authorizer.inTurn(call, () -> createUser(in, call)));
+  void register(RpcRegistry rpcs) {
+    rpcs.expensive(AuthServiceGrpc.getCreateUserMethod(), this::createUser);
+    rpcs.unary(AuthServiceGrpc.getGetUserMethod(), this::getUser);
+    rpcs.unary(AuthServiceGrpc.getListUsersMethod(), this::listUsers);
+    rpcs.unary(AuthServiceGrpc.getUpdateUserMethod(), this::updateUser);
+    rpcs.unary(AuthServiceGrpc.getEraseUserMethod(), this::eraseUser);
+    rpcs.expensive(AuthServiceGrpc.getChangePasswordMethod(), this::changePassword);
+    rpcs.unary(AuthServiceGrpc.getResetPasswordMethod(), this::resetPassword);
+    rpcs.unary(AuthServiceGrpc.getCreateTotpSecretMethod(), this::createTotpSecret);
+    rpcs.unary(AuthServiceGrpc.getEnableTotpMethod(), this::enableTotp);
+    rpcs.unary(AuthServiceGrpc.getDisableTotpMethod(), this::disableTotp);
+    rpcs.expensive(AuthServiceGrpc.getCreateSessionMethod(), this::createSession);
+    rpcs.unary(AuthServiceGrpc.getListSessionsMethod(), this::listSessions);
+    rpcs.unary(AuthServiceGrpc.getDeleteSessionMethod(), this::deleteSession);
+    rpcs.unary(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
+    rpcs.expensive(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
+    rpcs.unary(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
+    rpcs.unary(
+        AuthServiceGrpc.getSendConfirmationLinkMethod(),
+        (in, call) -> links.sendConfirmation(call));
+    rpcs.unary(AuthServiceGrpc.getConfirmEmailMethod(), buyers::confirmEmail);
+    rpcs.unary(AuthServiceGrpc.getSendPasswordLinkMethod(), links::sendPasswordLink);
+    rpcs.expensive(AuthServiceGrpc.getRecoverAccountMethod(), this::recoverAccount);
+    rpcs.unary(AuthServiceGrpc.getSendBookingLinksMethod(), links::sendBookingLinks);
   }
 
   private CompletionStage<User> createUser(CreateUserRequest in, CallContext call) {
-    var violations = new Violations();
-    var email = violations.required("user.email", in.getUser().getEmail(), MAX_EMAIL_LENGTH);
+    var email = call.fields().required("user.email", in.getUser().getEmail(), MAX_EMAIL_LENGTH);
     var name =
-        violations.optionalName(
-            "user.display_name", in.getUser().getDisplayName(), MAX_NAME_LENGTH);
-    violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
-    var roles = roles(in.getUser().getRolesList(), "user.roles", violations);
-    var key =
-        RequestIds.idempotencyKey(
-            emailKey(email), "CreateUser", requestIds.orRandom(in.getRequestId(), violations));
-    violations.check();
+        call.fields()
+            .optionalName("user.display_name", in.getUser().getDisplayName(), MAX_NAME_LENGTH);
+    call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    var roles = roles(in.getUser().getRolesList(), "user.roles", call.fields());
+    var key = RequestIds.idempotencyKey(emailKey(email), "CreateUser", call.requestId());
+    call.check();
     if (!roles.equals(Set.of(Role.CUSTOMER)) && !call.has(Role.OPERATOR)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
@@ -140,11 +141,6 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 });
   }
 
-  @Override
-  public CompletionStage<User> getUser(GetUserRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> getUser(in, call));
-  }
-
   private CompletionStage<User> getUser(GetUserRequest in, CallContext call) {
     var userId = BuyerRpcHandler.userOrGuestId(in.getName(), call);
     boolean seesAccount = userId.equals(call.userId()) || call.has(Role.OPERATOR);
@@ -163,9 +159,8 @@ final class AuthGrpcService implements AuthServicePowerApi {
 
   /** The id of the caller, or for operators of any account. */
   private static String userId(String name, String field, CallContext call) {
-    var violations = new Violations();
-    var named = ResourceNames.parse(name, "users", field, violations);
-    violations.check();
+    var named = ResourceNames.parse(name, "users", field, call.fields());
+    call.check();
     var userId = named.equals("me") ? call.userId() : named;
     if (!userId.equals(call.userId()) && !call.has(Role.OPERATOR)) {
       throw ApiErrors.notFound(name);
@@ -173,26 +168,20 @@ final class AuthGrpcService implements AuthServicePowerApi {
     return userId;
   }
 
-  @Override
-  public CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> listUsers(in, call));
-  }
-
   private CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, CallContext call) {
-    var violations = new Violations();
-    violations.limited("email", in.getEmail(), MAX_EMAIL_LENGTH);
+    call.fields().limited("email", in.getEmail(), MAX_EMAIL_LENGTH);
     if (in.getGuests() && in.getEmail().isBlank()) {
-      violations.add("email", "is required to list guests");
+      call.fields().add("email", "is required to list guests");
     }
     var role =
         in.getRole() == dev.usher.api.auth.v1.Role.ROLE_UNSPECIFIED
             ? Optional.<Role>empty()
-            : roles(List.of(in.getRole()), "role", violations).stream().findFirst();
+            : roles(List.of(in.getRole()), "role", call.fields()).stream().findFirst();
     var pages =
         new Paginator(
             "ListUsers " + role + (in.getGuests() ? " guests " : " ") + in.getEmail(), 100, 1000);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     return auth.request(
         AuthActorMessages.UserPage.class,
         replyTo ->
@@ -212,25 +201,18 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 .build());
   }
 
-  @Override
-  public CompletionStage<User> updateUser(UpdateUserRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> updateUser(in, call));
-  }
-
   private CompletionStage<User> updateUser(UpdateUserRequest in, CallContext call) {
     var userId = userId(in.getUser().getName(), "user.name", call);
-    var violations = new Violations();
     var paths = Set.copyOf(in.getUpdateMask().getPathsList());
     if (paths.isEmpty() || !UPDATABLE.containsAll(paths)) {
-      violations.add("update_mask", "must be 'roles', 'disabled' or both");
+      call.fields().add("update_mask", "must be 'roles', 'disabled' or both");
     }
     if (paths.contains("roles") && in.getUser().getRolesCount() == 0) {
-      violations.add("user.roles", "is empty; to refuse logins, disable the account instead");
+      call.fields().add("user.roles", "is empty; to refuse logins, disable the account instead");
     }
-    var roles = roles(in.getUser().getRolesList(), "user.roles", violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var key = RequestIds.idempotencyKey(call.userId(), "UpdateUser", requestId);
+    var roles = roles(in.getUser().getRolesList(), "user.roles", call.fields());
+    call.checkWithRequestId();
+    var key = call.requestKey();
     boolean needsProof =
         in.getFoundByEmail() && paths.contains("roles") && !roles.equals(Set.of(Role.CUSTOMER));
     return (needsProof ? requireProved(userId, call) : CompletableFuture.completedStage(null))
@@ -271,17 +253,10 @@ final class AuthGrpcService implements AuthServicePowerApi {
             });
   }
 
-  @Override
-  public CompletionStage<Empty> eraseUser(EraseUserRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> eraseUser(in, call));
-  }
-
   private CompletionStage<Empty> eraseUser(EraseUserRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
-    var violations = new Violations();
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
-    var key = RequestIds.idempotencyKey(call.userId(), "EraseUser", requestId);
+    call.checkWithRequestId();
+    var key = call.requestKey();
     return proveIfOwn(userId, Optional.of(in.getPassword()), in.getTotpCode(), call)
         .thenCompose(proved -> cards.deleteAllAtProvider(userId, call))
         .thenCompose(
@@ -301,19 +276,12 @@ final class AuthGrpcService implements AuthServicePowerApi {
         : CompletableFuture.completedStage(null);
   }
 
-  @Override
-  public CompletionStage<Empty> changePassword(ChangePasswordRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> authorizer.inTurn(call, () -> changePassword(in, call)));
-  }
-
   private CompletionStage<Empty> changePassword(ChangePasswordRequest in, CallContext call) {
-    var violations = new Violations();
-    violations.required("email", in.getEmail(), MAX_EMAIL_LENGTH);
-    violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
-    violations.required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
-    violations.limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
-    violations.check();
+    call.fields().required("email", in.getEmail(), MAX_EMAIL_LENGTH);
+    call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
+    call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
+    call.check();
     return auth.request(
         AuthActorMessages.Done.class,
         replyTo ->
@@ -329,12 +297,6 @@ final class AuthGrpcService implements AuthServicePowerApi {
               view -> CredentialFormat.account(view, in.getEmail()), Change.PASSWORD, call);
           return empty(done);
         });
-  }
-
-  @Override
-  public CompletionStage<ResetPasswordResponse> resetPassword(
-      ResetPasswordRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> resetPassword(in, call));
   }
 
   private CompletionStage<ResetPasswordResponse> resetPassword(
@@ -354,37 +316,25 @@ final class AuthGrpcService implements AuthServicePowerApi {
         });
   }
 
-  @Override
-  public CompletionStage<TotpSecret> createTotpSecret(
-      CreateTotpSecretRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            auth.request(
-                AuthActorMessages.NewTotpSecret.class,
-                replyTo ->
-                    new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
-                call,
-                created ->
-                    TotpSecret.newBuilder()
-                        .setSecret(created.secret().value())
-                        .setUri(created.uri().value())
-                        .setQrCodeSvg(QrCode.svg(created.uri().value()))
-                        .build()));
-  }
-
-  @Override
-  public CompletionStage<EnableTotpResponse> enableTotp(EnableTotpRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> enableTotp(in, call));
+  private CompletionStage<TotpSecret> createTotpSecret(
+      CreateTotpSecretRequest in, CallContext call) {
+    return auth.request(
+        AuthActorMessages.NewTotpSecret.class,
+        replyTo -> new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
+        call,
+        created ->
+            TotpSecret.newBuilder()
+                .setSecret(created.secret().value())
+                .setUri(created.uri().value())
+                .setQrCodeSvg(QrCode.svg(created.uri().value()))
+                .build());
   }
 
   private CompletionStage<EnableTotpResponse> enableTotp(EnableTotpRequest in, CallContext call) {
-    var violations = new Violations();
-    violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
-    violations.required("secret", in.getSecret(), MAX_CODE_LENGTH);
-    violations.required("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
-    violations.check();
+    call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    call.fields().required("secret", in.getSecret(), MAX_CODE_LENGTH);
+    call.fields().required("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
+    call.check();
     if (call.user().orElseThrow().account().getTotpSecret().isEmpty()) {
       return setTotp(in, call);
     }
@@ -417,19 +367,13 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 .build());
   }
 
-  @Override
-  public CompletionStage<Empty> disableTotp(DisableTotpRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> disableTotp(in, call));
-  }
-
   private CompletionStage<Empty> disableTotp(DisableTotpRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
-    var violations = new Violations();
     boolean isOwn = userId.equals(call.userId());
     if (isOwn) {
-      violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+      call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     }
-    violations.check();
+    call.check();
     var password = Optional.of(new Secret(in.getPassword())).filter(any -> isOwn);
     return proveIfOwn(userId, Optional.empty(), in.getTotpCode(), call)
         .thenCompose(
@@ -448,18 +392,11 @@ final class AuthGrpcService implements AuthServicePowerApi {
                     }));
   }
 
-  @Override
-  public CompletionStage<Session> createSession(CreateSessionRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> authorizer.inTurn(call, () -> createSession(in, call)));
-  }
-
   private CompletionStage<Session> createSession(CreateSessionRequest in, CallContext call) {
-    var violations = new Violations();
-    var email = violations.required("email", in.getEmail(), MAX_EMAIL_LENGTH);
-    violations.required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
-    violations.limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
-    violations.check();
+    var email = call.fields().required("email", in.getEmail(), MAX_EMAIL_LENGTH);
+    call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
+    call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
+    call.check();
     var timeout = call.timeout();
     var credentials = credentials(email, in.getPassword(), in.getTotpCode(), call);
     return auth.<AuthActorMessages.LoginReply>ask(
@@ -470,12 +407,6 @@ final class AuthGrpcService implements AuthServicePowerApi {
                   case AuthActorMessages.LoggedIn created -> buyers.withHoldsOfGuest(created, call);
                   case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
                 });
-  }
-
-  @Override
-  public CompletionStage<ListSessionsResponse> listSessions(
-      ListSessionsRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> listSessions(in, call));
   }
 
   private CompletionStage<ListSessionsResponse> listSessions(
@@ -494,19 +425,12 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 .build());
   }
 
-  @Override
-  public CompletionStage<Empty> deleteSession(DeleteSessionRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> deleteSession(in, call));
-  }
-
   private CompletionStage<Empty> deleteSession(DeleteSessionRequest in, CallContext call) {
-    var violations = new Violations();
     var ids = ResourceNames.match(in.getName(), "users", "sessions").orElse(List.of());
     if (ids.isEmpty()) {
-      violations.add("name", "must be users/{user}/sessions/{session}");
+      call.fields().add("name", "must be users/{user}/sessions/{session}");
     }
-    requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    call.checkWithRequestId();
     var userId = ids.get(0).equals("me") ? call.userId() : ids.get(0);
     var sessionId = ids.get(1).equals("current") ? call.principal().sessionId() : ids.get(1);
     if (!userId.equals(call.userId()) && !call.has(Role.OPERATOR)) {
@@ -523,63 +447,15 @@ final class AuthGrpcService implements AuthServicePowerApi {
                 });
   }
 
-  @Override
-  public CompletionStage<Session> createGuestSession(
-      CreateGuestSessionRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> buyers.createGuest(in, call));
+  private CompletionStage<User> updateContact(UpdateContactRequest in, CallContext call) {
+    return in.getPassword().isEmpty()
+        ? buyers.updateContact(in, call)
+        : call.inTurn(() -> buyers.updateContact(in, call));
   }
 
-  @Override
-  public CompletionStage<Session> signUp(SignUpRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> authorizer.inTurn(call, () -> buyers.signUp(in, call)));
-  }
-
-  @Override
-  public CompletionStage<User> updateContact(UpdateContactRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            in.getPassword().isEmpty()
-                ? buyers.updateContact(in, call)
-                : authorizer.inTurn(call, () -> buyers.updateContact(in, call)));
-  }
-
-  @Override
-  public CompletionStage<Empty> sendConfirmationLink(
-      SendConfirmationLinkRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> links.sendConfirmation(call));
-  }
-
-  @Override
-  public CompletionStage<Empty> confirmEmail(ConfirmEmailRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> buyers.confirmEmail(in, call));
-  }
-
-  @Override
-  public CompletionStage<Empty> sendPasswordLink(SendPasswordLinkRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> links.sendPasswordLink(in, call));
-  }
-
-  @Override
-  public CompletionStage<Session> recoverAccount(RecoverAccountRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in,
-        metadata,
-        call ->
-            authorizer.inTurn(
-                call,
-                () ->
-                    cards.deletingRemoved(
-                        LinkSigner.claimedUserId(in.getToken().strip()),
-                        call,
-                        () -> buyers.recover(in, call))));
-  }
-
-  @Override
-  public CompletionStage<Empty> sendBookingLinks(SendBookingLinksRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> links.sendBookingLinks(in, call));
+  private CompletionStage<Session> recoverAccount(RecoverAccountRequest in, CallContext call) {
+    return cards.deletingRemoved(
+        LinkSigner.claimedUserId(in.getToken().strip()), call, () -> buyers.recover(in, call));
   }
 
   private static Empty empty(AuthActorMessages.Done done) {

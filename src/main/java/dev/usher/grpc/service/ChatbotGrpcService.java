@@ -2,7 +2,7 @@ package dev.usher.grpc.service;
 
 import com.google.protobuf.Empty;
 import dev.usher.api.chatbot.v1.ChatbotService;
-import dev.usher.api.chatbot.v1.ChatbotServicePowerApi;
+import dev.usher.api.chatbot.v1.ChatbotServiceGrpc;
 import dev.usher.api.chatbot.v1.Intent;
 import dev.usher.api.chatbot.v1.ListIntentsRequest;
 import dev.usher.api.chatbot.v1.ListIntentsResponse;
@@ -18,11 +18,11 @@ import dev.usher.chat.ChatClient;
 import dev.usher.chat.dialogue.DialogueReply;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.limit.CallLimiter;
@@ -36,10 +36,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
-import org.apache.pekko.grpc.javadsl.Metadata;
 
 /** The booking assistant. */
-final class ChatbotGrpcService implements ChatbotServicePowerApi {
+final class ChatbotGrpcService {
   private static final int MAX_TEXT_LENGTH = 1000;
   private static final int MAX_CONVERSATION_ID_LENGTH = 64;
   private static final int MAX_TOKEN_LENGTH = 64;
@@ -49,10 +48,8 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
 
   private static final Paginator INTENT_PAGES = new Paginator("ListIntents", 50, 200);
 
-  private final CallAuthorizer authorizer;
   private final ChatClient chats;
   private final UnaryOperator<String> conversationIdFactory;
-  private final RequestIds requestIds;
   private final CallLimiter limits;
   private final BuyerLimits buyers;
   private final BooleanSupplier acceptsVisitors;
@@ -62,59 +59,57 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
    *     conversations
    */
   ChatbotGrpcService(
-      CallAuthorizer authorizer,
       ChatClient chats,
       UnaryOperator<String> conversationIdFactory,
-      RequestIds requestIds,
       CallLimiter limits,
       BuyerLimits buyers,
       BooleanSupplier acceptsVisitors) {
     this.acceptsVisitors = acceptsVisitors;
-    this.authorizer = authorizer;
     this.chats = chats;
     this.conversationIdFactory = conversationIdFactory;
-    this.requestIds = requestIds;
     this.limits = limits;
     this.buyers = buyers;
   }
 
-  @Override
-  public CompletionStage<SendMessageResponse> sendMessage(
-      SendMessageRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> sendMessage(in, call));
+  void register(RpcRegistry rpcs) {
+    rpcs.unary(ChatbotServiceGrpc.getSendMessageMethod(), this::sendMessage);
+    rpcs.unary(ChatbotServiceGrpc.getResetConversationMethod(), this::resetConversation);
+    rpcs.unary(
+        ChatbotServiceGrpc.getListIntentsMethod(),
+        (in, call) -> CompletableFuture.completedFuture(listIntents(in, call)));
   }
 
   private CompletionStage<SendMessageResponse> sendMessage(
       SendMessageRequest in, CallContext call) {
     var user = sender(call);
-    var violations = new Violations();
-    var text = violations.required("text", in.getText(), MAX_TEXT_LENGTH);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
+    var text = call.fields().required("text", in.getText(), MAX_TEXT_LENGTH);
+    var requestId = call.requestId();
     var conversation =
         in.getConversation().isEmpty()
             ? conversationIdFactory.apply(
                 conversationSeed(
                     call.caller().isPresent() ? user.userId() : call.client().network(), requestId))
-            : parseConversation(in.getConversation(), violations);
+            : parseConversation(in.getConversation(), call.fields());
     var paymentMethod =
         in.getPaymentMethod().isEmpty()
             ? ""
-            : ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
+            : ResourceNames.parsePaymentMethod(
+                in.getPaymentMethod(), "payment_method", call.fields());
     var token =
-        violations.limited("confirmation_token", in.getConfirmationToken(), MAX_TOKEN_LENGTH);
+        call.fields().limited("confirmation_token", in.getConfirmationToken(), MAX_TOKEN_LENGTH);
     var event =
         in.getEvent().isEmpty()
             ? ""
-            : ResourceNames.parse(in.getEvent(), "events", "event", violations);
+            : ResourceNames.parse(in.getEvent(), "events", "event", call.fields());
     var booking = ResourceNames.match(in.getBooking(), "events", "bookings");
     if (booking.isEmpty() && !in.getBooking().isEmpty()) {
-      violations.add("booking", "must be events/{event}/bookings/{booking}");
+      call.fields().add("booking", "must be events/{event}/bookings/{booking}");
     }
     if (in.getConfirmed() && token.isEmpty()) {
-      violations.add("confirmation_token", "is required with confirmed");
+      call.fields().add("confirmation_token", "is required with confirmed");
     }
-    var language = languageCode(in.getLanguageCode(), violations);
-    violations.check();
+    var language = languageCode(in.getLanguageCode(), call.fields());
+    call.check();
     if (call.caller().isEmpty()) {
       require(limits.countVisitorMessage(call.client()));
     } else {
@@ -246,15 +241,9 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
     return id;
   }
 
-  @Override
-  public CompletionStage<Empty> resetConversation(ResetConversationRequest in, Metadata metadata) {
-    return authorizer.unary(in, metadata, call -> resetConversation(in, call));
-  }
-
   private CompletionStage<Empty> resetConversation(ResetConversationRequest in, CallContext call) {
-    var violations = new Violations();
-    var conversation = parseConversation(in.getConversation(), violations);
-    violations.check();
+    var conversation = parseConversation(in.getConversation(), call.fields());
+    call.check();
     return chats
         .reset(call.userId(), conversation, call.timeout())
         .thenApply(
@@ -272,18 +261,10 @@ final class ChatbotGrpcService implements ChatbotServicePowerApi {
     return "c" + HexFormat.of().formatHex(digest, 0, 16);
   }
 
-  @Override
-  public CompletionStage<ListIntentsResponse> listIntents(
-      ListIntentsRequest in, Metadata metadata) {
-    return authorizer.unary(
-        in, metadata, call -> CompletableFuture.completedFuture(listIntents(in)));
-  }
-
-  private ListIntentsResponse listIntents(ListIntentsRequest in) {
-    var violations = new Violations();
-    var window = INTENT_PAGES.window(in.getPageSize(), in.getPageToken(), violations);
-    var language = languageCode(in.getLanguageCode(), violations);
-    violations.check();
+  private ListIntentsResponse listIntents(ListIntentsRequest in, CallContext call) {
+    var window = INTENT_PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
+    var language = languageCode(in.getLanguageCode(), call.fields());
+    call.check();
     var page =
         INTENT_PAGES.pageOfFixedList(chats.intents(language), window, ChatClient.Intent::name);
     var response = ListIntentsResponse.newBuilder().setNextPageToken(page.nextToken());

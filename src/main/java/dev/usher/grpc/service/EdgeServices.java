@@ -1,24 +1,5 @@
 package dev.usher.grpc.service;
 
-import dev.usher.api.apikey.v1.ApiKeyService;
-import dev.usher.api.auth.v1.AuthService;
-import dev.usher.api.booking.v1.BookingService;
-import dev.usher.api.catalog.v1.CatalogService;
-import dev.usher.api.chatbot.v1.ChatbotService;
-import dev.usher.api.cluster.v1.ClusterService;
-import dev.usher.api.counter.v1.CounterService;
-import dev.usher.api.customer.v1.CustomerService;
-import dev.usher.api.exchange.v1.ExchangeService;
-import dev.usher.api.gate.v1.GateService;
-import dev.usher.api.health.v1.Health;
-import dev.usher.api.house.v1.HouseService;
-import dev.usher.api.ledger.v1.LedgerService;
-import dev.usher.api.mail.v1.MailService;
-import dev.usher.api.payment.v1.PaymentService;
-import dev.usher.api.report.v1.ReportService;
-import dev.usher.api.room.v1.RoomService;
-import dev.usher.api.waitlist.v1.WaitlistService;
-import dev.usher.api.webhook.v1.WebhookService;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.audit.PaymentReconciliation;
@@ -33,6 +14,7 @@ import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.PaymentHttpRoutes;
 import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.WaitingCalls;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.catalog.HouseGrpcService;
@@ -40,6 +22,7 @@ import dev.usher.grpc.catalog.PublicCatalog;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
@@ -58,7 +41,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -66,11 +48,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
@@ -166,36 +146,11 @@ public final class EdgeServices {
     }
   }
 
-  /** In the order in which reflection lists them. */
-  public static final List<ServiceDescription> SERVICES =
-      List.of(
-          AuthService.description,
-          ApiKeyService.description,
-          WebhookService.description,
-          CatalogService.description,
-          HouseService.description,
-          BookingService.description,
-          CounterService.description,
-          ExchangeService.description,
-          GateService.description,
-          LedgerService.description,
-          ReportService.description,
-          PaymentService.description,
-          RoomService.description,
-          CustomerService.description,
-          MailService.description,
-          WaitlistService.description,
-          ChatbotService.description,
-          ClusterService.description,
-          Health.description);
-
   private EdgeServices() {}
 
-  /** The services by their full names, without a port: for callers in the same process. */
-  public static Map<String, Object> implementations(ActorSystem<?> system, EdgeDependencies deps) {
-    return new ServiceHandlers(system, deps)
-        .services(SeatWatch.WatchSettings.DEFAULT).entrySet().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().implementation()));
+  /** All methods, without a port: for callers in the same process. */
+  public static RpcRegistry registry(ActorSystem<?> system, EdgeDependencies deps) {
+    return new ServiceHandlers(system, deps).register(SeatWatch.WatchSettings.DEFAULT);
   }
 
   /**
@@ -224,13 +179,14 @@ public final class EdgeServices {
                         deps.payments().directory(), deps.seats(), pictureId)),
             new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock()),
             new RequestRouter(
-                edge.byServiceName(watchSettings),
+                new PekkoEndpoints(edge.register(watchSettings), edge.exceptionMapper, system)
+                    .byServiceName(),
                 edge.drainControl,
                 new WaitingCalls(edge.admission, edge.limits, deps.runtime().nanoTime()),
                 edge.exceptionMapper,
                 edge.metrics,
                 system),
-            SERVICES,
+            MethodPolicy.SERVICES,
             edge.exceptionMapper,
             deps.web(),
             edge.links::isAvailable,

@@ -3,11 +3,11 @@ package dev.usher.grpc.service;
 import dev.usher.api.health.v1.HealthCheckRequest;
 import dev.usher.api.health.v1.HealthCheckResponse;
 import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
-import dev.usher.api.health.v1.HealthPowerApi;
+import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.DrainControl;
+import dev.usher.grpc.RpcRegistry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -24,27 +23,25 @@ import org.apache.pekko.stream.javadsl.Source;
  * The standard health service (grpc.health.v1). A node serves all services or none, so all of them,
  * and the server as a whole (the empty name), have the same status.
  */
-final class HealthGrpcService implements HealthPowerApi {
+final class HealthGrpcService {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  private final CallAuthorizer authorizer;
   private final Set<String> services;
   private final BooleanSupplier serving;
   private final DrainControl drainControl;
 
-  HealthGrpcService(
-      CallAuthorizer authorizer,
-      Set<String> services,
-      BooleanSupplier serving,
-      DrainControl drainControl) {
-    this.authorizer = authorizer;
+  HealthGrpcService(Set<String> services, BooleanSupplier serving, DrainControl drainControl) {
     this.services = Set.copyOf(services);
     this.serving = serving;
     this.drainControl = drainControl;
   }
 
-  @Override
-  public CompletionStage<HealthCheckResponse> check(HealthCheckRequest in, Metadata metadata) {
+  void register(RpcRegistry rpcs) {
+    rpcs.probe(HealthGrpc.getCheckMethod(), this::check);
+    rpcs.stream(HealthGrpc.getWatchMethod(), (in, call) -> watch(in));
+  }
+
+  private CompletionStage<HealthCheckResponse> check(HealthCheckRequest in) {
     if (!isKnown(in)) {
       return CompletableFuture.failedFuture(
           ApiErrors.of(
@@ -53,11 +50,6 @@ final class HealthGrpcService implements HealthPowerApi {
               Map.of("name", in.getService())));
     }
     return CompletableFuture.completedFuture(message(status(in)));
-  }
-
-  @Override
-  public Source<HealthCheckResponse, NotUsed> watch(HealthCheckRequest in, Metadata metadata) {
-    return authorizer.stream(in, metadata, call -> watch(in));
   }
 
   private Source<HealthCheckResponse, NotUsed> watch(HealthCheckRequest in) {

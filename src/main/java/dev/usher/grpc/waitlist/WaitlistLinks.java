@@ -14,7 +14,6 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.auth.link.WaitlistTokens.Invitation;
 import dev.usher.auth.link.WaitlistTokens.OwnedWish;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -49,7 +48,6 @@ final class WaitlistLinks {
 
   private final WishCommands commands;
   private final SeatGroups seats;
-  private final AccountDirectoryClient directory;
   private final AuthClient auth;
   private final LinkMailer mailer;
   private final InstantSource clock;
@@ -62,7 +60,6 @@ final class WaitlistLinks {
       InstantSource clock) {
     this.commands = commands;
     this.seats = access.seats();
-    this.directory = access.directory();
     this.auth = auth;
     this.mailer = mailer;
     this.clock = clock;
@@ -107,11 +104,9 @@ final class WaitlistLinks {
     var asked = Asked.of(in);
     mailer.requireProvedAddresses();
     var to = new AccountMails.Addressee(asked.address().email(), asked.address().language());
-    return seats
-        .groupOf(asked.eventId())
-        .read(
-            view -> view.event(asked.eventId()).filter(SeatGroupView.Event::published),
-            call.timeout())
+    return call.read(
+            asked.eventId(),
+            view -> view.event(asked.eventId()).filter(SeatGroupView.Event::published))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
         .thenCompose(
             event ->
@@ -138,8 +133,7 @@ final class WaitlistLinks {
 
   CompletionStage<OpenWaitlistLinkResponse> open(OpenWaitlistLinkRequest in, CallContext call) {
     var token = checked(in.getToken());
-    return directory
-        .read(LinkSigner::of, call.timeout())
+    return call.readDirectory(LinkSigner::of)
         .thenApply(signer -> new WaitlistTokens(signer.orElseThrow(WaitlistLinks::invalid)))
         .thenCompose(
             tokens ->
@@ -165,17 +159,15 @@ final class WaitlistLinks {
   private CompletionStage<OwnedWish> join(
       Invitation invitation, WaitlistTokens tokens, CallContext call) {
     var asked = Asked.of(invitation);
-    return new WishOwners(seats, directory)
+    return new WishOwners(seats, call.directory())
         .findOrCreate(asked.address(), tokens, call)
         .thenCompose(
             owner -> {
               Supplier<CompletionStage<Optional<OwnedWish>>> find =
                   () ->
-                      seats
-                          .groupOf(asked.eventId())
-                          .read(
-                              view -> answerTo(invitation, view, owner, asked.eventId()),
-                              call.timeout());
+                      call.read(
+                          asked.eventId(),
+                          view -> answerTo(invitation, view, owner, asked.eventId()));
               return find.get()
                   .thenCompose(
                       found ->
@@ -218,7 +210,6 @@ final class WaitlistLinks {
             wish ->
                 commands.leave(
                     ResourceNames.wish(wish.eventId(), wish.wishId()),
-                    in.getRequestId(),
                     wish.owner().userId(),
                     call));
   }
@@ -240,19 +231,15 @@ final class WaitlistLinks {
       throw ApiErrors.of(
           ErrorReason.ACCOUNT_REQUIRED, "This offer is for an account. Log in to book it.");
     }
-    return seats
-        .groupOf(wish.eventId())
-        .read(view -> view.hold(wish.eventId(), wish.wishId()), call.timeout())
+    return call.read(wish.eventId(), view -> view.hold(wish.eventId(), wish.wishId()))
         .thenApply(offer -> offer.map(live -> wish.owner()).orElseThrow(WaitlistLinks::invalid));
   }
 
   private CompletionStage<OwnedWish> wishOf(String token, CallContext call) {
-    return directory
-        .read(
+    return call.readDirectory(
             view ->
                 LinkSigner.of(view)
-                    .flatMap(signer -> new WaitlistTokens(signer).checkWish(token, view::user)),
-            call.timeout())
+                    .flatMap(signer -> new WaitlistTokens(signer).checkWish(token, view::user)))
         .thenApply(wish -> wish.orElseThrow(WaitlistLinks::invalid));
   }
 

@@ -10,12 +10,9 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.JoinWaitlist;
 import dev.usher.seats.proto.LeaveWaitlist;
 import dev.usher.seats.proto.SeatCommand;
@@ -27,54 +24,42 @@ import java.util.stream.Collectors;
 
 /** Joins and leaves a waiting list, for the owner of a session or of a link. */
 final class WishCommands {
-  private final SeatGroups seats;
   private final LinkMailer mailer;
-  private final RequestIds requestIds;
   private final InstantSource clock;
   private final TurnCheck turns;
 
-  WishCommands(
-      BookingAccess access, LinkMailer mailer, RequestIds requestIds, InstantSource clock) {
-    this.seats = access.seats();
+  WishCommands(BookingAccess access, LinkMailer mailer, InstantSource clock) {
     this.mailer = mailer;
-    this.requestIds = requestIds;
     this.clock = clock;
-    this.turns = new TurnCheck(seats, access.directory());
+    this.turns = new TurnCheck(access.seats(), access.directory());
   }
 
   CompletionStage<Wish> join(JoinWaitlistRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
-    var terms = WishMapper.terms(in.getWish(), violations);
-    var requestId = requestIds.orRandom(in.getRequestId(), violations);
-    violations.check();
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+    var terms = WishMapper.terms(in.getWish(), call.fields());
+    call.checkWithRequestId();
     requireReachable(call);
-    return join(eventId, terms, call.userId(), requestId, call);
+    return join(eventId, terms, call.userId(), call);
   }
 
   /** For a user whose address is proved. */
   CompletionStage<Wish> join(String eventId, WishTerms terms, String userId, CallContext call) {
-    return join(eventId, terms, userId, requestIds.orRandom("", new Violations()), call);
-  }
-
-  private CompletionStage<Wish> join(
-      String eventId, WishTerms terms, String userId, String requestId, CallContext call) {
+    var requestId = call.requestId();
     var key = RequestIds.idempotencyKey(userId, "JoinWaitlist", requestId);
     var join =
         JoinWaitlist.newBuilder()
             .setEventId(eventId)
             .setWishId(ResourceIds.wishId(userId, requestId))
             .setUserId(userId);
-    return seats
-        .groupOf(eventId)
-        .read(
-            view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()),
-            call.timeout())
+    return call.read(
+            eventId,
+            view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))))
         .thenApply(event -> join.setTerms(spelledAs(event, terms)).build())
         .thenCompose(command -> turns.joinWaitlist(key, command, call.timeout()))
-        .thenApply(outcome -> requireApplied(eventId, outcome))
+        .thenApply(
+            outcome -> ApiErrors.requireApplied(outcome, call.seats().groupOf(eventId).leader()))
         .thenCompose(applied -> readBack(eventId, join.getWishId(), call));
   }
 
@@ -107,14 +92,12 @@ final class WishCommands {
   /** Not found if the request is repeated after the wish was removed. */
   CompletionStage<Wish> readBack(String eventId, String wishId, CallContext call) {
     var read =
-        seats
-            .groupOf(eventId)
-            .read(
-                view ->
-                    view.waitlist()
-                        .find(eventId, wishId)
-                        .map(wish -> WishMapper.wish(view, wish, clock.millis())),
-                call.timeout());
+        call.read(
+            eventId,
+            view ->
+                view.waitlist()
+                    .find(eventId, wishId)
+                    .map(wish -> WishMapper.wish(view, wish, clock.millis())));
     return ApiErrors.readBack(read)
         .thenApply(
             wish ->
@@ -124,11 +107,10 @@ final class WishCommands {
   /**
    * @param ownerId empty for staff
    */
-  CompletionStage<Empty> leave(String wishName, String givenId, String ownerId, CallContext call) {
-    var violations = new Violations();
-    var name = ResourceNames.parseEventResource(wishName, "wishes", "name", violations);
-    var requestId = requestIds.orRandom(givenId, violations);
-    violations.check();
+  CompletionStage<Empty> leave(String wishName, String ownerId, CallContext call) {
+    var name = ResourceNames.parseEventResource(wishName, "wishes", "name", call.fields());
+    var requestId = call.requestId();
+    call.check();
     var leave =
         LeaveWaitlist.newBuilder()
             .setEventId(name.eventId())
@@ -138,13 +120,6 @@ final class WishCommands {
     var key =
         RequestIds.idempotencyKey(
             ownerId.isEmpty() ? call.userId() : ownerId, "LeaveWaitlist", requestId);
-    return seats
-        .propose(key, command, call.timeout())
-        .thenApply(outcome -> requireApplied(name.eventId(), outcome))
-        .thenApply(applied -> Empty.getDefaultInstance());
-  }
-
-  private SeatOutcome.Applied requireApplied(String eventId, SeatOutcome outcome) {
-    return ApiErrors.requireApplied(outcome, seats.groupOf(eventId).leader());
+    return call.propose(key, command).thenApply(applied -> Empty.getDefaultInstance());
   }
 }

@@ -7,15 +7,12 @@ import dev.usher.api.waitlist.v1.ListWishesRequest;
 import dev.usher.api.waitlist.v1.ListWishesResponse;
 import dev.usher.api.waitlist.v1.Wish;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.WishRecord;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -26,16 +23,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Lists wishes, for their owner and for staff. */
-record WishLists(SeatGroups seats, AccountDirectoryClient directory, InstantSource clock) {
+record WishLists(InstantSource clock) {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 500;
 
   CompletionStage<ListWishesResponse> own(ListWishesRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var pages = pages("ListWishes " + call.userId() + " " + eventId);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
-    violations.check();
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    call.check();
     boolean isAny = eventId.equals(ResourceNames.ANY);
     Function<SeatGroupView, List<Wish>> query =
         view ->
@@ -45,8 +41,8 @@ record WishLists(SeatGroups seats, AccountDirectoryClient directory, InstantSour
                 .toList();
     var wishes =
         isAny
-            ? seats.readAll(query, Comparator.comparing(WishLists::position), call.timeout())
-            : seats.groupOf(eventId).read(query, call.timeout());
+            ? call.readAll(query, Comparator.comparing(WishLists::position))
+            : call.read(eventId, query);
     return wishes.thenApply(
         all -> {
           var page =
@@ -77,27 +73,23 @@ record WishLists(SeatGroups seats, AccountDirectoryClient directory, InstantSour
   private record Listed(ListWaitlistResponse response, List<String> userIds) {}
 
   CompletionStage<ListWaitlistResponse> ofEvent(ListWaitlistRequest in, CallContext call) {
-    var violations = new Violations();
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", violations);
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var pages = pages("ListWaitlist " + eventId);
-    var window = pages.window(in.getPageSize(), in.getPageToken(), violations);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     if (!window.after().matches("[0-9]{0,18}")) {
-      violations.add("page_token", "is not from this list");
+      call.fields().add("page_token", "is not from this list");
     }
-    violations.check();
-    return seats
-        .groupOf(eventId)
-        .read(
+    return call.read(
+            eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || call.canSeeDrafts())
-                    .map(event -> read(view, eventId, pages, window)),
-            call.timeout())
+                    .map(event -> read(view, eventId, pages, window)))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
         .thenCompose(
             listed ->
                 call.has(Role.BOX_OFFICE)
-                    ? directory.read(view -> withOwners(listed, view), call.timeout())
+                    ? call.readDirectory(view -> withOwners(listed, view))
                     : CompletableFuture.completedStage(listed.response()));
   }
 

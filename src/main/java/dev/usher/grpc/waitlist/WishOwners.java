@@ -24,10 +24,8 @@ record WishOwners(SeatGroups seats, AccountDirectoryClient directory) {
 
   /** The account that has confirmed the address, or else the address's guest for this event. */
   CompletionStage<User> findOrCreate(Address address, WaitlistTokens tokens, CallContext call) {
-    return directory
-        .read(
-            view -> CredentialFormat.account(view, address.email()).filter(User::emailConfirmed),
-            call.timeout())
+    return call.readDirectory(
+            view -> CredentialFormat.account(view, address.email()).filter(User::emailConfirmed))
         .thenCompose(
             account -> {
               if (account.filter(user -> user.account().getDisabled()).isPresent()) {
@@ -78,15 +76,11 @@ record WishOwners(SeatGroups seats, AccountDirectoryClient directory) {
             isUnused ->
                 isUnused.contains(false)
                     ? CompletableFuture.completedStage(Optional.<User>empty())
-                    : directory
-                        .propose("", Bytes.EMPTY, command.build(), call.timeout())
-                        .thenAccept(
-                            outcome ->
-                                ApiErrors.requireApplied(outcome, directory.replica().leader()))
+                    : call.propose("", Bytes.EMPTY, command.build())
                         .thenCompose(done -> find(id, call)));
   }
 
   private CompletionStage<Optional<User>> find(String id, CallContext call) {
-    return directory.read(view -> view.user(id), call.timeout());
+    return call.readDirectory(view -> view.user(id));
   }
 }

@@ -4,22 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.api.policy.v1.Policy;
-import dev.usher.grpc.service.EdgeServices;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MethodPolicyTest {
   @Test
-  void everyMethodThatIsServedHasAPolicy() {
-    var served =
-        EdgeServices.SERVICES.stream()
-            .flatMap(service -> service.descriptor().getServices().stream())
-            .flatMap(service -> service.getMethods().stream())
-            .toList();
-
-    assertThat(MethodPolicy.all())
-        .extracting(MethodPolicy::method)
-        .containsExactlyInAnyOrderElementsOf(served);
+  void anUnknownMethodHasNoPolicy() {
     assertThat(MethodPolicy.find("usher.booking.v1.BookingService/Steal")).isEmpty();
   }
 

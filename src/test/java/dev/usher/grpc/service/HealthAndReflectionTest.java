@@ -6,6 +6,7 @@ import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthCheckRequest;
 import dev.usher.api.health.v1.HealthCheckResponse;
 import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
+import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.testing.EdgeFixture;
 import grpc.reflection.v1alpha.reflection.ServerReflectionRequest;
 import io.grpc.CallOptions;
@@ -93,7 +94,7 @@ class HealthAndReflectionTest {
   void reflectionListsEveryService() {
     assertThat(reflect("{list}"))
         .contains(
-            EdgeServices.SERVICES.stream().map(ServiceDescription::name).toArray(String[]::new));
+            MethodPolicy.SERVICES.stream().map(ServiceDescription::name).toArray(String[]::new));
   }
 
   @Test

@@ -18,7 +18,6 @@ import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.house.model.Expect;
 import dev.usher.house.world.HouseNode;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +28,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * One person's client. It finds a request's method by the request's type, and calls the service of
@@ -241,26 +239,12 @@ final class ApiCaller {
   /** A stream gives the list of what it sends in its first seconds. */
   private static CompletionStage<?> invoke(
       HouseNode node, MethodPolicy policy, Message request, Metadata metadata) {
-    var service = node.service(policy.method().getService().getFullName());
-    var name = policy.method().getName();
-    try {
-      var method =
-          service
-              .getClass()
-              .getMethod(
-                  Character.toLowerCase(name.charAt(0)) + name.substring(1),
-                  request.getClass(),
-                  Metadata.class);
-      method.setAccessible(true);
-      var result = method.invoke(service, request, metadata);
-      return result instanceof Source<?, ?> stream
-          ? stream.map(Object.class::cast).takeWithin(MAX_STREAM).runWith(Sink.seq(), node.system())
-          : (CompletionStage<?>) result;
-    } catch (InvocationTargetException e) {
-      return CompletableFuture.failedFuture(e.getCause());
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    }
+    return policy.method().isServerStreaming()
+        ? node.rpcs()
+            .open(policy.name(), request, metadata)
+            .takeWithin(MAX_STREAM)
+            .runWith(Sink.seq(), node.system())
+        : node.rpcs().call(policy.name(), request, metadata);
   }
 
   private CallRefused refusal(Throwable failure) {

@@ -5,6 +5,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.node.ActorPlacement;
 import dev.usher.node.ApplicationActors;
@@ -18,7 +19,6 @@ import dev.usher.sharding.ShardedEntities;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -50,7 +50,7 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
   private ActorSystem<Void> system;
   private Consumer<String> paymentListener;
   private PaymentWebhookHandler providerEvents;
-  private Map<String, Object> services = Map.of();
+  private Optional<RpcRegistry> rpcs = Optional.empty();
   private long cutOffUntilMs;
 
   HouseNode(SimulatedCluster cluster, NodeSettings settings) {
@@ -85,7 +85,7 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
             new CallAudit(cluster.audit(), cluster.audit(), process),
             CallTracer.OFF);
     providerEvents = dependencies.payments().webhook();
-    services = EdgeServices.implementations(system, dependencies);
+    rpcs = Optional.of(EdgeServices.registry(system, dependencies));
     cluster.loop().story().tell(process.name(), "serves");
     rebalance();
   }
@@ -104,11 +104,11 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
 
   /** Whether a connection to its client port succeeds. */
   public boolean isListening() {
-    return process.isAlive() && !services.isEmpty();
+    return process.isAlive() && rpcs.isPresent();
   }
 
-  public Object service(String fullName) {
-    return services.get(fullName);
+  public RpcRegistry rpcs() {
+    return rpcs.orElseThrow();
   }
 
   public PaymentWebhookHandler providerEvents() {

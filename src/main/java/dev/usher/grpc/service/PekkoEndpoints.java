@@ -1,0 +1,124 @@
+package dev.usher.grpc.service;
+
+import static dev.usher.api.booking.v1.BookingService.Serializers.BookingSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.CreateBookingRequestSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.CreateHoldRequestSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.HoldSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsRequestSerializer;
+import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
+
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.google.protobuf.Message;
+import com.google.rpc.ErrorDetailsProto;
+import dev.usher.api.booking.v1.BookingService;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.UnaryFastPath;
+import dev.usher.grpc.policy.MethodPolicy;
+import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.grpc.ServiceDescription;
+import org.apache.pekko.grpc.internal.ServerReflectionImpl;
+import org.apache.pekko.grpc.javadsl.Metadata;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.japi.function.Function;
+import org.apache.pekko.stream.javadsl.Source;
+import scala.jdk.javaapi.CollectionConverters;
+import scala.jdk.javaapi.FutureConverters;
+
+/** Serves the registry's methods through the interfaces and handlers that Pekko gRPC generates. */
+record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> system) {
+  Map<String, RequestRouter.Handler> byServiceName() {
+    var handlers = new HashMap<String, RequestRouter.Handler>();
+    for (var description : MethodPolicy.SERVICES) {
+      for (var service : description.descriptor().getServices()) {
+        handlers.put(service.getFullName(), generatedHandler(service)::apply);
+      }
+    }
+    handlers.computeIfPresent(BookingService.name, (name, generated) -> withFastPaths(generated));
+    handlers.put(RequestRouter.REFLECTION, reflection());
+    return handlers;
+  }
+
+  /** Calls {@code XPowerApiHandlerFactory.create}. The factories share no interface. */
+  @SuppressWarnings("unchecked")
+  private Function<HttpRequest, CompletionStage<HttpResponse>> generatedHandler(
+      ServiceDescriptor service) {
+    var name = service.getFile().getOptions().getJavaPackage() + "." + service.getName();
+    try {
+      var api = Class.forName(name + "PowerApi");
+      var create =
+          Class.forName(name + "PowerApiHandlerFactory")
+              .getMethod(
+                  "create",
+                  api,
+                  org.apache.pekko.japi.Function.class,
+                  ClassicActorSystemProvider.class);
+      return (Function<HttpRequest, CompletionStage<HttpResponse>>)
+          create.invoke(null, implement(api, service), errors, system);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("no generated handler for " + service.getFullName(), e);
+    }
+  }
+
+  private Object implement(Class<?> api, ServiceDescriptor service) {
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getDeclaringClass() == Object.class) {
+            return method.invoke(service, arguments);
+          }
+          var request = (Message) arguments[0];
+          var metadata = (Metadata) arguments[1];
+          boolean isStream = method.getReturnType() == Source.class;
+          var name = MethodPolicy.ofRequest(request, isStream).name();
+          return isStream ? rpcs.open(name, request, metadata) : rpcs.call(name, request, metadata);
+        };
+    return Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler);
+  }
+
+  private RequestRouter.Handler withFastPaths(RequestRouter.Handler generated) {
+    return new UnaryFastPath(generated, rpcs, errors, system)
+        .with(
+            BookingServiceGrpc.getListSeatsMethod(),
+            ListSeatsRequestSerializer,
+            ListSeatsResponseSerializer)
+        .with(BookingServiceGrpc.getCreateHoldMethod(), CreateHoldRequestSerializer, HoldSerializer)
+        .with(
+            BookingServiceGrpc.getCreateBookingMethod(),
+            CreateBookingRequestSerializer,
+            BookingSerializer)
+        .handler();
+  }
+
+  /**
+   * Also describes the details of errors, so that tools can show them. No service imports their
+   * file, and Pekko's public factory takes only services.
+   */
+  private RequestRouter.Handler reflection() {
+    var files =
+        Stream.concat(
+            MethodPolicy.SERVICES.stream().map(ServiceDescription::descriptor),
+            Stream.of(ErrorDetailsProto.getDescriptor()));
+    var names = MethodPolicy.SERVICES.stream().map(ServiceDescription::name);
+    var handler =
+        ServerReflectionHandler.apply(
+            ServerReflectionImpl.apply(
+                CollectionConverters.asScala(files.toList()).toList(),
+                CollectionConverters.asScala(names.toList()).toList()),
+            system);
+    return request ->
+        FutureConverters.asJava(
+                handler.apply((org.apache.pekko.http.scaladsl.model.HttpRequest) request))
+            .thenApply(response -> response);
+  }
+}
