@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 
 /** Refusals of bookings that are decided before the log: by the preflight check or the payment. */
@@ -14,7 +15,7 @@ public final class BookingRefusals {
   private BookingRefusals() {}
 
   public static String bookingName(String eventId, String bookingId) {
-    return "events/" + eventId + "/bookings/" + bookingId;
+    return BookingName.of(eventId, bookingId);
   }
 
   static Refusal notFound(String name) {

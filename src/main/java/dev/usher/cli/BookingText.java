@@ -58,9 +58,7 @@ final class BookingText {
           exchange.getSeatsCount()
               + (exchange.getLocked() ? " being exchanged" : done + exchange.getNewBooking()));
     }
-    if (booking.getCounter().getLapsed()) {
-      parts.add("reservation lapsed");
-    }
+
     switch (booking.getDispute()) {
       case DISPUTE_OPEN -> parts.add("disputed");
       case DISPUTE_LOST -> parts.add("charged back");

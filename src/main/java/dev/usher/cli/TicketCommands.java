@@ -36,6 +36,7 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
 import dev.usher.text.Characters;
 import dev.usher.text.TextFiles;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.TicketCode;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -432,8 +433,7 @@ final class TicketCommands {
       return switch (TicketCode.verify(code, publicKeys(keys.orElseGet(() -> keyFile(cli))))) {
         case TicketCode.Genuine(var ticket) -> {
           var name =
-              "events/%s/bookings/%s/tickets/%s"
-                  .formatted(ticket.eventId(), ticket.bookingId(), ticket.seatId());
+              BookingName.of(ticket.eventId(), ticket.bookingId()) + "/tickets/" + ticket.seatId();
           cli.terminal()
               .out()
               .println(

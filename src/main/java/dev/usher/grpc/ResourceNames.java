@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.ticket.BookingName;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +66,7 @@ public final class ResourceNames {
   }
 
   public static String booking(String eventId, String id) {
-    return event(eventId) + "/bookings/" + id;
+    return BookingName.of(eventId, id);
   }
 
   public static String ticket(String eventId, String bookingId, String seatId) {

@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.SeatPlan;
@@ -146,6 +147,9 @@ public interface SeatGroupView {
    * @param nowMs this node's clock, since log time stands still between entries
    */
   SeatResult previewCredit(SeatCommand command, long nowMs);
+
+  /** A booking of this group, as its buyer reads it. */
+  BookingStatus status(BookingRecord booking);
 
   /** A page of a user's bookings in this group. */
   List<BookingRecord> bookingsOf(UserBookingsQuery query);

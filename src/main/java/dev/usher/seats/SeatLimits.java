@@ -153,8 +153,5 @@ public final class SeatLimits {
   /** Refunds and disputes of one booking: a page of each at the provider. */
   public static final int MAX_REVERSALS = 200;
 
-  /** Refunds that returns, credits and cancellations make for one booking: a page at Stripe. */
-  public static final int MAX_REFUNDS = 100;
-
   private SeatLimits() {}
 }

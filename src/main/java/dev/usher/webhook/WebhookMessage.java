@@ -8,6 +8,7 @@ import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.ticket.BookingName;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
@@ -51,7 +52,9 @@ public record WebhookMessage(String id, String body) {
     var body =
         envelope(typeName(record.getType()), Instant.ofEpochMilli(record.getTimeMillis()), id);
     body.putObject("data")
-        .put("name", booking.isEmpty() ? event : event + "/bookings/" + booking)
+        .put(
+            "name",
+            booking.isEmpty() ? event : BookingName.of(record.getEvent().getEventId(), booking))
         .put("event", event)
         .put("group", group)
         .put("number", record.getNumber())

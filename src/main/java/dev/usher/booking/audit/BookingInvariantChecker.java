@@ -6,6 +6,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
@@ -324,7 +325,7 @@ public final class BookingInvariantChecker {
               throw new IllegalArgumentException("not open: " + reversal);
         };
     add(
-        hasSeats(booking) ? Promise.CONFIRMED_MEANS_PAID : Promise.MONEY_ADDS_UP,
+        BookingStatus.hasSeats(booking) ? Promise.CONFIRMED_MEANS_PAID : Promise.MONEY_ADDS_UP,
         name,
         "%s: %d, %s; see usher settlement list"
             .formatted(state, reversal.getAmountMinor(), reversal.getId()));
@@ -375,7 +376,7 @@ public final class BookingInvariantChecker {
     Set<String> owned = new HashSet<>();
     bookings.forEach(
         (name, booking) -> {
-          if (hasSeats(booking)) {
+          if (BookingStatus.hasSeats(booking)) {
             checkSeatsOf(name, booking, owned);
           }
         });
@@ -404,20 +405,6 @@ public final class BookingInvariantChecker {
 
   static String bookingName(BookingRecord booking) {
     return BookingRefusals.bookingName(booking.getEventId(), booking.getBookingId());
-  }
-
-  /** Whether the seats of the booking are sold to it. */
-  static boolean hasSeats(BookingRecord booking) {
-    return switch (booking.getState()) {
-      case STATE_COMMITTED, STATE_CONFIRMED, STATE_RESERVED -> true;
-      case STATE_CANCELLED,
-          STATE_FENCED,
-          STATE_REJECTED,
-          STATE_RELEASED,
-          STATE_UNSPECIFIED,
-          UNRECOGNIZED ->
-          false;
-    };
   }
 
   static boolean hasPendingSettlement(BookingRecord booking) {

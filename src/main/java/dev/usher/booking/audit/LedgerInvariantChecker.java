@@ -5,6 +5,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -204,7 +205,7 @@ final class LedgerInvariantChecker {
   /** For a booking of an event whose cancellation is complete (G15). */
   static List<Difference> checkCredited(BookingRecord booking) {
     var check = new LedgerInvariantChecker(booking);
-    if (BookingInvariantChecker.hasSeats(booking)) {
+    if (BookingStatus.hasSeats(booking)) {
       check.add(Promise.CANCELLED_MEANS_CREDITED, "valid tickets: " + booking.getSeatIdsCount());
     } else if (BookingMoney.value(booking) != 0) {
       check.add(Promise.CANCELLED_MEANS_CREDITED, "not credited: " + BookingMoney.value(booking));

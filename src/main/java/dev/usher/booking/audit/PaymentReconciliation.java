@@ -21,6 +21,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.KeptScan;
 import dev.usher.seats.proto.LedgerRecord;
@@ -353,7 +354,7 @@ public final class PaymentReconciliation {
           if (creditedEvents.contains(booking.getEventId())) {
             addDifferences(LedgerInvariantChecker.checkCredited(booking));
           }
-          if (BookingInvariantChecker.hasSeats(booking)) {
+          if (BookingStatus.hasSeats(booking)) {
             sold.add(booking);
           }
           last = booking;

@@ -24,15 +24,20 @@ public final class ShortNames {
     return name.substring(name.lastIndexOf('/') + 1);
   }
 
+  /** The status where it says more than the state. An older node sends none. */
   public static String state(Booking booking) {
-    return booking.getExchanged() ? "exchanged" : label(booking.getState());
+    return switch (booking.getStatus()) {
+      case STATUS_SENT_ON, STATUS_EXCHANGED, STATUS_EVENT_CANCELLED, STATUS_LAPSED ->
+          label(booking.getStatus());
+      default -> booking.getExchanged() ? "exchanged" : label(booking.getState());
+    };
   }
 
   /** Returns "payment unknown" for {@code STATE_PAYMENT_UNKNOWN}. */
   public static String label(ProtocolMessageEnum value) {
     return value
         .toString()
-        .replaceFirst("^(STATE|ROLE|KIND|OUTCOME)_", "")
+        .replaceFirst("^(STATE|STATUS|ROLE|KIND|OUTCOME)_", "")
         .replace('_', ' ')
         .toLowerCase(Locale.ROOT);
   }

@@ -14,6 +14,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
 import java.time.Duration;
 import java.util.Comparator;
@@ -43,7 +44,11 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
       Pattern.compile("events/([^/]+)/bookings/([^/]+)(/.*)?");
 
   /** A booking with the user who reads it. */
-  public record UserBooking(User user, BookingRecord booking) {}
+  public record UserBooking(User user, BookingStatus status) {
+    public BookingRecord booking() {
+      return status.booking();
+    }
+  }
 
   @Override
   public CompletionStage<CallContext> identify(CallContext call, String token, String name) {
@@ -164,7 +169,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
                                     page.limit() + guest.account().getBookingAddressesCount()))
                             .stream()
                             .filter(booking -> isGuestBooking(guest, booking, email, call))
-                            .map(booking -> new UserBooking(guest, booking)),
+                            .map(booking -> new UserBooking(guest, view.status(booking))),
                     Comparator.comparing(UserBooking::booking, page.order()),
                     page.limit(),
                     call.timeout()));

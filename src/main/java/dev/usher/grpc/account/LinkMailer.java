@@ -22,6 +22,7 @@ import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.text.EmailAddresses;
@@ -328,10 +329,7 @@ public final class LinkMailer {
             view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS_PER_USER)).stream(),
             view.bookingsSentTo(userId).stream()
                 .filter(booking -> !TicketHolders.seatsOf(booking, userId).isEmpty()))
-        .filter(
-            booking ->
-                booking.getState() == BookingRecord.State.STATE_CONFIRMED
-                    || booking.getState() == BookingRecord.State.STATE_COMMITTED)
+        .filter(BookingStatus::hasTickets)
         .flatMap(
             booking ->
                 view

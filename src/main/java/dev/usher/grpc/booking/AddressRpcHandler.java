@@ -11,7 +11,6 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
@@ -150,9 +149,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
               return isBuyer
                   ? buyers
                       .signer(call)
-                      .thenApply(
-                          signer ->
-                              BuyerRules.withLink(seen, new UserBooking(buyer, record), signer))
+                      .thenApply(signer -> BuyerRules.withLink(seen, buyer, record, signer))
                   : CompletableFuture.completedStage(seen);
             });
   }

@@ -71,7 +71,7 @@ public final class BookingGrpcService {
     var blocks = new BlockRpcHandler();
     var promoCodes = new PromoCodeRpcHandler(buyers, environment);
     var holds = new HoldRpcHandler(buyers);
-    var bookings = new BookingRpcHandler(coordinator, ticketCodes, buyers);
+    var bookings = new BookingRpcHandler(coordinator, ticketCodes, buyers, environment);
     var credits = new CreditRpcHandler(coordinator, environment);
     var addresses = new AddressRpcHandler(mails, buyers);
     var transfers = new TransferRpcHandler(mails, buyers);

@@ -22,6 +22,7 @@ import dev.usher.seats.MailView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -178,10 +179,16 @@ public final class BookingProtoMapper {
     return message.build();
   }
 
+  /** For an answer that has not read the event, and so cannot say that it is cancelled. */
+  public static Optional<Booking> booking(BookingRecord record) {
+    return booking(BookingStatus.withoutEvent(record));
+  }
+
   /**
    * Empty for records of bookings that were refused or fenced before their buyer could see them.
    */
-  public static Optional<Booking> booking(BookingRecord record) {
+  public static Optional<Booking> booking(BookingStatus status) {
+    var record = status.booking();
     var state =
         switch (record.getAttemptEnd()) {
           case ATTEMPT_END_FAILED -> Optional.of(Booking.State.STATE_PAYMENT_FAILED);
@@ -189,14 +196,15 @@ public final class BookingProtoMapper {
           case ATTEMPT_END_UNSPECIFIED, UNRECOGNIZED -> state(record.getState());
         };
     // An order that was cancelled before the log knew it has no price.
-    return state.map(
-        known ->
-            record.getCurrency().isEmpty()
-                ? paymentUnknown(record.getEventId(), record.getBookingId(), record.getUserId())
-                    .toBuilder()
-                    .setState(known)
-                    .build()
-                : booking(record, known));
+    return state
+        .map(
+            known ->
+                record.getCurrency().isEmpty()
+                    ? paymentUnknown(record.getEventId(), record.getBookingId(), record.getUserId())
+                        .toBuilder()
+                        .setState(known)
+                    : booking(record, known))
+        .map(message -> message.setStatus(status.status()).build());
   }
 
   static Booking withMailProblem(Booking booking, ResourceNames.EventResource name, MailView mail) {
@@ -223,17 +231,15 @@ public final class BookingProtoMapper {
         .setName(ResourceNames.booking(eventId, bookingId))
         .setNumber(BookingNumber.of(eventId, bookingId))
         .setState(Booking.State.STATE_PAYMENT_UNKNOWN)
+        .setStatus(Booking.Status.STATUS_PAYING)
         .setUser(ResourceNames.user(userId))
         .build();
   }
 
   /** A booking that waits for the buyer's 3-D Secure authentication. */
   static Booking authorizing(BookingCoordinator.Authorizing booking, String userId) {
-    return Booking.newBuilder()
-        .setName(ResourceNames.booking(booking.eventId(), booking.bookingId()))
-        .setNumber(BookingNumber.of(booking.eventId(), booking.bookingId()))
+    return paymentUnknown(booking.eventId(), booking.bookingId(), userId).toBuilder()
         .setState(Booking.State.STATE_AUTHORIZING)
-        .setUser(ResourceNames.user(userId))
         .setNextActionUri(booking.nextActionUri())
         .build();
   }
@@ -249,7 +255,7 @@ public final class BookingProtoMapper {
     };
   }
 
-  private static Booking booking(BookingRecord record, Booking.State state) {
+  private static Booking.Builder booking(BookingRecord record, Booking.State state) {
     var eventId = record.getEventId();
     var currency = record.getCurrency();
     var message =
@@ -291,7 +297,7 @@ public final class BookingProtoMapper {
     if (record.getCounter().getNoCustomer()) {
       message.clearUser();
     }
-    return withReversals(message, record).build();
+    return withReversals(message, record);
   }
 
   private static CounterDetails counter(BookingRecord record) {

@@ -21,12 +21,14 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +36,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -46,11 +49,17 @@ final class BookingRpcHandler {
   private final BookingCoordinator bookings;
   private final TicketCodeService ticketCodes;
   private final BuyerRules buyers;
+  private final InstantSource clock;
 
-  BookingRpcHandler(BookingCoordinator bookings, TicketCodeService ticketCodes, BuyerRules buyers) {
+  BookingRpcHandler(
+      BookingCoordinator bookings,
+      TicketCodeService ticketCodes,
+      BuyerRules buyers,
+      InstantSource clock) {
     this.bookings = bookings;
     this.ticketCodes = ticketCodes;
     this.buyers = buyers;
+    this.clock = clock;
   }
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
@@ -237,10 +246,12 @@ final class BookingRpcHandler {
             name.eventId(),
             view -> {
               var stored = view.booking(name.eventId(), name.id());
+              long nowMs = Math.max(view.timeMs(), clock.millis());
               return new Found(
                   stored,
                   stored
-                      .flatMap(record -> HolderViews.of(record, call.userId(), isStaff(call)))
+                      .map(view::status)
+                      .flatMap(each -> HolderViews.withActions(each, call, isStaff(call), nowMs))
                       .map(
                           found ->
                               in.getIncludeSeats()
@@ -283,19 +294,19 @@ final class BookingRpcHandler {
     var query = window.after().isEmpty() ? first : after(first, window.after(), call.fields());
     call.check();
     var page = eventId.equals(ResourceNames.ANY) ? query : query.atEvent(eventId);
-    var own =
-        eventId.equals(ResourceNames.ANY)
-            ? call.readAll(view -> view.bookingsOf(page), page.order())
-            : call.read(eventId, view -> view.bookingsOf(page));
     var user = call.user().orElseThrow();
+    var order = Comparator.comparing(UserBooking::booking, page.order());
+    Function<SeatGroupView, List<UserBooking>> read =
+        view ->
+            view.bookingsOf(page).stream()
+                .map(each -> new UserBooking(user, view.status(each)))
+                .toList();
+    var own =
+        eventId.equals(ResourceNames.ANY) ? call.readAll(read, order) : call.read(eventId, read);
     return own.thenCombine(
             buyers.access().ofGuests(page, call),
             (mine, ofGuests) ->
-                Stream.concat(
-                        mine.stream().map(booking -> new UserBooking(user, booking)),
-                        ofGuests.stream())
-                    .sorted(Comparator.comparing(UserBooking::booking, page.order()))
-                    .toList())
+                Stream.concat(mine.stream(), ofGuests.stream()).sorted(order).toList())
         .thenCompose(
             next ->
                 next.isEmpty()
@@ -344,8 +355,11 @@ final class BookingRpcHandler {
       Paginator.Page<UserBooking> page, Optional<LinkSigner> signer) {
     var response = ListBookingsResponse.newBuilder().setNextPageToken(page.nextToken());
     for (var item : page.items()) {
-      BookingProtoMapper.booking(item.booking())
-          .ifPresent(booking -> response.addBookings(BuyerRules.withLink(booking, item, signer)));
+      BookingProtoMapper.booking(item.status())
+          .ifPresent(
+              booking ->
+                  response.addBookings(
+                      BuyerRules.withLink(booking, item.user(), item.booking(), signer)));
     }
     return response.build();
   }

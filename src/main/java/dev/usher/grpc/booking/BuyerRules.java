@@ -7,13 +7,13 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.TurnCheck;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
-import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.seats.SeatLimits;
@@ -225,13 +225,13 @@ public final class BuyerRules {
                     .setEventId(ids.getFirst())
                     .setBookingId(ids.getLast())
                     .build());
-    return signer(call)
-        .thenApply(signer -> withLink(booking, new UserBooking(call.user().get(), stored), signer));
+    return signer(call).thenApply(signer -> withLink(booking, call.user().get(), stored, signer));
   }
 
-  static Booking withLink(Booking booking, UserBooking stored, Optional<LinkSigner> signer) {
+  static Booking withLink(
+      Booking booking, User user, BookingRecord stored, Optional<LinkSigner> signer) {
     return signer
-        .map(found -> found.bookingLink(stored.user(), stored.booking()))
+        .map(found -> found.bookingLink(user, stored))
         .map(link -> booking.toBuilder().setLink(link.pathAndFragment()).build())
         .orElse(booking);
   }

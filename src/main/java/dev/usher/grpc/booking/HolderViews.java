@@ -2,21 +2,76 @@ package dev.usher.grpc.booking;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.BookingLine;
+import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TicketPrice;
+import dev.usher.api.counter.v1.CounterService;
+import dev.usher.api.exchange.v1.ExchangeService;
+import dev.usher.api.mail.v1.MailService;
+import dev.usher.auth.Role;
+import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
 
-/** What buyer, recipients and staff each see of a booking whose tickets were sent on. */
+/** What buyer, recipients and staff each see of a booking, and may do with it. */
 public final class HolderViews {
+  private static final Map<Action, MethodPolicy> OF_HOLDERS =
+      Map.of(
+          Action.ACTION_CANCEL, policy(BookingService.name, "CancelBooking"),
+          Action.ACTION_RETURN, policy(BookingService.name, "ReturnTickets"),
+          Action.ACTION_SEND_ON, policy(BookingService.name, "TransferTicket"),
+          Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf"));
+  private static final Map<Action, MethodPolicy> OF_STAFF =
+      Map.of(
+          Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf"),
+          Action.ACTION_TAKE_BACK, policy(BookingService.name, "ReturnTickets"),
+          Action.ACTION_REISSUE, policy(BookingService.name, "ReissueTicket"),
+          Action.ACTION_MOVE, policy(ExchangeService.name, "MoveTicket"),
+          Action.ACTION_EXCHANGE, policy(ExchangeService.name, "ExchangeTickets"),
+          Action.ACTION_CREDIT, policy(BookingService.name, "CreditTickets"),
+          Action.ACTION_PAY, policy(CounterService.name, "PayBooking"),
+          Action.ACTION_PAY_OUT, policy(CounterService.name, "RecordPayout"),
+          Action.ACTION_RESEND, policy(MailService.name, "ResendTickets"));
+
   private HolderViews() {}
+
+  private static MethodPolicy policy(String service, String method) {
+    return MethodPolicy.find(service + "/" + method).orElseThrow();
+  }
+
+  /** With the actions that the booking allows, and the policies of their methods. */
+  static Optional<Booking> withActions(
+      BookingStatus status, CallContext call, boolean isStaff, long timeMs) {
+    var own = status.readBy(call.userId());
+    var actions = EnumSet.noneOf(Action.class);
+    for (var role : call.principal().roles()) {
+      var reader = role == Role.CUSTOMER ? own : status;
+      for (var each : (role == Role.CUSTOMER ? OF_HOLDERS : OF_STAFF).entrySet()) {
+        if (each.getValue().roles().contains(role) && reader.allows(each.getKey(), timeMs)) {
+          actions.add(each.getKey());
+        }
+      }
+    }
+    return of(status, call.userId(), isStaff)
+        .map(found -> found.toBuilder().addAllActions(actions).build());
+  }
 
   /** The buyer's view for a stranger, whom the caller has to turn away. */
   public static Optional<Booking> of(BookingRecord record, String userId, boolean isStaff) {
-    var booking = BookingProtoMapper.booking(record);
+    return of(BookingStatus.withoutEvent(record), userId, isStaff);
+  }
+
+  private static Optional<Booking> of(BookingStatus status, String userId, boolean isStaff) {
+    var record = status.booking();
+    var booking = BookingProtoMapper.booking(status);
     if (record.getIssuesCount() == 0 || record.getUserId().equals(userId)) {
       return booking;
     }
@@ -25,7 +80,7 @@ public final class HolderViews {
     }
     return TicketHolders.issueTo(record, userId) == 0
         ? booking
-        : booking.map(found -> forRecipient(found, record, userId));
+        : booking.map(found -> forRecipient(found, status, userId));
   }
 
   /** Sets the issue, and whether and when this user has sent the ticket on. */
@@ -57,11 +112,13 @@ public final class HolderViews {
   }
 
   /** Copies field by field, so that what is added to a booking later stays the buyer's. */
-  private static Booking forRecipient(Booking booking, BookingRecord record, String userId) {
+  private static Booking forRecipient(Booking booking, BookingStatus status, String userId) {
+    var record = status.booking();
     var seen =
         Booking.newBuilder()
             .setName(booking.getName())
             .setNumber(booking.getNumber())
+            .setStatus(status.readBy(userId).status())
             .setReceived(true);
     for (var ticket : booking.getTicketsList()) {
       var seatId = seatId(ticket);

@@ -19,8 +19,8 @@ import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
-import dev.usher.seats.proto.BookingRecord;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -56,7 +56,7 @@ public final class PdfRpcHandler {
 
   private static BookingCalendar calendar(BookingPapers papers, String name) {
     var booking = papers.booking();
-    if (isUnpaid(booking)) {
+    if (BookingStatus.isUnpaid(booking)) {
       throw ApiErrors.of(
           ErrorReason.TICKET_UNPAID, name + " is not paid yet.", Map.of("name", name));
     }
@@ -109,7 +109,9 @@ public final class PdfRpcHandler {
     var tickets = booking.tickets();
     if (tickets.isEmpty() && booking.receipts().isEmpty()) {
       throw ApiErrors.of(
-          isUnpaid(booking.booking()) ? ErrorReason.TICKET_UNPAID : ErrorReason.TICKET_CANCELLED,
+          BookingStatus.isUnpaid(booking.booking())
+              ? ErrorReason.TICKET_UNPAID
+              : ErrorReason.TICKET_CANCELLED,
           name + " has neither a valid ticket nor a receipt.",
           Map.of("name", name));
     }
@@ -118,10 +120,5 @@ public final class PdfRpcHandler {
         .setContent(printer.print(booking, tickets, booking.receipts()))
         .setTicketCount(tickets.size())
         .build();
-  }
-
-  private static boolean isUnpaid(BookingRecord booking) {
-    return booking.getState() == BookingRecord.State.STATE_COMMITTED
-        || booking.getState() == BookingRecord.State.STATE_RESERVED;
   }
 }

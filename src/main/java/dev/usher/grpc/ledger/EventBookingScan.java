@@ -15,7 +15,7 @@ import dev.usher.grpc.ledger.LedgerScan.PageLimits;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -194,7 +194,7 @@ public final class EventBookingScan {
 
     private void add(String eventId, List<SoldBooking> ids) {
       ScanPool.requireWanted(call);
-      List<BookingRecord> records =
+      List<BookingStatus> records =
           ScanPool.await(
               seats
                   .groupOf(eventId)
@@ -202,6 +202,7 @@ public final class EventBookingScan {
                       view ->
                           ids.stream()
                               .map(sold -> view.booking(eventId, sold.bookingId()).orElseThrow())
+                              .map(view::status)
                               .toList()));
       for (var record : records) {
         var booking = BookingProtoMapper.booking(record).orElseThrow();

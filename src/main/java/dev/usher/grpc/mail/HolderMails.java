@@ -13,7 +13,7 @@ import dev.usher.mail.outbox.JobMailer;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
@@ -66,21 +66,22 @@ final class HolderMails {
 
   private static BookingRecord requireTickets(BookingRecord booking, String name) {
     var reason =
-        switch (booking.getState()) {
-          case STATE_CONFIRMED -> BookingMoney.ticketBlock(booking).orElse(null);
-          case STATE_COMMITTED, STATE_RESERVED -> ErrorReason.TICKET_UNPAID;
+        switch (BookingStatus.withoutEvent(booking).status()) {
+          case STATUS_CONFIRMED, STATUS_PARTLY_RETURNED -> null;
+          case STATUS_SENT_ON ->
+              throw ApiErrors.of(
+                  ErrorReason.TICKET_TRANSFERRED,
+                  "The buyer has sent on all tickets of "
+                      + name
+                      + ". A reissue mails them to their holders.",
+                  Map.of("name", name));
+          case STATUS_DISPUTED -> ErrorReason.TICKET_DISPUTED;
+          case STATUS_REFUNDED -> ErrorReason.TICKET_REFUNDED;
+          case STATUS_CHARGING, STATUS_RESERVED -> ErrorReason.TICKET_UNPAID;
           default -> ErrorReason.TICKET_CANCELLED;
         };
     if (reason != null) {
       throw ApiErrors.of(reason, name + " has no valid ticket.", Map.of("name", name));
-    }
-    if (TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty()) {
-      throw ApiErrors.of(
-          ErrorReason.TICKET_TRANSFERRED,
-          "The buyer has sent on all tickets of "
-              + name
-              + ". A reissue mails them to their holders.",
-          Map.of("name", name));
     }
     return booking;
   }
@@ -120,7 +121,7 @@ final class HolderMails {
         .thenApply(all -> all.stream().filter(each -> each.getEventId().equals(eventId)).toList())
         .thenCompose(
             page ->
-                add(page.stream().filter(MailRules::hasSeats).toList(), counts, call)
+                add(page.stream().filter(BookingStatus::hasSeats).toList(), counts, call)
                     .thenCompose(
                         sums ->
                             page.size() < BOOKINGS_PER_READ

@@ -11,6 +11,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
@@ -28,7 +29,7 @@ final class BookingHistories {
    * @param mailedNumber records up to this one need no more mail
    */
   private record Stored(
-      BookingRecord booking, RecordedEvent event, List<LedgerRecord> records, long mailedNumber) {}
+      BookingStatus status, RecordedEvent event, List<LedgerRecord> records, long mailedNumber) {}
 
   private final ReportSources sources;
 
@@ -46,7 +47,7 @@ final class BookingHistories {
                 view -> view.booking(name.eventId(), name.id()).map(found -> stored(view, found)),
                 call)
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
-    var booking = stored.booking();
+    var booking = stored.status().booking();
     var userIds = new ArrayList<>(TicketHolders.recipients(booking));
     userIds.add(buyerOf(booking));
     stored.records().forEach(record -> userIds.add(record.getStaffUserId()));
@@ -54,7 +55,7 @@ final class BookingHistories {
     var history =
         BookingHistory.newBuilder()
             .setBooking(
-                BookingProtoMapper.booking(booking)
+                BookingProtoMapper.booking(stored.status())
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))
             .setEvent(stored.event())
             .setBuyer(people.of(booking, buyerOf(booking)));
@@ -90,7 +91,7 @@ final class BookingHistories {
                         || record.getType() == Type.TYPE_EVENT_CANCELLED)
             .filter(record -> record.getTimeMillis() >= booking.getCreateTimeMillis());
     return new Stored(
-        booking,
+        view.status(booking),
         sources.event(view, eventId),
         Stream.concat(own.stream(), ofEvent)
             .sorted(Comparator.comparingLong(LedgerRecord::getNumber))

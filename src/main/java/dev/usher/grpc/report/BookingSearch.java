@@ -18,6 +18,7 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.report.NameQuery.Fit;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.text.Characters;
@@ -52,7 +53,11 @@ public final class BookingSearch {
    * @param holderId with {@link Match#MATCH_HOLDER}
    */
   private record Hit(
-      BookingRecord booking, RecordedEvent event, Match match, Fit fit, String holderId) {}
+      BookingStatus status, RecordedEvent event, Match match, Fit fit, String holderId) {
+    BookingRecord booking() {
+      return status.booking();
+    }
+  }
 
   private record Candidate(User user, Fit fit) {}
 
@@ -121,7 +126,7 @@ public final class BookingSearch {
     for (var hit : hits) {
       var found =
           FoundBooking.newBuilder()
-              .setBooking(BookingProtoMapper.booking(hit.booking()).orElseThrow())
+              .setBooking(BookingProtoMapper.booking(hit.status()).orElseThrow())
               .setEvent(hit.event())
               .setBuyer(people.of(hit.booking(), buyerOf(hit.booking())))
               .setMatch(hit.match());
@@ -159,7 +164,8 @@ public final class BookingSearch {
   }
 
   private Hit hit(SeatGroupView view, BookingRecord booking, Match match, Fit fit, String holder) {
-    return new Hit(booking, sources.event(view, booking.getEventId()), match, fit, holder);
+    return new Hit(
+        view.status(booking), sources.event(view, booking.getEventId()), match, fit, holder);
   }
 
   /** Also without the dash, or with a space for it. */

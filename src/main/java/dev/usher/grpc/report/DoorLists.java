@@ -12,6 +12,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -81,16 +82,10 @@ public final class DoorLists {
               view -> step.stream().flatMap(id -> view.booking(eventId, id).stream()).toList(),
               call)
           .stream()
-          .filter(DoorLists::hasSeats)
+          .filter(BookingStatus::hasSeats)
           .forEach(booking -> parties.addAll(parties(booking)));
     }
     return parties;
-  }
-
-  private static boolean hasSeats(BookingRecord booking) {
-    return booking.getState() == State.STATE_CONFIRMED
-        || booking.getState() == State.STATE_COMMITTED
-        || booking.getState() == State.STATE_RESERVED;
   }
 
   private static List<Party> parties(BookingRecord booking) {

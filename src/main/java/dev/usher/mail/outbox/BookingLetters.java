@@ -3,6 +3,7 @@ package dev.usher.mail.outbox;
 import static dev.usher.document.BookingPapers.join;
 
 import com.google.protobuf.ByteString;
+import dev.usher.api.booking.v1.Booking.Status;
 import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
@@ -11,10 +12,9 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
-import dev.usher.seats.outbox.MailRules;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
@@ -190,7 +190,7 @@ final class BookingLetters {
         letter("tickets.gone.subject")
             .heading(eventName())
             .paragraph(
-                Exchanges.isExchanged(booking)
+                status() == Status.STATUS_EXCHANGED
                     ? exchanged(booking.getExchangesList())
                     : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"))
             .facts(List.of(when(), number()))
@@ -203,11 +203,14 @@ final class BookingLetters {
             printer.print(papers, List.of(), papers.receipts()));
   }
 
+  private Status status() {
+    return new BookingStatus(papers.booking(), papers.event())
+        .readBy(papers.stored().readerId())
+        .status();
+  }
+
   private boolean hasSentAll() {
-    var booking = papers.booking();
-    return !papers.stored().isReceived()
-        && MailRules.hasTickets(booking)
-        && TicketHolders.seatsOf(booking, booking.getUserId()).isEmpty();
+    return !papers.stored().isReceived() && status() == Status.STATUS_SENT_ON;
   }
 
   private String exchanged(List<ExchangeRecord> exchanges) {
@@ -251,7 +254,7 @@ final class BookingLetters {
     int count = papers.tickets().size();
     if (count > 0) {
       letter.paragraph(words.say("moved.tickets") + " " + papers.returnRule());
-    } else if (papers.booking().getState() == BookingRecord.State.STATE_RESERVED) {
+    } else if (status() == Status.STATUS_RESERVED) {
       var payBy = papers.at(papers.booking().getCounter().getPayByMillis());
       letter.paragraph(words.say("moved.reserved", words.dayAndTime(payBy)));
     } else if (hasSentAll()) {

@@ -6,6 +6,7 @@ import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class Exchanges {
   }
 
   public static String name(BookingRef booking) {
-    return "events/" + booking.getEventId() + "/bookings/" + booking.getBookingId();
+    return BookingName.of(booking.getEventId(), booking.getBookingId());
   }
 
   /** The numbers of the bookings that these exchanges have made, for a sentence. */

@@ -25,6 +25,14 @@ public final class TicketHolders {
 
   private TicketHolders() {}
 
+  public static int limitOfBooking(boolean byStaff) {
+    return byStaff ? MAX_ISSUES : MAX_ISSUES_FOR_TRANSFER;
+  }
+
+  public static int limitOfTicket(boolean byStaff) {
+    return byStaff ? MAX_REISSUES : MAX_TRANSFERS;
+  }
+
   /** The only issue whose code admits. */
   public static int issueOf(BookingRecord booking, String seatId) {
     int number = booking.getIssuesCount();

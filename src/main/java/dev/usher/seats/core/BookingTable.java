@@ -8,6 +8,7 @@ import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingArchive.Sold;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
@@ -21,13 +22,11 @@ import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -109,8 +108,6 @@ public final class BookingTable {
   }
 
   private static final long NEVER = Long.MAX_VALUE;
-  private static final Set<State> WITH_SEATS =
-      EnumSet.of(State.STATE_COMMITTED, State.STATE_CONFIRMED, State.STATE_RESERVED);
 
   /** Estimated heap of a booking with its part of the indexes. */
   private static final long ROW_BYTES = 550;
@@ -167,10 +164,6 @@ public final class BookingTable {
 
   public static boolean hasPendingSettlement(BookingRecord booking) {
     return booking.getCapturePending() || booking.getVoidPending() || booking.getRefundPending();
-  }
-
-  public static boolean hasSeats(BookingRecord booking) {
-    return WITH_SEATS.contains(booking.getState());
   }
 
   public static IllegalStateException missingState(ResourceKey key) {
@@ -258,7 +251,7 @@ public final class BookingTable {
   /** Seats that a user has at an event. */
   public int seatsOf(String userId, String eventId) {
     return soldTo(userId, eventId)
-        .filter(BookingTable::hasSeats)
+        .filter(BookingStatus::hasSeats)
         .mapToInt(BookingRecord::getSeatIdsCount)
         .sum();
   }
@@ -266,7 +259,7 @@ public final class BookingTable {
   /** The seats that are sold to a user at an event, without those that it has sent on. */
   public List<String> seatIdsOf(String userId, String eventId) {
     return soldTo(userId, eventId)
-        .filter(BookingTable::hasSeats)
+        .filter(BookingStatus::hasSeats)
         .flatMap(booking -> TicketHolders.seatsOf(booking, userId).stream())
         .toList();
   }
@@ -515,7 +508,7 @@ public final class BookingTable {
       removeSettled(row);
       removeSold(sold.booking().getUserId(), row);
       removeRecipients(sold);
-      if (hasSeats(sold.booking()) && !row.isInArchive()) {
+      if (BookingStatus.hasSeats(sold.booking()) && !row.isInArchive()) {
         event.seats().forgetHolder(sold.booking().getSeatIdsList(), row.key().id());
       }
     }

@@ -2,6 +2,7 @@ package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -105,7 +106,7 @@ public final class Bookkeeper {
     if (lacksLines) {
       for (var line : linesAsSold(events.get(booking.getEventId()), booking)) {
         upgraded.addLines(
-            BookingTable.hasSeats(booking) ? line : TicketLines.returned(line, false));
+            BookingStatus.hasSeats(booking) ? line : TicketLines.returned(line, false));
       }
     }
     if (lacksRefund) {

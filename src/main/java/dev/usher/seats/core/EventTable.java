@@ -7,9 +7,11 @@ import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.price.PriceLists;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.EventState;
@@ -537,8 +539,8 @@ public final class EventTable {
     }
 
     /** At log time {@code timeMs}. */
-    public Optional<Refusal> checkRefundable(long timeMs) {
-      return timeMs < EventRows.refundEndMs(row) || neverEnds.getAsBoolean()
+    public Optional<Refusal> checkRefundable(BookingRecord booking, long timeMs) {
+      return BookingStatus.isInReturnPeriod(booking, row, timeMs) || neverEnds.getAsBoolean()
           ? Optional.empty()
           : Optional.of(
               refusal(

@@ -1,5 +1,7 @@
 package dev.usher.seats.core;
 
+import dev.usher.ticket.BookingName;
+
 /** Resource names (AIP-122) of a seat group's resources. */
 public final class SeatResourceName {
   /**
@@ -33,7 +35,7 @@ public final class SeatResourceName {
   }
 
   public static String booking(ResourceKey booking) {
-    return event(booking.eventId()) + "/bookings/" + booking.id();
+    return BookingName.of(booking.eventId(), booking.id());
   }
 
   /** A ticket has the id of its seat. */

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.BookingTable;
@@ -323,7 +324,7 @@ final class CounterHandler implements CounterView {
       return Optional.empty();
     }
     var state =
-        BookingTable.hasSeats(booking)
+        BookingStatus.hasSeats(booking)
             ? " is paid already; take no money."
             : (booking.getCounter().getLapsed() ? " has lapsed" : " is cancelled")
                 + "; sell the seats anew.";

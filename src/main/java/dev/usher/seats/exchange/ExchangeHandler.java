@@ -3,6 +3,7 @@ package dev.usher.seats.exchange;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.Bookkeeper;
@@ -225,7 +226,7 @@ record ExchangeHandler(
         .addRefundNumbers(command.getRefundNumber())
         .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
     // It cannot be refused, so finance pays what the provider's page of refunds has no room for.
-    boolean isFull = !booking.hasCounter() && !CreditHandler.hasRoomForRefund(booking);
+    boolean isFull = !booking.hasCounter() && !BookingStatus.hasRoomForRefund(booking);
     RefundRules.balance(changed, timeMs, isFull ? minor : 0);
     var record = Bookkeeper.record(Type.TYPE_HAND_BACK);
     for (var due :

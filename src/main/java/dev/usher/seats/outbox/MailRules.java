@@ -1,8 +1,8 @@
 package dev.usher.seats.outbox;
 
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
@@ -124,7 +124,7 @@ public final class MailRules {
   public static boolean concerns(MailNotice notice, BookingRecord booking) {
     long sinceMs = notice.getTimeMillis();
     if (notice.getJob().getKind() != Kind.KIND_CANCELLED) {
-      return hasSeats(booking) && booking.getCreateTimeMillis() <= sinceMs;
+      return BookingStatus.hasSeats(booking) && booking.getCreateTimeMillis() <= sinceMs;
     }
     // The cancellation took its tickets, or gave back a fee that an earlier return had kept.
     return booking.getStaffActionsList().stream()
@@ -139,14 +139,5 @@ public final class MailRules {
         booking.getSeatIdsList().stream()
             .mapToInt(id -> TicketHolders.issueTo(booking, TicketHolders.holderOf(booking, id)));
     return IntStream.concat(IntStream.of(0), holders).distinct().sorted().boxed().toList();
-  }
-
-  public static boolean hasTickets(BookingRecord booking) {
-    return booking.getState() == State.STATE_CONFIRMED
-        || booking.getState() == State.STATE_COMMITTED;
-  }
-
-  public static boolean hasSeats(BookingRecord booking) {
-    return hasTickets(booking) || booking.getState() == State.STATE_RESERVED;
   }
 }

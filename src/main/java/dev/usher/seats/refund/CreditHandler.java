@@ -1,8 +1,8 @@
 package dev.usher.seats.refund;
 
 import dev.usher.error.ErrorReason;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
@@ -59,9 +59,6 @@ public final class CreditHandler {
       List<String> freed,
       LedgerRecord record,
       CreditSummary summary) {}
-
-  /** The last two are kept for the cancellations of the booking and of its event. */
-  private static final int MAX_PARTIAL_REFUNDS = SeatLimits.MAX_REFUNDS - 2;
 
   private final EventTable events;
   private final Bookkeeper books;
@@ -183,7 +180,7 @@ public final class CreditHandler {
               command.hasStaff()
                   ? byStaff(command.getStaff())
                   : LedgerRecord.newBuilder().setActor(Actor.ACTOR_BUYER);
-          if (command.getSeatIdsCount() == 0 && !BookingTable.hasSeats(booking)) {
+          if (command.getSeatIdsCount() == 0 && !BookingStatus.hasSeats(booking)) {
             return then.apply(plan(timeMs, booking, line -> line, cause));
           }
           List<String> seatIds =
@@ -285,9 +282,7 @@ public final class CreditHandler {
   private Optional<Refusal> checkInTime(long timeMs, BookingRecord booking, boolean isStaff) {
     var event = events.get(booking.getEventId());
     if (!isStaff) {
-      return isReturnableAfterMove(timeMs, booking) || booking.getState() == State.STATE_RESERVED
-          ? Optional.empty()
-          : event.checkRefundable(timeMs);
+      return event.checkRefundable(booking, timeMs);
     }
     return !event.isArchived()
         ? Optional.empty()
@@ -310,13 +305,8 @@ public final class CreditHandler {
         : checkPaid(booking).or(() -> checkLimit(booking));
   }
 
-  private static boolean isUnpaid(BookingRecord booking) {
-    return booking.getState() == State.STATE_COMMITTED
-        || booking.getState() == State.STATE_RESERVED;
-  }
-
   private static Optional<Refusal> checkPaid(BookingRecord booking) {
-    return !isUnpaid(booking)
+    return !BookingStatus.isUnpaid(booking)
         ? Optional.empty()
         : Optional.of(
             refusal(
@@ -325,15 +315,9 @@ public final class CreditHandler {
                 " is not paid yet; try again when it is confirmed, or cancel it."));
   }
 
-  public static boolean hasRoomForRefund(BookingRecord booking) {
-    long creditNotes =
-        booking.getReceiptsList().stream().filter(each -> each.getAmountMinor() < 0).count();
-    return Math.max(creditNotes, booking.getRefundsCount()) < MAX_PARTIAL_REFUNDS;
-  }
-
   private static Optional<Refusal> checkLimit(BookingRecord booking) {
-    int limit = MAX_PARTIAL_REFUNDS;
-    return hasRoomForRefund(booking)
+    int limit = BookingStatus.MAX_PARTIAL_REFUNDS;
+    return BookingStatus.hasRoomForRefund(booking)
         ? Optional.empty()
         : Optional.of(
             SeatResults.refusal(
@@ -436,12 +420,12 @@ public final class CreditHandler {
         freed.add(line.getSeatId());
         summary.setKeptFeeMinor(summary.getKeptFeeMinor() + TicketLines.left(changed));
       }
-      if (!isUnpaid(before)) {
+      if (!BookingStatus.isUnpaid(before)) {
         var category = Bookkeeper.categoryOf(events.get(before.getEventId()), line.getSeatId());
         record.addLines(TicketLines.change(line, changed, category));
       }
     }
-    if (!books.hasLedger() && BookingTable.hasSeats(before)) {
+    if (!books.hasLedger() && BookingStatus.hasSeats(before)) {
       // There are no lines yet, and the only change is a cancellation.
       freed.addAll(before.getSeatIdsList());
       after.setRefundPending(BookingMoney.refundable(before) > 0);

@@ -4,6 +4,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.CancellationPage;
 import dev.usher.seats.SeatGroupView.CancellationPreview;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.catalog.EventUpdateHandler;
 import dev.usher.seats.core.BookingArchive;
@@ -234,7 +235,7 @@ public final class EventCancellationHandler {
     sums.setBookingCount(sums.getBookingCount() + 1)
         .setRefundMinor(sums.getRefundMinor() + credit.getRefundMinor() - credit.getPayoutMinor())
         .setPayoutMinor(sums.getPayoutMinor() + credit.getPayoutMinor());
-    if (BookingTable.hasSeats(before)) {
+    if (BookingStatus.hasSeats(before)) {
       sums.setTicketCount(sums.getTicketCount() + before.getSeatIdsCount());
     }
     if (before.getCapturePending()) {

@@ -9,6 +9,7 @@ import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.WaitlistView;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
@@ -209,6 +210,16 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
     return upgraded(core.bookings().bookingsOf(query));
+  }
+
+  @Override
+  public BookingStatus status(BookingRecord booking) {
+    return core.events()
+        .find(booking.getEventId())
+        .map(
+            event ->
+                new BookingStatus(booking, event.row(), event.isArchived(), booking.getUserId()))
+        .orElseGet(() -> BookingStatus.withoutEvent(booking));
   }
 
   @Override

@@ -10,6 +10,7 @@ import dev.usher.replica.statemachine.UnknownFieldCheck;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
@@ -251,8 +252,8 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     if (archived.isEmpty()) {
       restoreSeats(booking);
     } else if (isOldSnapshot
-        && BookingTable.hasSeats(archived.get().booking())
-        && !BookingTable.hasSeats(booking)) {
+        && BookingStatus.hasSeats(archived.get().booking())
+        && !BookingStatus.hasSeats(booking)) {
       core.events().get(booking.getEventId()).seats().restoreFree(booking.getSeatIdsList());
     }
   }

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
@@ -334,9 +335,7 @@ public final class TransferHandler {
   }
 
   private static Optional<Refusal> checkNotRedeemed(BookingRecord booking, String seatId) {
-    return booking.getRedemptionsList().stream()
-        .filter(redemption -> redemption.getSeatId().equals(seatId))
-        .findFirst()
+    return ScannedTickets.redemption(booking, seatId)
         .map(redemption -> SeatResults.ticketRedeemed(ticketName(booking, seatId), redemption));
   }
 
@@ -347,11 +346,11 @@ public final class TransferHandler {
 
   private static Optional<Refusal> checkLimits(
       BookingRecord booking, List<String> seatIds, boolean byStaff, int newIssues) {
-    int ofBooking = byStaff ? TicketHolders.MAX_ISSUES : TicketHolders.MAX_ISSUES_FOR_TRANSFER;
+    int ofBooking = TicketHolders.limitOfBooking(byStaff);
     if (booking.getIssuesCount() + newIssues > ofBooking) {
       return Optional.of(limit(nameOf(booking), ofBooking, "transfers and reissues"));
     }
-    int ofTicket = byStaff ? TicketHolders.MAX_REISSUES : TicketHolders.MAX_TRANSFERS;
+    int ofTicket = TicketHolders.limitOfTicket(byStaff);
     return seatIds.stream()
         .filter(seatId -> TicketHolders.count(booking, seatId, byStaff) >= ofTicket)
         .findFirst()

@@ -4,6 +4,7 @@ import static dev.usher.grpc.account.ShopFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.grpc.account.ShopFixture.Visitor;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.replica.ClusterVersion;
@@ -324,7 +325,9 @@ class BookingAddressTest {
             Map.of("parent", event, "pageSize", 1, "pageToken", first.get("nextPageToken")));
     assertThat(List.of(first.at("/bookings/0/link"), second.at("/bookings/0/link")))
         .containsExactlyInAnyOrder(own.get("link"), later.get("link"));
-    assertThat(account.ok("booking/GetBooking", named(own))).isEqualTo(own);
+    var opened = (ObjectNode) account.ok("booking/GetBooking", named(own));
+    assertThat(opened.remove("actions").toString()).contains("ACTION_SEND_ON");
+    assertThat(opened).isEqualTo(own);
     assertThat(account.reason("booking/GetBooking", named(gift))).isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(account.ok("booking/CancelBooking", named(own)).get("state").asText())
         .isEqualTo("STATE_CANCELLED");

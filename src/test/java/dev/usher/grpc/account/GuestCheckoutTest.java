@@ -5,6 +5,7 @@ import static dev.usher.grpc.account.ShopFixture.Visitor.holdRequest;
 import static dev.usher.grpc.testing.EdgeFixture.GOOD_CARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -206,6 +207,7 @@ class GuestCheckoutTest {
 
     var opened = reader.ok("booking/GetBooking", name);
 
+    assertThat(((ObjectNode) opened).remove("actions").toString()).contains("ACTION_SEND_ON");
     assertThat(opened).isEqualTo(booking);
     assertThat(opened.at("/tickets/1/code").asText()).isNotEmpty();
     assertThat(reader.cookie).isEmpty();

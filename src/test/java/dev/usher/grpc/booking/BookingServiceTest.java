@@ -243,7 +243,11 @@ class BookingServiceTest {
     assertThat(booked.getCaptured()).isEqualTo(PRICE);
     assertThat(booked.getUser()).isEqualTo("users/" + TestAccounts.ALICE);
     var get = GetBookingRequest.newBuilder().setName(booked.getName()).build();
-    assertThat(call("GetBooking", get, Booking.getDefaultInstance())).isEqualTo(booked);
+    assertThat(
+            call("GetBooking", get, Booking.getDefaultInstance()).toBuilder()
+                .clearActions()
+                .build())
+        .isEqualTo(booked);
     assertThat(bookings(plays.event())).contains(booked.getName());
     var cancelled =
         call(

@@ -14,6 +14,7 @@ import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.WaitlistView;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
@@ -286,6 +287,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<BookingRecord> bookingsSentTo(String userId) {
       return empty ? List.of() : now.bookingsSentTo(userId);
+    }
+
+    @Override
+    public BookingStatus status(BookingRecord booking) {
+      return now.status(booking);
     }
 
     @Override

@@ -12,11 +12,14 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.BookingLine;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.ListBookingsRequest;
+import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
@@ -86,6 +89,45 @@ class ReturnTicketsTest {
   }
 
   @Test
+  void eachRoleIsOfferedItsOwnActions() {
+    assertThat(get().getActionsList())
+        .containsExactly(
+            Action.ACTION_CANCEL, Action.ACTION_RETURN, Action.ACTION_SEND_ON, Action.ACTION_PRINT);
+    assertThat(get(FINANCE).getActionsList())
+        .containsExactly(Action.ACTION_PRINT, Action.ACTION_TAKE_BACK, Action.ACTION_CREDIT);
+    assertThat(get(BOX_OFFICE).getActionsList())
+        .containsExactly(
+            Action.ACTION_PRINT,
+            Action.ACTION_TAKE_BACK,
+            Action.ACTION_REISSUE,
+            Action.ACTION_MOVE,
+            Action.ACTION_EXCHANGE,
+            Action.ACTION_RESEND);
+  }
+
+  @Test
+  void theStatusFollowsAReturnAndTheCancellationOfTheEvent() {
+    assertThat(booked.getStatus()).isEqualTo(Booking.Status.STATUS_CONFIRMED);
+    assertThat(giveBack(returning("a-2"), ALICE).getBooking().getStatus())
+        .isEqualTo(Booking.Status.STATUS_PARTLY_RETURNED);
+
+    plays.edge.propose(SeatGroupStateFixture.cancelEvent("late-" + plays.eventId()).build());
+
+    var listed =
+        plays.call(
+            "ListBookings",
+            ListBookingsRequest.newBuilder().setParent(event).build(),
+            ListBookingsResponse.getDefaultInstance(),
+            ALICE);
+    assertThat(get().getStatus())
+        .isEqualTo(Booking.Status.STATUS_EVENT_CANCELLED)
+        .isEqualTo(listed.getBookings(0).getStatus());
+    assertThat(get().getActionsList())
+        .contains(Action.ACTION_PRINT)
+        .doesNotContain(Action.ACTION_SEND_ON);
+  }
+
+  @Test
   void aReturnedTicketIsRefundedAndItsCodeNoLongerAdmits() {
     var credit = giveBack(returning("a-2"), ALICE).getCredit();
 
@@ -117,7 +159,7 @@ class ReturnTicketsTest {
         .isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(credit(crediting(300).setValidateOnly(true)).getCredit().getRefund())
         .isEqualTo(eur(600));
-    assertThat(get()).isEqualTo(booked);
+    assertThat(get().toBuilder().clearActions().build()).isEqualTo(booked);
   }
 
   @Test
@@ -246,10 +288,14 @@ class ReturnTicketsTest {
   }
 
   private Booking get() {
+    return get(ALICE);
+  }
+
+  private Booking get(String token) {
     return plays.call(
         "GetBooking",
         GetBookingRequest.newBuilder().setName(booked.getName()).build(),
         Booking.getDefaultInstance(),
-        ALICE);
+        token);
   }
 }

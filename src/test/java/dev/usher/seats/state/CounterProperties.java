@@ -9,9 +9,9 @@ import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -81,7 +81,7 @@ class CounterProperties {
   private static void checkBookings(SeatGroupStateFixture group) {
     var all = group.view().bookingsAfter("", "", 100);
     assertThat(
-            all.stream().filter(BookingTable::hasSeats).flatMap(b -> b.getSeatIdsList().stream()))
+            all.stream().filter(BookingStatus::hasSeats).flatMap(b -> b.getSeatIdsList().stream()))
         .containsExactlyInAnyOrderElementsOf(
             group.view().seats(EVENT).stream()
                 .filter(seat -> seat.state() == SeatState.BOOKED)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.PlanSeat;
@@ -68,7 +68,7 @@ class EventCancellationProperties {
         .as("only blocks are left to wait for")
         .isEqualTo(releases.filter(releaseMs -> releaseMs > 0).min());
     assertThat(view.bookingsAfter("", "", 1000))
-        .noneMatch(BookingTable::hasSeats)
+        .noneMatch(BookingStatus::hasSeats)
         .allMatch(booking -> BookingMoney.value(booking) == 0)
         .allMatch(booking -> BookingMoney.surplus(booking) <= 0);
     var records = view.ledger().range(1, Long.MAX_VALUE).toList();

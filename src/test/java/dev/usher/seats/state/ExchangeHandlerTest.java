@@ -18,8 +18,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.error.ErrorReason;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
@@ -204,14 +204,14 @@ class ExchangeHandlerTest {
     endAfter(sell(order("old", "a-1", "new", "a-3")));
     group.refused(ErrorReason.MALFORMED_COMMAND, handBack(3, 2501));
 
-    for (int number = 3; number < SeatLimits.MAX_REFUNDS + 1; number++) {
+    for (int number = 3; number < BookingStatus.MAX_PARTIAL_REFUNDS + 3; number++) {
       assertThat(group.done(handBack(number, 1)).getBooking().getRefundFailed()).isFalse();
     }
     var old = group.done(handBack(200, 1)).getBooking();
 
     assertThat(old.getRefundsList().getLast().getState())
         .isEqualTo(RefundRecord.State.STATE_FAILED);
-    assertThat(BookingMoney.due(old)).isEqualTo(SeatLimits.MAX_REFUNDS - 1);
+    assertThat(BookingMoney.due(old)).isEqualTo(BookingStatus.MAX_PARTIAL_REFUNDS + 1);
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.BookingTable;
@@ -167,7 +168,7 @@ class ExchangeProperties {
     }
 
     void play(Step step) {
-      var valid = bookings().stream().filter(BookingTable::hasSeats).toList();
+      var valid = bookings().stream().filter(BookingStatus::hasSeats).toList();
       var all = valid.isEmpty() ? bookings() : valid;
       var booking = all.get(step.booking() % all.size());
       int choice = step.choice();

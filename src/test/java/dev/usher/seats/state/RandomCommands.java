@@ -7,6 +7,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
@@ -497,7 +498,7 @@ final class RandomCommands {
                                   booking.getBookingId(), booking.getUserId())));
     }
     return choose
-        .booking(BookingTable::hasSeats)
+        .booking(BookingStatus::hasSeats)
         .map(
             booking ->
                 SeatGroupStateFixture.cancel(

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatBlock;
-import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.storage.ScratchFile;
@@ -115,7 +115,8 @@ class SeatCountProperties {
 
   private static void assertCounts(SeatGroupStateFixture group) {
     var view = group.view();
-    var sold = view.bookingsAfter(EVENT, "", 1000).stream().filter(BookingTable::hasSeats).toList();
+    var sold =
+        view.bookingsAfter(EVENT, "", 1000).stream().filter(BookingStatus::hasSeats).toList();
     var booked = sold.stream().flatMap(booking -> booking.getSeatIdsList().stream()).toList();
     int blocked = view.blocks(EVENT).stream().mapToInt(SeatBlock::blocked).sum();
     assertThat(booked).doesNotHaveDuplicates();

@@ -99,6 +99,13 @@ public final class SeatGroupStateFixture {
     return restored;
   }
 
+  /** Takes over the state, log index and time of another fixture. */
+  void resetTo(SeatGroupStateFixture other) {
+    model.restore(other.model.snapshot());
+    index = other.index;
+    timeMs = other.timeMs;
+  }
+
   /** Replaces the state by its own snapshot. */
   void restart() {
     var pieces = new ArrayList<Bytes>();
