@@ -163,10 +163,7 @@ final class PendingTurn {
 
   /** The same hold, whose seats count towards the turn's allowance unless it is refused. */
   DialogueAction.Hold counted(DialogueAction.Hold hold) {
-    return new DialogueAction.Hold(
-        hold.holdId(),
-        hold.eventId(),
-        hold.seats(),
+    return hold.withThen(
         result -> {
           if (!(result instanceof DialogueAction.HoldFailed failed) || failed.outcomeUnknown()) {
             seatsHeld += hold.seats().count();
@@ -190,14 +187,7 @@ final class PendingTurn {
 
   /** The same order, whose outcome the reply reports for the limits of guests. */
   DialogueAction.Book counted(DialogueAction.Book book) {
-    return new DialogueAction.Book(
-        book.conversation(),
-        book.requestId(),
-        book.eventId(),
-        book.holdId(),
-        book.totalMinor(),
-        book.currency(),
-        book.paymentMethodId(),
+    return book.withThen(
         result -> {
           orderId = book.requestId();
           seatsPaid =

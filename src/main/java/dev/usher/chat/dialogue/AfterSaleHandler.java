@@ -60,9 +60,7 @@ final class AfterSaleHandler {
               page.bookingId().isEmpty()
                   ? formatter.text(ReplyId.BOOKINGS_NEED_SESSION)
                   : formatter.text(
-                      ReplyId.SHOWN_BOOKING,
-                      "number",
-                      BookingNumber.of(page.eventId(), page.bookingId()))));
+                      ReplyId.SHOWN_BOOKING, BookingNumber.of(page.eventId(), page.bookingId()))));
     }
     return new ReadBookings(
         bookings ->
@@ -76,8 +74,7 @@ final class AfterSaleHandler {
 
   private DialogueReply withBooking(DialogueReply reply, OwnBooking own) {
     String number = BookingNumber.of(own.booking().getEventId(), own.booking().getBookingId());
-    String line =
-        formatter.text(ReplyId.NUMBERED_BOOKING, "number", number, "line", myBookings.line(own));
+    String line = formatter.text(ReplyId.NUMBERED_BOOKING, number, myBookings.line(own));
     return myBookings.withLink(reply.withText(line + "\n" + reply.text()), own);
   }
 
@@ -128,8 +125,7 @@ final class AfterSaleHandler {
     if (beside.isEmpty()) {
       return new Respond(
           conversation.withBookingSuggested(Form.of(IntentId.BOOK_TICKETS, slots)),
-          formatter.reply(
-              ReplyId.NONE_BESIDE, "seats", names, "tickets", formatter.tickets(count)));
+          formatter.reply(ReplyId.NONE_BESIDE, names, formatter.tickets(count)));
     }
     return bookingHandler
         .continueForm(conversation, slots.withSeats(SeatMatcher.seatIds(beside)), input)
@@ -139,9 +135,7 @@ final class AfterSaleHandler {
                     ? offer
                     : new Respond(
                         offer.conversation(),
-                        offer
-                            .reply()
-                            .withPrefix(formatter.text(ReplyId.SEATS_BESIDE, "seats", names))));
+                        offer.reply().withPrefix(formatter.text(ReplyId.SEATS_BESIDE, names))));
   }
 
   private Optional<AfterSaleTopic> topic(TurnInput input) {

@@ -99,16 +99,14 @@ final class BookingFormHandler {
     }
     int quantity = form.slots().quantity();
     if (quantity == 0) {
-      var reply = formatter.reply(ReplyId.ASK, "question", formatter.question(SlotId.QUANTITY));
+      var reply = formatter.reply(ReplyId.ASK, formatter.question(SlotId.QUANTITY));
       return askForSlot(conversation, form, SlotId.QUANTITY, reply);
     }
     if (quantity > event.seatLimitPerBooking()) {
       var reply =
           formatter.reply(
               ReplyId.TOO_MANY,
-              "event",
               event.displayName(),
-              "tickets",
               formatter.tickets(event.seatLimitPerBooking()));
       var withoutQuantity = Form.of(IntentId.BOOK_TICKETS, form.slots().withQuantity(0));
       return askForSlot(conversation, withoutQuantity, SlotId.QUANTITY, reply);
@@ -328,6 +326,6 @@ final class BookingFormHandler {
     }
     return new Respond(
         search.conversation().withBookingSuggested(search.form()),
-        formatter.reply(ReplyId.REFUSED, "sentence", formatter.refusal(failed.reason(), "")));
+        formatter.reply(ReplyId.REFUSED, formatter.refusal(failed.reason(), "")));
   }
 }

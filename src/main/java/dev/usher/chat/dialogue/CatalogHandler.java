@@ -60,7 +60,7 @@ final class CatalogHandler {
         .forEach(lines::add);
     if (found.size() > EventResolver.MAX_LINES) {
       String count = Integer.toString(found.size() - EventResolver.MAX_LINES);
-      lines.add(formatter.text(ReplyId.MORE_EVENTS, "count", count));
+      lines.add(formatter.text(ReplyId.MORE_EVENTS, count));
     }
     var form = conversation.form();
     // After "the first", "no, the second" still refers to the longer list.
@@ -73,7 +73,7 @@ final class CatalogHandler {
         form != null && chosen
             ? form.choices()
             : found.stream().limit(EventResolver.MAX_LINES).map(Event::eventId).toList();
-    var reply = formatter.reply(ReplyId.EVENTS_FOUND, "lines", String.join("\n", lines));
+    var reply = formatter.reply(ReplyId.EVENTS_FOUND, String.join("\n", lines));
     if (byPrice && found.size() > 1) {
       reply = reply.withPrefix(formatter.text(ReplyId.CHEAPEST_FIRST));
     }
@@ -98,7 +98,7 @@ final class CatalogHandler {
 
   private DialogueReply.SuggestedAction seatsFor(Event event) {
     return DialogueReply.SuggestedAction.ofText(
-            formatter.text(ReplyId.ASK_AVAILABILITY, "event", event.displayName()))
+            formatter.text(ReplyId.ASK_AVAILABILITY, event.displayName()))
         .withRpc(LIST_SEATS, Map.of("parent", "events/" + event.eventId()));
   }
 
@@ -119,18 +119,14 @@ final class CatalogHandler {
                       price ->
                           formatter.text(
                               ReplyId.CATEGORY_PRICE,
-                              "category",
                               price.category(),
-                              "price",
                               formatter.price(price.priceMinor(), event.currency())))
                   .toList();
           String lines = (String.join("\n", full) + "\n" + kinds.lines(event)).strip();
           var reply =
               formatter.reply(
                   notice.isEmpty() ? ReplyId.PRICES : ReplyId.PRICES_WITHOUT_SALE,
-                  "event",
                   event.displayName(),
-                  "lines",
                   lines);
           return notice.isEmpty()
               ? new Respond(suggestBooking(conversation, form, event), reply)
@@ -168,7 +164,7 @@ final class CatalogHandler {
     if (accessible && read.seats().stream().noneMatch(SeatMatcher::isAccessible)) {
       return new Respond(
           keepBookingForm(conversation, form),
-          formatter.reply(ReplyId.ACCESSIBLE_UNKNOWN, "event", event.displayName()));
+          formatter.reply(ReplyId.ACCESSIBLE_UNKNOWN, event.displayName()));
     }
     var free =
         SeatMatcher.inSection(read.seats(), slots.section()).stream()
@@ -179,7 +175,7 @@ final class CatalogHandler {
       return new Respond(
           keepBookingForm(conversation, form),
           formatter.withWaitlist(
-              formatter.reply(ReplyId.SOLD_OUT, "event", event.displayName()), event.eventId()));
+              formatter.reply(ReplyId.SOLD_OUT, event.displayName()), event.eventId()));
     }
     var next = suggestBooking(conversation, form, event);
     if (!slots.seats().isEmpty()) {
@@ -200,21 +196,17 @@ final class CatalogHandler {
     var gone = named.seats().stream().filter(seat -> !SeatMatcher.isFree(seat)).toList();
     if (!named.unknown().isEmpty()) {
       String seats = formatter.join(named.unknown());
-      return formatter.reply(ReplyId.SEAT_UNKNOWN, "event", event.displayName(), "seats", seats);
+      return formatter.reply(ReplyId.SEAT_UNKNOWN, event.displayName(), seats);
     }
     return gone.isEmpty()
         ? formatter.reply(
             ReplyId.SEATS_FREE,
-            "event",
             event.displayName(),
-            "seats",
             named.ambiguous().isEmpty()
                 ? formatter.seats(event.eventId(), SeatMatcher.seatIds(named.seats()))
                 : formatter.join(asked))
         : formatter.reply(
-            ReplyId.SEATS_TAKEN,
-            "seats",
-            formatter.seats(event.eventId(), SeatMatcher.seatIds(gone)));
+            ReplyId.SEATS_TAKEN, formatter.seats(event.eventId(), SeatMatcher.seatIds(gone)));
   }
 
   private DialogueReply describeFreeSeats(Event event, List<Seat> free, int quantity) {
@@ -222,11 +214,8 @@ final class CatalogHandler {
       var reply = free.size() >= quantity ? ReplyId.AVAILABLE_ENOUGH : ReplyId.NOT_ENOUGH;
       return formatter.reply(
           reply,
-          "event",
           event.displayName(),
-          "tickets",
           formatter.tickets(quantity),
-          "free",
           formatter.freeSeats(free.size()));
     }
     return describeCategories(event, free, event.prices());
@@ -243,13 +232,9 @@ final class CatalogHandler {
       Event event, List<Seat> free, List<SeatGroupView.Price> prices) {
     return formatter.reply(
         ReplyId.AVAILABILITY,
-        "event",
         event.displayName(),
-        "date",
         formatter.start(event),
-        "free",
         formatter.freeSeats(free.size()),
-        "lines",
         categories(event, free, prices));
   }
 
@@ -261,11 +246,8 @@ final class CatalogHandler {
       lines.add(
           formatter.text(
               ReplyId.CATEGORY_FREE,
-              "category",
               price.category(),
-              "free",
               formatter.freeSeats(counts.getOrDefault(price.category(), 0)),
-              "price",
               formatter.priceEach(price.priceMinor(), event.currency())));
     }
     return String.join("\n", lines);

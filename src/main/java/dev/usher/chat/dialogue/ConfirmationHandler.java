@@ -168,7 +168,7 @@ final class ConfirmationHandler {
     }
     var form = formOf(conversation, confirmation);
     String sentence = formatter.refusal(refusal.getReason(), "");
-    var reply = formatter.reply(ReplyId.REFUSED, "sentence", sentence);
+    var reply = formatter.reply(ReplyId.REFUSED, sentence);
     return switch (ErrorReason.of(refusal.getReason()).orElse(ErrorReason.INTERNAL)) {
       case SEAT_UNAVAILABLE, HOLD_EXPIRED ->
           bookingHandler.proposeSeats(

@@ -36,33 +36,23 @@ final class ConfirmationPrompt {
           formatter
               .reply(
                   ReplyId.CONFIRM_BOOKING_AGAIN,
-                  "event",
                   booking.eventName(),
-                  "date",
                   formatter.date(booking.startTimeMs(), formatter.zoneOf(booking)),
-                  "tickets",
                   formatter.tickets(booking.seatIds().size()),
-                  "seats",
                   formatter.seats(booking.eventId(), booking.seatIds()),
-                  "total",
                   formatter.total(booking.totalMinor(), booking.currency()),
-                  "until",
                   formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)))
               .withSuggestions(suggestions);
       case ConfirmationRequest.OfCancellation cancellation ->
           formatter
               .reply(
                   ReplyId.CONFIRM_CANCELLATION_AGAIN,
-                  "event",
                   eventName(cancellation),
-                  "seats",
                   formatter.seats(cancellation.eventId(), cancellation.seatIds()),
-                  "refund",
                   cancellation.refundMinor() == 0
                       ? ""
                       : formatter.text(
                           ReplyId.REFUND_WOULD_BE,
-                          "total",
                           formatter.money(cancellation.refundMinor(), cancellation.currency())))
               .withSuffix(keptFee(cancellation))
               .withSuggestions(suggestions);
@@ -75,9 +65,7 @@ final class ConfirmationPrompt {
       case ConfirmationRequest.OfBooking booking ->
           formatter.reply(
               ReplyId.BOOKING_PAUSED,
-              "total",
               formatter.total(booking.totalMinor(), booking.currency()),
-              "until",
               formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)));
       case ConfirmationRequest.OfCancellation cancellation ->
           formatter.reply(ReplyId.CANCELLATION_PAUSED);
@@ -100,12 +88,10 @@ final class ConfirmationPrompt {
       case ConfirmationRequest.OfBooking booking ->
           formatter.text(
               booking.totalMinor() == 0 ? ReplyId.BUTTON_BOOK_FREE : ReplyId.BUTTON_PAY,
-              "total",
               formatter.money(booking.totalMinor(), booking.currency()));
       case ConfirmationRequest.OfCancellation cancellation ->
           formatter.text(
               cancellation.refundMinor() == 0 ? ReplyId.BUTTON_CANCEL_FREE : ReplyId.BUTTON_CANCEL,
-              "total",
               formatter.money(cancellation.refundMinor(), cancellation.currency()));
     };
   }
@@ -121,24 +107,15 @@ final class ConfirmationPrompt {
     var reply =
         formatter.reply(
             free ? ReplyId.CONFIRM_FREE_BOOKING : ReplyId.CONFIRM_BOOKING,
-            "event",
             confirmation.eventName(),
-            "date",
             formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
-            "venue",
             confirmation.venueName(),
-            "tickets",
             formatter.tickets(confirmation.seatIds().size()),
-            "seats",
             formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-            "prices",
+            formatter.time(confirmation.holdExpireTimeMs(), formatter.zoneOf(confirmation)),
             prices(confirmation.pricesMinor(), confirmation.currency()),
-            "total",
             formatter.money(confirmation.totalMinor(), confirmation.currency()),
-            "payment",
-            formatter.card(confirmation.card()),
-            "until",
-            formatter.time(confirmation.holdExpireTimeMs(), formatter.zoneOf(confirmation)));
+            formatter.card(confirmation.card()));
     var hold = DialogueReply.holdName(confirmation.eventId(), confirmation.holdId());
     var arguments = Map.of("parent", "events/" + confirmation.eventId(), "hold", hold);
     return reply.withRpc(
@@ -167,9 +144,7 @@ final class ConfirmationPrompt {
                 entry ->
                     formatter.text(
                         entry.getKey() == 0 ? ReplyId.PRICE_OF_SOME_FREE : ReplyId.PRICE_OF_SOME,
-                        "count",
                         Integer.toString(entry.getValue()),
-                        "price",
                         formatter.money(entry.getKey(), currency)))
             .toList());
   }
@@ -180,15 +155,11 @@ final class ConfirmationPrompt {
             confirmation.refundMinor() == 0
                 ? ReplyId.CONFIRM_FREE_CANCELLATION
                 : ReplyId.CONFIRM_CANCELLATION,
-            "event",
             eventName(confirmation),
-            "date",
             confirmation.startTimeMs() == 0
                 ? ""
                 : formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
-            "seats",
             formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-            "total",
             formatter.money(confirmation.refundMinor(), confirmation.currency()));
     String name = DialogueReply.bookingName(confirmation.eventId(), confirmation.bookingId());
     return reply.withSuffix(keptFee(confirmation)).withRpc(CANCEL_BOOKING, Map.of("name", name));
@@ -199,7 +170,6 @@ final class ConfirmationPrompt {
         ? ""
         : formatter.text(
             ReplyId.FEE_KEPT,
-            "fee",
             formatter.money(confirmation.keptFeeMinor(), confirmation.currency()));
   }
 }

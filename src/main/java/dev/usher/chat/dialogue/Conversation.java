@@ -11,6 +11,7 @@ import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -57,21 +58,9 @@ public record Conversation(
     static final Task NONE = new Task(0, null, null, null, false, "", List.of());
 
     /** Older nodes store neither {@code recentBooking} nor {@code later}. */
-    public Task(
-        int completedActions,
-        @Nullable Form form,
-        @Nullable ConfirmationRequest confirmation,
-        @Nullable HeldSeats hold,
-        boolean bookingSuggested,
-        @Nullable String recentBooking,
-        @Nullable List<Request> later) {
-      this.completedActions = completedActions;
-      this.form = form;
-      this.confirmation = confirmation;
-      this.hold = hold;
-      this.bookingSuggested = bookingSuggested;
-      this.recentBooking = recentBooking == null ? "" : recentBooking;
-      this.later = later == null ? List.of() : List.copyOf(later);
+    public Task {
+      recentBooking = Objects.requireNonNullElse(recentBooking, "");
+      later = later == null ? List.of() : List.copyOf(later);
     }
   }
 
@@ -160,15 +149,12 @@ public record Conversation(
   }
 
   Conversation pause() {
+    return withLastAct(SystemAct.ANSWER);
+  }
+
+  private Conversation withLastAct(SystemAct act) {
     return new Conversation(
-        id,
-        startTimeMs,
-        turnCount,
-        task,
-        fallbackCount,
-        disambiguation,
-        SystemAct.ANSWER,
-        languageChoice);
+        id, startTimeMs, turnCount, task, fallbackCount, disambiguation, act, languageChoice);
   }
 
   Conversation withHoldAtCheckout(boolean atCheckout) {
@@ -399,15 +385,7 @@ public record Conversation(
 
   /** Records what the assistant did with this reply. */
   Conversation afterReply(ReplyId reply) {
-    return new Conversation(
-        id,
-        startTimeMs,
-        turnCount,
-        task,
-        fallbackCount,
-        disambiguation,
-        SystemActs.after(this, reply),
-        languageChoice);
+    return withLastAct(SystemActs.after(this, reply));
   }
 
   /**
@@ -434,18 +412,8 @@ public record Conversation(
           .flatMap(choice -> chosenIntent(choice.value()))
           .map(
               intent ->
-                  new NluResult(
-                      intent,
-                      intent,
-                      intent == first ? second : first,
-                      NluResult.Decision.ACCEPT,
-                      answer.templateId(),
-                      answer.confidence(),
-                      answer.outOfScopeProbability(),
-                      entities,
-                      answer.reasons(),
-                      answer.model(),
-                      wishes == null ? SeatPreferences.NONE : wishes));
+                  answer.asRequest(
+                      intent, entities, wishes == null ? SeatPreferences.NONE : wishes));
     }
 
     private Optional<IntentId> chosenIntent(String number) {

@@ -35,7 +35,11 @@ public sealed interface DialogueAction {
   /** Holds seats for the user. */
   record Hold(
       String holdId, String eventId, SeatRequest seats, Function<HoldResult, DialogueAction> then)
-      implements DialogueAction {}
+      implements DialogueAction {
+    public Hold withThen(Function<HoldResult, DialogueAction> next) {
+      return new Hold(holdId, eventId, seats, next);
+    }
+  }
 
   /** Releases a hold. Errors are ignored: the hold expires by itself. */
   record Release(Conversation.HeldSeats held, Supplier<DialogueAction> then)
@@ -55,7 +59,12 @@ public sealed interface DialogueAction {
       String currency,
       String paymentMethodId,
       Function<BookingCoordinator.Result, DialogueAction> then)
-      implements DialogueAction {}
+      implements DialogueAction {
+    public Book withThen(Function<BookingCoordinator.Result, DialogueAction> next) {
+      return new Book(
+          conversation, requestId, eventId, holdId, totalMinor, currency, paymentMethodId, next);
+    }
+  }
 
   /**
    * Cancels a booking.
@@ -80,23 +89,9 @@ public sealed interface DialogueAction {
       case ReadPurchases read ->
           new ReadPurchases(read.conversation, now -> read.then.apply(now).mapResponse(last));
       case ReadCards read -> new ReadCards(cards -> read.then.apply(cards).mapResponse(last));
-      case Hold hold ->
-          new Hold(
-              hold.holdId,
-              hold.eventId,
-              hold.seats,
-              held -> hold.then.apply(held).mapResponse(last));
+      case Hold hold -> hold.withThen(held -> hold.then.apply(held).mapResponse(last));
       case Release release -> new Release(release.held, () -> release.then.get().mapResponse(last));
-      case Book book ->
-          new Book(
-              book.conversation,
-              book.requestId,
-              book.eventId,
-              book.holdId,
-              book.totalMinor,
-              book.currency,
-              book.paymentMethodId,
-              result -> book.then.apply(result).mapResponse(last));
+      case Book book -> book.withThen(result -> book.then.apply(result).mapResponse(last));
       case Cancel cancel ->
           new Cancel(
               cancel.conversation,

@@ -559,9 +559,7 @@ public final class DialogueManager {
     String date = formatter.date(event.refundEndMs(), formatter.zoneOf(event));
     return new Respond(
         conversation,
-        reply.withSuffix(
-            formatter.text(
-                ReplyId.CANCELLATION_DEADLINE, "event", event.displayName(), "date", date)));
+        reply.withSuffix(formatter.text(ReplyId.CANCELLATION_DEADLINE, event.displayName(), date)));
   }
 
   private DialogueAction cancel(Conversation conversation, TurnInput input) {
@@ -588,14 +586,14 @@ public final class DialogueManager {
     return new Respond(
         conversation.withDisambiguation(Conversation.Disambiguation.of(message)),
         formatter
-            .reply(ReplyId.WHICH_INTENT, "first", first, "second", second)
+            .reply(ReplyId.WHICH_INTENT, first, second)
             .withSuggestions(formatter.choices(List.of(first, second))));
   }
 
   private Respond repeat(Conversation conversation, String lastReplyText) {
     return lastReplyText.isEmpty()
         ? respond(conversation, ReplyId.HELP)
-        : new Respond(conversation, formatter.reply(ReplyId.REPEAT, "text", lastReplyText));
+        : new Respond(conversation, formatter.reply(ReplyId.REPEAT, lastReplyText));
   }
 
   private DialogueAction offerAlternatives(Conversation conversation, TurnInput input) {

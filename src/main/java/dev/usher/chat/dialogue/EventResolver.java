@@ -92,11 +92,11 @@ final class EventResolver {
     String lines = formatter.numberedList(options);
     if (events.size() > MAX_LINES) {
       String count = Integer.toString(events.size() - MAX_LINES);
-      lines += "\n" + formatter.text(ReplyId.MORE_EVENTS, "count", count);
+      lines += "\n" + formatter.text(ReplyId.MORE_EVENTS, count);
     }
     var reply =
         formatter
-            .reply(question, "event", events.getFirst().displayName(), "lines", lines)
+            .reply(question, lines, events.getFirst().displayName())
             .missing(SlotId.EVENT)
             .withSuggestions(formatter.choices(options));
     var ids = shown.stream().map(Event::eventId).toList();

@@ -7,6 +7,7 @@ import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -99,30 +100,11 @@ public record Form(
     static final SlotValues EMPTY =
         new SlotValues(List.of(), 0, List.of(), "", "", "", "", "", SeatPreferences.NONE, false);
 
-    /**
-     * @param wishes null in conversations that an older node has stored
-     */
-    public SlotValues(
-        List<String> eventIds,
-        int quantity,
-        List<String> seats,
-        String section,
-        String date,
-        String city,
-        String venue,
-        String paymentMethodId,
-        @Nullable SeatPreferences wishes,
-        boolean reduction) {
-      this.reduction = reduction;
-      this.eventIds = List.copyOf(eventIds);
-      this.quantity = quantity;
-      this.seats = List.copyOf(seats);
-      this.section = section;
-      this.date = date;
-      this.city = city;
-      this.venue = venue;
-      this.paymentMethodId = paymentMethodId;
-      this.wishes = wishes == null ? SeatPreferences.NONE : wishes;
+    /** Older nodes store no {@code wishes}. */
+    public SlotValues {
+      eventIds = List.copyOf(eventIds);
+      seats = List.copyOf(seats);
+      wishes = Objects.requireNonNullElse(wishes, SeatPreferences.NONE);
     }
 
     /** A mutable copy. */

@@ -55,35 +55,7 @@ final class InformHandler {
       case ASK_PRICE -> catalogHandler.showPrices(next, slots, input);
       case CHECK_AVAILABILITY -> catalogHandler.showAvailability(next, slots, input);
       case BOOK_TICKETS -> bookingHandler.continueForm(next, slots, input);
-      case EVENT_INFO,
-          REQUEST_ALTERNATIVES,
-          MY_BOOKINGS,
-          CANCEL_BOOKING,
-          CANCELLATION_POLICY,
-          CHANGE_BOOKING,
-          TRANSFER_OR_SELL,
-          PAY,
-          PAYMENT_METHODS,
-          PAYMENT_ISSUE,
-          REFUND_REQUEST,
-          REFUND_POLICY,
-          REFUND_STATUS,
-          DELIVERY,
-          PRIVACY_POLICY,
-          HUMAN_AGENT,
-          HELP,
-          SMALLTALK,
-          GREET,
-          THANK,
-          GOODBYE,
-          AFFIRM,
-          DENY,
-          UNSURE,
-          REPEAT,
-          ABORT,
-          INFORM,
-          OUT_OF_SCOPE ->
-          throw new IllegalStateException("no form has the intent " + form.intent());
+      default -> throw new IllegalStateException("no form has the intent " + form.intent());
     };
   }
 

@@ -108,7 +108,7 @@ final class InterruptionHandler {
     }
     boolean event = slot == SlotId.CHOICE && before.concernsBooking() && !form.asksForCard();
     String question = form.question().isEmpty() ? formatter.question(slot) : form.question();
-    return formatter.reply(ReplyId.ASK, "question", question).missing(event ? SlotId.EVENT : slot);
+    return formatter.reply(ReplyId.ASK, question).missing(event ? SlotId.EVENT : slot);
   }
 
   private static boolean isTask(IntentId intent) {
@@ -144,21 +144,7 @@ final class InterruptionHandler {
           HELP,
           SMALLTALK ->
           true;
-      case REQUEST_ALTERNATIVES,
-          BOOK_TICKETS,
-          CANCEL_BOOKING,
-          REFUND_REQUEST,
-          GREET,
-          THANK,
-          GOODBYE,
-          AFFIRM,
-          DENY,
-          UNSURE,
-          REPEAT,
-          ABORT,
-          INFORM,
-          OUT_OF_SCOPE ->
-          false;
+      default -> false;
     };
   }
 }

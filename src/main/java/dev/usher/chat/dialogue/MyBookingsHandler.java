@@ -56,14 +56,11 @@ final class MyBookingsHandler {
     String captured = formatter.money(booking.getCapturedMinor(), booking.getCurrency());
     return formatter.reply(
         ReplyId.PAYMENT_STATUS,
-        "created",
         formatter.date(booking.getCreateTimeMillis(), formatter.zoneOf(own.event())),
-        "line",
         line(own),
-        "charged",
         booking.getCapturedMinor() == 0 || booking.hasCounter()
             ? ""
-            : formatter.text(ReplyId.CHARGED, "total", captured) + " ");
+            : formatter.text(ReplyId.CHARGED, captured) + " ");
   }
 
   /** Unfinished payments come last: "cancel the first" counts bookings. */
@@ -88,10 +85,10 @@ final class MyBookingsHandler {
     bookings.stream().limit(EventResolver.MAX_LINES).map(this::line).forEach(lines::add);
     if (bookings.size() > EventResolver.MAX_LINES) {
       String count = Integer.toString(bookings.size() - EventResolver.MAX_LINES);
-      lines.add(formatter.text(ReplyId.MORE_BOOKINGS, "count", count));
+      lines.add(formatter.text(ReplyId.MORE_BOOKINGS, count));
     }
     unfinished.forEach(attempt -> lines.add(line(attempt, input)));
-    var reply = formatter.reply(ReplyId.BOOKINGS, "lines", String.join("\n", lines));
+    var reply = formatter.reply(ReplyId.BOOKINGS, String.join("\n", lines));
     return new Respond(
         conversation, meant(bookings, input).map(own -> withLink(reply, own)).orElse(reply));
   }
@@ -153,7 +150,7 @@ final class MyBookingsHandler {
     var lines = shown.stream().map(this::line).toList();
     var reply =
         formatter
-            .reply(ReplyId.WHICH_BOOKING, "lines", formatter.numberedList(lines))
+            .reply(ReplyId.WHICH_BOOKING, formatter.numberedList(lines))
             .missing(SlotId.CHOICE)
             .withSuggestions(formatter.choices(lines));
     var keys = shown.stream().map(MyBookingsHandler::key).toList();
@@ -168,11 +165,7 @@ final class MyBookingsHandler {
         .map(
             event ->
                 formatter.reply(
-                    ReplyId.EVENT_CANCELLED,
-                    "event",
-                    event.displayName(),
-                    "date",
-                    formatter.start(event)));
+                    ReplyId.EVENT_CANCELLED, event.displayName(), formatter.start(event)));
   }
 
   /** Says before asking what the log would refuse. The log checks it again. */
@@ -246,13 +239,10 @@ final class MyBookingsHandler {
         var reply =
             formatter.reply(
                 ReplyId.CANCELLED,
-                "event",
                 confirmation.eventName().isEmpty()
                     ? formatter.text(ReplyId.UNKNOWN_EVENT)
                     : confirmation.eventName(),
-                "seats",
                 formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-                "refund",
                 refund(booking, confirmation.refundMinor()));
         yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
       }
@@ -285,9 +275,8 @@ final class MyBookingsHandler {
         formatter.money(Math.min(quotedMinor, booking.getRefundedMinor()), booking.getCurrency());
     return switch (cancelledState(booking)) {
       case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
-      case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, "total", due);
-      case STATE_REFUNDED ->
-          quotedMinor == 0 ? "" : formatter.text(ReplyId.REFUND_MADE, "total", refunded);
+      case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, due);
+      case STATE_REFUNDED -> quotedMinor == 0 ? "" : formatter.text(ReplyId.REFUND_MADE, refunded);
       case STATE_DISPUTED -> formatter.text(ReplyId.REFUND_DISPUTED);
       default -> "";
     };
@@ -303,8 +292,8 @@ final class MyBookingsHandler {
           RESOURCE_NOT_FOUND,
           SESSION_REQUIRED,
           SESSION_REVOKED ->
-          formatter.reply(ReplyId.REFUSED, "sentence", formatter.refusal(reason, ""));
-      default -> formatter.reply(ReplyId.CANCELLATION_REFUSED, "reason", reason);
+          formatter.reply(ReplyId.REFUSED, formatter.refusal(reason, ""));
+      default -> formatter.reply(ReplyId.CANCELLATION_REFUSED, reason);
     };
   }
 
@@ -398,7 +387,6 @@ final class MyBookingsHandler {
       // The log cancels its bookings one after the other.
       return formatter.text(
           ReplyId.STATE_EVENT_CANCELLED,
-          "state",
           isActive(own) ? formatter.text(ReplyId.STATE_VOID) : state);
     }
     long fromMs = row.getMovedFromTimeMillis();
@@ -408,11 +396,7 @@ final class MyBookingsHandler {
             && own.booking().getCreateTimeMillis() <= row.getMoveTimeMillis();
     return moved && isActive(own)
         ? formatter.text(
-            ReplyId.STATE_EVENT_MOVED,
-            "state",
-            state,
-            "date",
-            formatter.date(fromMs, formatter.zoneOf(own.event())))
+            ReplyId.STATE_EVENT_MOVED, state, formatter.date(fromMs, formatter.zoneOf(own.event())))
         : state;
   }
 
@@ -431,22 +415,17 @@ final class MyBookingsHandler {
   private String line(Optional<Event> event, List<String> seatIds, String total, String state) {
     return formatter.text(
         ReplyId.BOOKING_LINE,
-        "event",
         formatter.eventName(event),
-        "date",
         event.map(formatter::start).orElse(""),
-        "seats",
         formatter.seats(event.map(Event::eventId).orElse(""), seatIds),
-        "total",
         total,
-        "state",
         state);
   }
 
   private String state(BookingRecord booking) {
     if (Exchanges.isExchanged(booking)) {
       var numbers = Exchanges.newNumbers(booking.getExchangesList());
-      return withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, "numbers", numbers), booking);
+      return withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, numbers), booking);
     }
     return switch (booking.getState()) {
       case STATE_COMMITTED -> formatter.text(ReplyId.STATE_COMMITTED);
@@ -474,7 +453,7 @@ final class MyBookingsHandler {
     String state = plainState;
     if (booking.getRefundedMinor() > 0) {
       String refunded = formatter.money(booking.getRefundedMinor(), booking.getCurrency());
-      state = formatter.text(ReplyId.STATE_PARTLY_REFUNDED, "state", state, "amount", refunded);
+      state = formatter.text(ReplyId.STATE_PARTLY_REFUNDED, state, refunded);
     }
     if (BookingMoney.hasFailedRefund(booking)) {
       return state + ". " + formatter.text(ReplyId.REFUND_FAILED);
@@ -483,13 +462,13 @@ final class MyBookingsHandler {
       return state + ". " + payout(booking);
     }
     return BookingMoney.due(booking) > 0
-        ? formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, "state", state)
+        ? formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, state)
         : state;
   }
 
   private String payout(BookingRecord booking) {
     String due = formatter.money(CounterMoney.payoutDue(booking), booking.getCurrency());
-    return formatter.text(ReplyId.REFUND_AT_COUNTER, "total", due);
+    return formatter.text(ReplyId.REFUND_AT_COUNTER, due);
   }
 
   private static ReplyId cancelledState(BookingRecord booking) {

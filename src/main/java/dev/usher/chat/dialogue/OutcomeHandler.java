@@ -125,18 +125,13 @@ final class OutcomeHandler {
     var reply =
         formatter.reply(
             replyId,
-            "event",
+            name,
             readBack == null ? formatter.eventName(event) : readBack.eventName(),
-            "date",
             readBack == null
                 ? event.map(formatter::start).orElse("")
                 : formatter.date(readBack.startTimeMs(), formatter.zoneOf(readBack)),
-            "seats",
             formatter.seats(booking.getEventId(), booking.getSeatIdsList()),
-            "total",
-            formatter.money(booking.getTotalMinor(), booking.getCurrency()),
-            "booking",
-            name);
+            formatter.money(booking.getTotalMinor(), booking.getCurrency()));
     var done = conversation.withHold(null);
     String key = booking.getEventId() + "/" + booking.getBookingId();
     // A cancellation that waits for its outcome must keep its request id.
@@ -156,7 +151,7 @@ final class OutcomeHandler {
           next.withHoldAtCheckout(true), atCheckout(hold.get(), input).withPrefix(why(refusal)));
     }
     String sentence = formatter.refusal(refusal.getReason(), declineCode(refusal));
-    return new Respond(next, formatter.reply(ReplyId.REFUSED, "sentence", sentence));
+    return new Respond(next, formatter.reply(ReplyId.REFUSED, sentence));
   }
 
   /** Keeps the wishes, but asks for the card again. */
@@ -176,7 +171,7 @@ final class OutcomeHandler {
   /** Why a payment at the checkout has failed. */
   private String why(Refusal refusal) {
     return isDecline(refusal)
-        ? formatter.text(ReplyId.DECLINED, "decline", formatter.decline(declineCode(refusal)))
+        ? formatter.text(ReplyId.DECLINED, formatter.decline(declineCode(refusal)))
         : formatter.refusal(refusal.getReason(), "");
   }
 
@@ -209,23 +204,14 @@ final class OutcomeHandler {
     var event = input.catalog().event(hold.getEventId());
     return formatter.reply(
         reply,
-        "event",
         formatter.eventName(event),
-        "date",
         event.map(formatter::start).orElse(""),
-        "tickets",
         formatter.tickets(hold.getSeatIdsCount()),
-        "seats",
         formatter.seats(hold.getEventId(), hold.getSeatIdsList()),
-        "total",
         formatter.money(hold.getTotalMinor(), hold.getCurrency()),
-        "until",
         formatter.time(hold.getExpireTimeMillis(), formatter.zoneOf(event)),
-        "event_id",
         hold.getEventId(),
-        "hold",
         hold.getHoldId(),
-        "lines",
         lines);
   }
 
@@ -265,16 +251,13 @@ final class OutcomeHandler {
         formatter
             .reply(
                 authorizing ? ReplyId.PAYMENT_AUTHORIZING : ReplyId.PAYMENT_UNKNOWN,
-                "event",
                 formatter.eventName(input.catalog().event(payment.eventId())),
-                "total",
                 formatter.money(payment.totalMinor(), payment.currency()),
-                "address",
                 payment.address())
             .withSuffix(
                 hold != null && hold.holdId().equals(payment.holdId())
                     ? formatter.text(ReplyId.PAYMENT_STOP_HINT)
-                    : formatter.text(ReplyId.PAYMENT_CANCEL_HINT, "booking", booking));
+                    : formatter.text(ReplyId.PAYMENT_CANCEL_HINT, booking));
     if (!formatter.inPage()) {
       return reply;
     }

@@ -75,11 +75,8 @@ final class PartialReturnRule {
     var reply =
         formatter.reply(
             ReplyId.WHOLE_BOOKING_ONLY,
-            "booking",
             name,
-            "seats",
             formatter.seats(booking.eventId(), booking.seatIds()),
-            "seat_ids",
             String.join(" ", booking.seatIds()));
     return formatter.inPage()
         ? reply.withSuggestions(

@@ -68,13 +68,9 @@ final class ReductionHandler {
             .collect(Collectors.joining(", "));
     return formatter.text(
         ReplyId.KIND_LINE,
-        "kind",
         name(kind),
-        "kind_id",
         kind.getKindId(),
-        "prices",
         prices,
-        "proof",
         kind.getNeedsProof() ? formatter.text(ReplyId.KIND_PROOF) : "");
   }
 
@@ -82,9 +78,9 @@ final class ReductionHandler {
   String fullPriceRemark(Event event, Form.SlotValues slots) {
     var names = kindsOf(event).stream().map(ReductionHandler::name).toList();
     if (!names.isEmpty()) {
-      return formatter.text(ReplyId.KINDS_EXIST, "kinds", formatter.join(names));
+      return formatter.text(ReplyId.KINDS_EXIST, formatter.join(names));
     }
-    return slots.reduction() ? formatter.text(ReplyId.NO_KINDS, "event", event.displayName()) : "";
+    return slots.reduction() ? formatter.text(ReplyId.NO_KINDS, event.displayName()) : "";
   }
 
   private static String name(KindRecord kind) {

@@ -58,7 +58,7 @@ final class RemarkHandler {
         .or(names::askedAbout)
         .map(
             name -> {
-              var remark = formatter.reply(ReplyId.EVENT_NOT_FOUND, "name", name);
+              var remark = formatter.reply(ReplyId.EVENT_NOT_FOUND, name);
               var next = conversation.nextTurn().withFallbackCount(0);
               return conversation.confirmation() != null
                   ? interruptions.remind(next, input, remark)
@@ -77,8 +77,7 @@ final class RemarkHandler {
     return reply.id() == ReplyId.EVENTS_FOUND && names.placeOrPeriod().isPresent()
         ? new Respond(
             response.conversation(),
-            reply.withPrefix(
-                formatter.text(ReplyId.PLACE_NOT_FOUND, "name", names.placeOrPeriod().get())))
+            reply.withPrefix(formatter.text(ReplyId.PLACE_NOT_FOUND, names.placeOrPeriod().get())))
         : response;
   }
 

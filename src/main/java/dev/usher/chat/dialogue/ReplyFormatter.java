@@ -9,12 +9,10 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.text.Characters;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Currency;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,23 +63,23 @@ final class ReplyFormatter implements Sentences {
     return inPage;
   }
 
-  /** A reply of one sentence; {@code variables} are names, each followed by its value. */
-  DialogueReply reply(ReplyId reply, String... variables) {
+  /** A reply of one sentence; {@code values} are those of its variables. */
+  DialogueReply reply(ReplyId reply, String... values) {
     var suggestions =
         language.suggestions().getOrDefault(reply, List.of()).stream()
             .map(
                 text ->
                     DialogueReply.SuggestedAction.ofText(
-                        Language.Placeholders.fill(text, map(variables))))
+                        Language.Placeholders.fill(text, reply.bind(values))))
             .toList();
-    return new DialogueReply(reply, text(reply, variables), List.of(), suggestions, "");
+    return new DialogueReply(reply, text(reply, values), List.of(), suggestions, "");
   }
 
   @Override
-  public String text(ReplyId reply, String... variables) {
+  public String text(ReplyId reply, String... values) {
     String usual = language.replies().getOrDefault(reply, "");
     String sentence = inPage ? language.pageReplies().getOrDefault(reply, usual) : usual;
-    return Language.Placeholders.fill(sentence, map(variables)).strip();
+    return Language.Placeholders.fill(sentence, reply.bind(values)).strip();
   }
 
   String describe(IntentId intent) {
@@ -107,7 +105,7 @@ final class ReplyFormatter implements Sentences {
     String other = sentences.getOrDefault(Language.OTHER, "");
     return Language.Placeholders.fill(
         sentences.getOrDefault(reason, other),
-        map("reason", reason, "decline", decline(declineCode)));
+        Map.of("reason", reason, "decline", decline(declineCode)));
   }
 
   /** Why an action has no outcome yet. Never says that nothing was charged. */
@@ -116,22 +114,12 @@ final class ReplyFormatter implements Sentences {
         WITHOUT_OUTCOME.contains(ErrorReason.of(reason).orElse(ErrorReason.INTERNAL))
             ? reason
             : ErrorReason.OUTCOME_UNKNOWN.name();
-    return reply(ReplyId.UNAVAILABLE, "sentence", refusal(known, ""));
+    return reply(ReplyId.UNAVAILABLE, refusal(known, ""));
   }
 
   String decline(String code) {
     var sentences = language.declines();
     return sentences.getOrDefault(code, sentences.getOrDefault(Language.OTHER, ""));
-  }
-
-  private static Map<String, String> map(String... variables) {
-    var values = new HashMap<String, String>();
-    for (int i = 0; i + 1 < variables.length; i += 2) {
-      // Releases stored names with line breaks, which would pass for lines of the reply.
-      boolean isName = variables[i].matches("event|venue|city|section|category|row");
-      values.put(variables[i], isName ? Characters.printable(variables[i + 1]) : variables[i + 1]);
-    }
-    return values;
   }
 
   String money(long minor, String currency) {
@@ -151,14 +139,12 @@ final class ReplyFormatter implements Sentences {
   String priceEach(long minor, String currency) {
     return minor == 0
         ? text(ReplyId.FREE_OF_CHARGE)
-        : text(ReplyId.PRICE_EACH, "price", money(minor, currency));
+        : text(ReplyId.PRICE_EACH, money(minor, currency));
   }
 
   /** "total £90.00", or "free". */
   String total(long minor, String currency) {
-    return minor == 0
-        ? text(ReplyId.FREE_OF_CHARGE)
-        : text(ReplyId.TOTAL, "total", money(minor, currency));
+    return minor == 0 ? text(ReplyId.FREE_OF_CHARGE) : text(ReplyId.TOTAL, money(minor, currency));
   }
 
   /** A few free seats do not make an event free. */
@@ -168,7 +154,7 @@ final class ReplyFormatter implements Sentences {
     return prices.stream()
         .filter(minor -> minor > 0)
         .min(Long::compare)
-        .map(minor -> text(reply, "price", money(minor, event.currency())))
+        .map(minor -> text(reply, money(minor, event.currency())))
         .orElseGet(() -> text(ReplyId.FREE_OF_CHARGE));
   }
 
@@ -223,7 +209,7 @@ final class ReplyFormatter implements Sentences {
     var formats = language.formats();
     return Language.Placeholders.fill(
         formats.date(),
-        map(
+        Map.of(
             "weekday",
             formats.weekdays().get(time.getDayOfWeek().getValue() - 1),
             "day",
@@ -241,7 +227,7 @@ final class ReplyFormatter implements Sentences {
     var time = Instant.ofEpochMilli(timeMs).atZone(eventZone);
     return Language.Placeholders.fill(
         language.formats().time(),
-        map("hour", twoDigits(time.getHour()), "minute", twoDigits(time.getMinute())));
+        Map.of("hour", twoDigits(time.getHour()), "minute", twoDigits(time.getMinute())));
   }
 
   private static String twoDigits(int number) {
@@ -250,14 +236,12 @@ final class ReplyFormatter implements Sentences {
 
   /** "Visa ending in 4242"; empty for no card. */
   String card(ConfirmationRequest.SavedCard card) {
-    return card.exists()
-        ? text(ReplyId.CARD, "brand", brand(card.brand()), "digits", card.last4())
-        : "";
+    return card.exists() ? text(ReplyId.CARD, brand(card.brand()), card.last4()) : "";
   }
 
   /** The text of a card in a list. */
   String cardLine(ConfirmationRequest.SavedCard card) {
-    return text(ReplyId.CARD_LINE, "brand", brand(card.brand()), "digits", card.last4());
+    return text(ReplyId.CARD_LINE, brand(card.brand()), card.last4());
   }
 
   private static String brand(String name) {
@@ -286,7 +270,7 @@ final class ReplyFormatter implements Sentences {
     if (!facts.hasWaitlists() || !NO_SEATS.contains(reply.id())) {
       return reply;
     }
-    var told = reply.withSuffix(text(ReplyId.WAITLIST, "event_id", eventId));
+    var told = reply.withSuffix(text(ReplyId.WAITLIST, eventId));
     return inPage
         ? told.withFirstSuggestion(
             DialogueReply.SuggestedAction.link(
@@ -300,7 +284,7 @@ final class ReplyFormatter implements Sentences {
       return String.join("", items);
     }
     String first = String.join(", ", items.subList(0, items.size() - 1));
-    return text(ReplyId.LIST_AND, "first", first, "last", items.getLast());
+    return text(ReplyId.LIST_AND, first, items.getLast());
   }
 
   /** The name of an event that may no longer be listed. */
@@ -309,15 +293,11 @@ final class ReplyFormatter implements Sentences {
   }
 
   String freeSeats(long count) {
-    return count == 1
-        ? text(ReplyId.ONE_FREE)
-        : text(ReplyId.MANY_FREE, "count", Long.toString(count));
+    return count == 1 ? text(ReplyId.ONE_FREE) : text(ReplyId.MANY_FREE, Long.toString(count));
   }
 
   String tickets(long count) {
-    return count == 1
-        ? text(ReplyId.ONE_TICKET)
-        : text(ReplyId.MANY_TICKETS, "count", Long.toString(count));
+    return count == 1 ? text(ReplyId.ONE_TICKET) : text(ReplyId.MANY_TICKETS, Long.toString(count));
   }
 
   /** Why no seats of the event can be held; empty while its sale is open. */
@@ -331,16 +311,7 @@ final class ReplyFormatter implements Sentences {
               event.row().hasCancellation() ? ReplyId.EVENT_CANCELLED : ReplyId.SALE_ENDED;
         };
     return Optional.ofNullable(notice)
-        .map(
-            id ->
-                reply(
-                    id,
-                    "event",
-                    event.displayName(),
-                    "date",
-                    start(event),
-                    "opens",
-                    saleStart(event)));
+        .map(id -> reply(id, event.displayName(), start(event), saleStart(event)));
   }
 
   private String saleStart(SeatGroupView.Event event) {
@@ -350,7 +321,7 @@ final class ReplyFormatter implements Sentences {
   private String offer(SeatGroupView.Event event, long nowMs) {
     return switch (event.saleState(nowMs)) {
       case OPEN -> lowestPrice(event);
-      case NOT_STARTED -> text(ReplyId.LISTED_NOT_STARTED, "opens", saleStart(event));
+      case NOT_STARTED -> text(ReplyId.LISTED_NOT_STARTED, saleStart(event));
       case PAUSED -> text(ReplyId.LISTED_PAUSED);
       case ENDED ->
           text(event.row().hasCancellation() ? ReplyId.LISTED_CANCELLED : ReplyId.LISTED_ENDED);
@@ -362,24 +333,18 @@ final class ReplyFormatter implements Sentences {
     var line = event.city().isEmpty() ? ReplyId.EVENT_LINE : ReplyId.EVENT_LINE_CITY;
     return text(
         line,
-        "event",
         event.displayName(),
-        "date",
         start(event),
-        "venue",
         event.venueDisplayName(),
-        "city",
-        event.city(),
-        "price",
-        offer(event, nowMs));
+        offer(event, nowMs),
+        event.city());
   }
 
   String numberedList(List<String> lines) {
     var numbered = new StringBuilder();
     for (int i = 0; i < lines.size(); i++) {
       numbered.append(i == 0 ? "" : "\n");
-      numbered.append(
-          text(ReplyId.CHOICE_LINE, "number", Integer.toString(i + 1), "line", lines.get(i)));
+      numbered.append(text(ReplyId.CHOICE_LINE, Integer.toString(i + 1), lines.get(i)));
     }
     return numbered.toString();
   }

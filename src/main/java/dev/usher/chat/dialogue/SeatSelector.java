@@ -68,11 +68,8 @@ final class SeatSelector {
         SlotId.SECTION,
         formatter.reply(
             ReplyId.SECTION_UNKNOWN,
-            "event",
             event.displayName(),
-            "section",
             slots.section().replace("!", ""),
-            "sections",
             formatter.join(SeatMatcher.sections(plan))));
   }
 
@@ -130,7 +127,7 @@ final class SeatSelector {
     }
     var cheapest = wishes.merge(new SeatPreferences(null, false, Set.of(Wish.CHEAPEST)));
     return withRemark(
-        formatter.text(ReplyId.OVER_BUDGET, "price", formatter.money(limitMinor, event.currency())),
+        formatter.text(ReplyId.OVER_BUDGET, formatter.money(limitMinor, event.currency())),
         chooseByWishes(event, plan, slots.withWishesInstead(cheapest)));
   }
 
@@ -220,9 +217,7 @@ final class SeatSelector {
           section.stream().anyMatch(SeatMatcher::isAccessible)
               ? ReplyId.ACCESSIBLE_TOO_FEW
               : ReplyId.ACCESSIBLE_UNKNOWN;
-      return new NothingFree(
-          formatter.reply(
-              reply, "event", event.displayName(), "tickets", formatter.tickets(count)));
+      return new NothingFree(formatter.reply(reply, event.displayName(), formatter.tickets(count)));
     }
     var seats = best.get().seats();
     var places = seats.stream().filter(SeatSelector::isWheelchairPlace).map(Seat::seatId).toList();
@@ -230,14 +225,13 @@ final class SeatSelector {
         new StringJoiner(" ")
             .add(
                 formatter.text(
-                    ReplyId.WHEELCHAIR_PLACES, "seats", formatter.seats(event.eventId(), places)));
+                    ReplyId.WHEELCHAIR_PLACES, formatter.seats(event.eventId(), places)));
     if (!best.get().adjacent()) {
       remarks.add(formatter.text(ReplyId.NOT_TOGETHER));
     }
     if (seats.stream().anyMatch(seat -> seat.priceMinor() > limitMinor)) {
       remarks.add(
-          formatter.text(
-              ReplyId.OVER_BUDGET, "price", formatter.money(limitMinor, event.currency())));
+          formatter.text(ReplyId.OVER_BUDGET, formatter.money(limitMinor, event.currency())));
     }
     return new Chosen(new SeatRequest.Named(SeatMatcher.seatIds(seats)), remarks.toString());
   }
@@ -278,20 +272,14 @@ final class SeatSelector {
       return ask(
           SlotId.SEAT,
           formatter.reply(
-              ReplyId.SEAT_UNKNOWN,
-              "event",
-              event.displayName(),
-              "seats",
-              formatter.join(named.unknown())));
+              ReplyId.SEAT_UNKNOWN, event.displayName(), formatter.join(named.unknown())));
     }
     if (!named.ambiguous().isEmpty()) {
       return ask(
           SlotId.SECTION,
           formatter.reply(
               ReplyId.SEAT_AMBIGUOUS,
-              "seats",
               formatter.join(named.ambiguous()),
-              "sections",
               formatter.join(named.sections())));
     }
     var taken = named.seats().stream().filter(seat -> !SeatMatcher.isFree(seat)).toList();
@@ -300,9 +288,7 @@ final class SeatSelector {
     }
     String seatsTaken =
         formatter.text(
-            ReplyId.SEATS_TAKEN,
-            "seats",
-            formatter.seats(event.eventId(), SeatMatcher.seatIds(taken)));
+            ReplyId.SEATS_TAKEN, formatter.seats(event.eventId(), SeatMatcher.seatIds(taken)));
     return new Chosen(
         SeatRequest.best(slots.quantity()),
         seatsTaken + " " + formatter.text(ReplyId.BEST_ALTERNATIVE));
@@ -316,7 +302,7 @@ final class SeatSelector {
    */
   NoSeats tooFew(Event event, Form.SlotValues slots, int free, int eventFree) {
     if (eventFree == 0) {
-      return new NothingFree(formatter.reply(ReplyId.SOLD_OUT, "event", event.displayName()));
+      return new NothingFree(formatter.reply(ReplyId.SOLD_OUT, event.displayName()));
     }
     boolean otherSection =
         !slots.section().startsWith("!")
@@ -326,14 +312,10 @@ final class SeatSelector {
         otherSection ? SlotId.SECTION : SlotId.QUANTITY,
         formatter.reply(
             otherSection ? ReplyId.SECTION_FULL : ReplyId.NOT_ENOUGH,
-            "event",
             event.displayName(),
-            "section",
-            slots.section(),
-            "tickets",
             formatter.tickets(slots.quantity()),
-            "free",
-            formatter.freeSeats(otherSection ? free : eventFree)));
+            formatter.freeSeats(otherSection ? free : eventFree),
+            slots.section()));
   }
 
   private static AskForSlot ask(SlotId slot, DialogueReply reply) {

@@ -83,8 +83,7 @@ final class VisitorQuestionHandler {
     if (answers.size() > 1) {
       answers.remove(formatter.text(ReplyId.VISITOR_UNKNOWN)); // the others name their event
     }
-    return Optional.of(
-        formatter.reply(ReplyId.VISITOR_ANSWER, "lines", String.join("\n", answers)));
+    return Optional.of(formatter.reply(ReplyId.VISITOR_ANSWER, String.join("\n", answers)));
   }
 
   private String answer(List<Topic> topics, Event event) {
@@ -106,11 +105,8 @@ final class VisitorQuestionHandler {
               : Optional.of(
                   formatter.text(
                       ReplyId.VISITOR_LENGTH,
-                      "event",
                       event.displayName(),
-                      "minutes",
                       Integer.toString(row.getDurationMinutes()),
-                      "end",
                       formatter.time(
                           event.startTimeMs()
                               + Duration.ofMinutes(row.getDurationMinutes()).toMillis(),
@@ -121,9 +117,7 @@ final class VisitorQuestionHandler {
               : Optional.of(
                   formatter.text(
                       ReplyId.VISITOR_DOORS,
-                      "event",
                       event.displayName(),
-                      "time",
                       formatter.time(row.getDoorsOpenTimeMillis(), formatter.zoneOf(event))));
       case ADDRESS -> ofVenue(ReplyId.VISITOR_ADDRESS, event, row.getVenue().getAddress());
       case PARKING -> ofVenue(ReplyId.VISITOR_PARKING, event, row.getVenue().getParking());
@@ -136,7 +130,7 @@ final class VisitorQuestionHandler {
   private Optional<String> ofVenue(ReplyId reply, Event event, String text) {
     return text.isEmpty()
         ? Optional.empty()
-        : Optional.of(formatter.text(reply, "venue", event.venueDisplayName(), "text", text));
+        : Optional.of(formatter.text(reply, event.venueDisplayName(), text));
   }
 
   private List<Topic> topics(PhraseMatcher spoken) {
@@ -209,9 +203,7 @@ final class VisitorQuestionHandler {
               : new Respond(
                   conversation,
                   formatter.reply(
-                      ReplyId.VISITOR_ANSWER,
-                      "lines",
-                      places(eventId, read.seats(), seats, aisle)));
+                      ReplyId.VISITOR_ANSWER, places(eventId, read.seats(), seats, aisle)));
         });
   }
 
@@ -238,9 +230,7 @@ final class VisitorQuestionHandler {
     if (!atAisle.isEmpty()) {
       lines.add(
           formatter.text(
-              ReplyId.NEXT_TO_AISLE,
-              "seats",
-              formatter.seats(eventId, SeatMatcher.seatIds(atAisle))));
+              ReplyId.NEXT_TO_AISLE, formatter.seats(eventId, SeatMatcher.seatIds(atAisle))));
     } else if (aisle) {
       lines.add(formatter.text(ReplyId.NOT_NEXT_TO_AISLE));
     }
@@ -254,7 +244,7 @@ final class VisitorQuestionHandler {
     var preferred = new PreferredSeatChooser(plan);
     if (seats.getFirst().isStanding()
         || plan.stream().mapToDouble(Seat::x).distinct().count() == 1) {
-      return formatter.text(ReplyId.SEAT_PLACE_PLAIN, "seats", names);
+      return formatter.text(ReplyId.SEAT_PLACE_PLAIN, names);
     }
     var fronts =
         plan.stream()
@@ -265,16 +255,12 @@ final class VisitorQuestionHandler {
     double aside = preferred.side(seats);
     return formatter.text(
         ReplyId.SEAT_PLACE,
-        "seats",
         names,
-        "side",
         formatter.text(
             aside < 1 / 3.0
                 ? ReplyId.ON_THE_LEFT
                 : aside > 2 / 3.0 ? ReplyId.ON_THE_RIGHT : ReplyId.IN_THE_MIDDLE),
-        "number",
         Long.toString(before + 1),
-        "rows",
         Integer.toString(fronts.size()));
   }
 }

@@ -38,6 +38,6 @@ public record BoxOfficeContact(String telephone, String email, String hours) {
             .map(String::strip)
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(" · "));
-    return ways.isEmpty() ? "" : sentences.text(ReplyId.BOX_OFFICE_CONTACT, "contact", ways);
+    return ways.isEmpty() ? "" : sentences.text(ReplyId.BOX_OFFICE_CONTACT, ways);
   }
 }

@@ -47,7 +47,7 @@ public final class SeatNames {
 
   private String row(PlanSeat seat) {
     return seat.getRowLabel().isEmpty() && !seat.getRow().isEmpty()
-        ? sentences.text(ReplyId.ROW_NAME, "row", seat.getRow())
+        ? sentences.text(ReplyId.ROW_NAME, seat.getRow())
         : seat.getRowLabel();
   }
 
@@ -55,7 +55,6 @@ public final class SeatNames {
     if (isStanding(seats.getFirst())) {
       return sentences.text(
           seats.size() == 1 ? ReplyId.STANDING_NAME : ReplyId.STANDING_NAMES,
-          "count",
           Integer.toString(seats.size()));
     }
     if (seats.stream().allMatch(seat -> seat.getSeatLabel().isEmpty())) {
@@ -72,7 +71,6 @@ public final class SeatNames {
   private String numbered(List<PlanSeat> seats) {
     return sentences.text(
         seats.size() == 1 ? ReplyId.SEAT_NAME : ReplyId.SEAT_NAMES,
-        "numbers",
         sentences.join(seats.stream().map(PlanSeat::getNumber).toList()));
   }
 

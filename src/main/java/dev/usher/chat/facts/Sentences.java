@@ -5,8 +5,8 @@ import java.util.List;
 
 /** The sentences of one language. */
 public interface Sentences {
-  /** {@code variables} are names, each followed by its value. */
-  String text(ReplyId reply, String... variables);
+  /** {@code values} are those of the reply's variables. */
+  String text(ReplyId reply, String... values);
 
   /** "1, 2 and 3". */
   String join(List<String> items);

@@ -1,9 +1,16 @@
 package dev.usher.chat.language;
 
+import dev.usher.text.Characters;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
-/** Every sentence of the assistant, with the variables that its text may use. */
+/**
+ * Every sentence of the assistant, with the variables that its text may use, in the order in which
+ * their values are given.
+ */
 public enum ReplyId {
   GREETING,
   THANKS,
@@ -42,10 +49,10 @@ public enum ReplyId {
   CHEAPEST_FIRST,
   EVENTS_FOUND("lines"),
   EVENT_LINE("event", "date", "venue", "price"),
-  EVENT_LINE_CITY("event", "date", "venue", "city", "price"),
+  EVENT_LINE_CITY("event", "date", "venue", "price", "city"),
   MORE_EVENTS("count"),
   WHICH_EVENT("lines"),
-  OTHER_DAYS("event", "lines"),
+  OTHER_DAYS("lines", "event"),
   CHOICE_LINE("number", "line"),
   EVENT_GONE,
   EVENT_CANCELLED("event", "date"),
@@ -106,7 +113,7 @@ public enum ReplyId {
   SEAT_AMBIGUOUS("seats", "sections"),
   SEATS_TAKEN("seats"),
   SECTION_UNKNOWN("event", "section", "sections"),
-  SECTION_FULL("event", "section", "free"),
+  SECTION_FULL("event", "tickets", "free", "section"),
   NOT_TOGETHER,
   BEST_ALTERNATIVE,
   OVER_BUDGET("price"),
@@ -119,7 +126,7 @@ public enum ReplyId {
   ACCESSIBLE_UNKNOWN("event"),
   ACCESSIBLE_TOO_FEW("event", "tickets"),
   CONFIRM_BOOKING(
-      "event", "date", "venue", "tickets", "seats", "prices", "total", "payment", "until"),
+      "event", "date", "venue", "tickets", "seats", "until", "prices", "total", "payment"),
   CONFIRM_FREE_BOOKING("event", "date", "venue", "tickets", "seats", "until"),
   CONFIRM_BOOKING_AGAIN("event", "date", "tickets", "seats", "total", "until"),
   TOTAL("total"),
@@ -138,10 +145,10 @@ public enum ReplyId {
   PRICE_OF_SOME_FREE("count"),
   CARD("brand", "digits"),
   CARD_LINE("brand", "digits"),
-  WHICH_CARD("event", "date", "tickets", "seats", "total", "until", "lines"),
+  WHICH_CARD("event", "date", "tickets", "seats", "total", "until", "event_id", "hold", "lines"),
   NO_SUCH_CARD,
   NO_PAYMENT_METHOD("event", "date", "tickets", "seats", "total", "until", "event_id", "hold"),
-  FREE_AT_CHECKOUT("event", "date", "tickets", "seats", "until", "event_id", "hold"),
+  FREE_AT_CHECKOUT("event", "date", "tickets", "seats", "total", "until", "event_id", "hold"),
   CARD_CHANGED,
   HOLD_EXPIRED,
   HOLD_EXPIRED_MEANWHILE,
@@ -155,10 +162,10 @@ public enum ReplyId {
   OFFER_DECLINED,
   ABORTED,
   NOTHING_TO_ABORT,
-  BOOKED("event", "date", "seats", "total", "booking"),
-  BOOKED_FREE("event", "date", "seats", "booking"),
+  BOOKED("booking", "event", "date", "seats", "total"),
+  BOOKED_FREE("booking", "event", "date", "seats"),
   BOOKED_MEANWHILE,
-  BOOKED_COMMITTED("event", "date", "seats", "total", "booking"),
+  BOOKED_COMMITTED("booking", "event", "date", "seats", "total"),
   BOOKING_ENDED("booking"),
   PAYMENT_UNKNOWN("event", "total"),
   PAYMENT_AUTHORIZING("event", "total", "address"),
@@ -231,15 +238,28 @@ public enum ReplyId {
   UNKNOWN_EVENT,
   LIST_AND("first", "last");
 
-  @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
-  private final Set<String> variables;
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<String> variables;
 
   ReplyId(String... variables) {
-    this.variables = Set.of(variables);
+    this.variables = List.of(variables);
   }
 
   Set<String> variables() {
-    return variables;
+    return Set.copyOf(variables);
+  }
+
+  /**
+   * Names the values. Further ones are ignored, so that a shorter reply can take a longer one's.
+   */
+  public Map<String, String> bind(String... values) {
+    var named = new HashMap<String, String>();
+    for (int i = 0; i < variables.size(); i++) {
+      // Releases stored names with line breaks, which would pass for lines of the reply.
+      boolean isName = variables.get(i).matches("event|venue|city|section|category|row");
+      named.put(variables.get(i), isName ? Characters.printable(values[i]) : values[i]);
+    }
+    return named;
   }
 
   /** The name in language files, and the {@code template_id} of a reply. */

@@ -83,6 +83,14 @@ public record NluResult(
   }
 
   public NluResult withEntities(List<Entity> others) {
+    return withValues(others, wishes);
+  }
+
+  public NluResult withWishes(SeatPreferences found) {
+    return withValues(entities, found);
+  }
+
+  private NluResult withValues(List<Entity> others, SeatPreferences found) {
     return new NluResult(
         intent,
         topIntent,
@@ -92,21 +100,6 @@ public record NluResult(
         confidence,
         outOfScopeProbability,
         others,
-        reasons,
-        model,
-        wishes);
-  }
-
-  public NluResult withWishes(SeatPreferences found) {
-    return new NluResult(
-        intent,
-        topIntent,
-        secondIntent,
-        decision,
-        templateId,
-        confidence,
-        outOfScopeProbability,
-        entities,
         reasons,
         model,
         found);
