@@ -7,15 +7,18 @@ replies:
   help: >-
     Ich sage Ihnen, was läuft („Was läuft am Wochenende?“), sehe nach freien Plätzen („Gibt es noch Karten für …?“) und Preisen, buche Karten
     („Zwei Karten für …“), zeige Ihre Buchungen und storniere eine. Vor jeder Buchung lese ich sie Ihnen vor; mit „Stopp“ lassen wir fallen, was gerade läuft.
-  refund_policy: "Wenn Sie hier eine Buchung stornieren, werden ihre Plätze sofort frei, und was Sie bezahlt haben, geht auf die Karte zurück, mit der Sie bezahlt haben. Jede Veranstaltung hat dafür eine Frist, und manche behalten ihre Gebühren; die Summe nenne ich vorher. Sagen Sie dazu „Buchung stornieren“."
-  cancellation_policy: "Eine Buchung können Sie hier bis zur Frist ihrer Veranstaltung stornieren, wenn keine ihrer Karten benutzt wurde. Was Sie bezahlt haben, geht auf die Karte zurück, ohne die Gebühren, falls die Veranstaltung sie behält; die Summe nenne ich vorher. Sagen Sie dazu „Buchung stornieren“."
-  change_booking: "Ändern kann ich eine Buchung nicht, aber bis zur Frist der Veranstaltung stornieren und neu buchen: Sagen Sie „Buchung stornieren“ und danach, was Sie stattdessen möchten. Ihre Plätze bleiben dazwischen nicht reserviert; sehen Sie also vorher nach, ob es andere gibt."
-  transfer_or_sell: "Hinein kommt, wer den Code einer Karte zuerst zeigt; Sie können also jemandem das PDF der Karte oder ein Bild ihres Codes schicken. Den Link der Buchung behalten Sie besser für sich, denn damit kann man auch stornieren. Verschicken oder weiterverkaufen kann ich Karten nicht. Wenn niemand sie braucht, sagen Sie „Buchung stornieren“: Bis zur Frist der Veranstaltung bekommen Sie Ihr Geld zurück, bis auf einbehaltene Gebühren."
+  cancellation_policy: "Bis zur Frist der Veranstaltung können Sie unbenutzte Karten zurückgeben: einzelne mit „Diese Karte zurückgeben“ auf der Seite der Buchung, oder alle, wenn Sie „Buchung stornieren“ sagen. Was Sie bezahlt haben, geht auf die Karte zurück, ohne die Gebühren, falls die Veranstaltung sie behält; die Summe sehen Sie vorher."
+  change_booking: "Ändern kann ich eine Buchung nicht, aber die Theaterkasse kann Karten umtauschen. Oder Sie buchen erst die neuen Plätze und geben die alten bis zur Frist der Veranstaltung auf der Seite der Buchung zurück."
+  transfer_or_sell: "Sie können eine Karte weitergeben: Wählen Sie auf der Seite der Buchung darunter „An jemanden senden“. Die Person bekommt sie per E-Mail mit einem neuen Code, und Ihrer gilt nicht mehr. Einen Weiterverkauf gibt es nicht, aber bis zur Frist der Veranstaltung können Sie Karten dort zurückgeben."
+  transfer_without_mail: "Dieser Shop verschickt keine E-Mails und kann eine Karte deshalb nicht weitersenden. Bitte fragen Sie die Theaterkasse."
   pay: "Bezahlt wird beim Buchen, nie für sich allein: Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“, und ich nenne Ihnen die Summe, bevor etwas abgebucht wird."
   payment_methods: "Mit Kredit- und Debitkarte. Wählen Sie eine, wenn Sie das Gespräch beginnen (`usher chat --card` oder das Feld `payment_method` der Nachricht); was abgebucht wird, lese ich Ihnen immer vorher vor. Für kostenlose Karten brauchen Sie keine."
-  delivery: "Sie müssen auf nichts warten: Eine Buchung gilt, sobald ich sie bestätige, und Sie finden sie unter „Meine Buchungen“. Am Einlass zeigen Sie den Code jeder Karte (`usher tickets` oder im Browser)."
+  delivery: "Ihre Karten stehen im Shop auf der Seite der Buchung, und `usher tickets` gibt sie aus. Am Einlass zeigen Sie den Code jeder Karte."
+  delivery_by_mail: "Die Karten kommen per E-Mail und stehen auf der Seite der Buchung, unter „Meine Karten“. Zeigen Sie jeden Code am Einlass, auf dem Handy oder auf Papier. Ist keine E-Mail gekommen, sehen Sie im Spam-Ordner nach, und prüfen Sie die Adresse auf dieser Seite."
+  wrong_address: "Öffnen Sie die Buchung in dem Browser, in dem Sie gekauft haben, und wählen Sie „Falsche Adresse?“: Die Karten werden neu gesendet, und der alte Link gilt nicht mehr. Sehen Sie das nicht, kann die Theaterkasse die Adresse berichtigen."
+  find_tickets: "Der Link in der E-Mail mit Ihren Karten öffnet eine Buchung auf jedem Gerät, und wir können ihn noch einmal senden."
   privacy_policy: "Ich speichere, was eine Buchung braucht: Ihr Konto, Ihre Plätze, was bezahlt wurde. Kartennummern sehe ich nie, und dieses Gespräch wird nach einer Stunde ohne Nachricht gelöscht."
-  human_agent: "Die Theaterkasse hilft Ihnen gern weiter. Verbinden kann ich Sie von hier aus nicht, aber was wir bisher getan haben, sieht man dort unter „Meine Buchungen“."
+  human_agent: "Die Theaterkasse hilft Ihnen gern weiter. Verbinden kann ich Sie von hier aus nicht."
   smalltalk: "Ich bin der Assistent der Theaterkasse, ein Programm, und mit Karten besser als im Plaudern. Was möchten Sie sehen?"
   unsure: "Das eilt nicht. Sagen Sie „Was läuft?“, um sich umzusehen, oder „Stopp“, um fallen zu lassen, was gerade läuft."
   repeat: "{text}"
@@ -35,29 +38,43 @@ replies:
   no_events: "Im Moment ist nichts im Verkauf. Schauen Sie später wieder herein."
   no_events_match: "So etwas habe ich nicht im Verkauf gefunden. Sagen Sie „Was läuft?“, um alles zu sehen."
   event_not_found: "Eine Veranstaltung „{name}“ habe ich nicht gefunden."
-  place_not_found: "„{name}“ kenne ich nicht als Ort oder Zeitraum unseres Programms; ich habe deshalb ohne das gesucht."
+  place_not_found: "„{name}“ kenne ich nicht aus unserem Programm; ich habe deshalb ohne das gesucht."
+  none_for_age: "Für dieses Alter ist keine Veranstaltung ausgewiesen."
+  nothing_that_day: "Da habe ich nichts im Verkauf gefunden. Am nächsten liegen:\n{lines}"
   not_at_that_time: "Zu dieser Tageszeit habe ich keine Vorstellung gefunden."
   cheapest_first: "Das Günstigste steht oben."
   events_found: "Das habe ich gefunden:\n{lines}"
   event_line: "{event}: {date}, {venue}, {price}"
   event_line_city: "{event}: {date}, {venue}, {city}, {price}"
-  more_events: "… und {count} weitere. Mit einem Tag oder einer Stadt werden es weniger."
+  more_events: "… und {count} weitere. Mit einem Tag oder einem Monat werden es weniger."
+  one_event: "{lines}\nWie viele Karten möchten Sie?"
+  which_date: "{lines}\nWelchen Termin möchten Sie?"
+  production_line: "{event}: {period}, {price}"
+  short_date: "{weekday}, {day}. {month}, {time}"
+  short_day: "{day}. {month}"
+  choose_option: "Option {number}"
   which_event: "Was davon meinen Sie?\n{lines}"
   other_days: "{event} gibt es an diesem Tag oder Ort nicht, aber hier; was möchten Sie?\n{lines}"
   choice_line: "{number}. {line}"
   event_gone: "Diese Veranstaltung ist nicht mehr im Verkauf. Sagen Sie „Was läuft?“, um zu sehen, was es gibt."
   event_cancelled: "{event}, {date}, ist abgesagt. Alle Buchungen werden voll erstattet, ohne dass jemand danach fragen muss."
-  sale_not_started: "Der Verkauf für {event}, {date}, beginnt am {opens}. Bis dahin kann ich keine Plätze freihalten."
+  sale_not_started: "Der Verkauf für {event}, {date}, beginnt am {opens}. Bis dahin kann ich Plätze nur mit einem Vorverkaufscode freihalten."
   sale_paused: "Der Verkauf für {event}, {date}, ist unterbrochen, deshalb kann ich keine Plätze freihalten. Bitte versuchen Sie es später noch einmal."
   sale_ended: "Der Verkauf für {event}, {date}, ist beendet. Vielleicht hat die Abendkasse noch Plätze."
   listed_cancelled: "abgesagt"
   listed_not_started: "Verkauf ab {opens}"
   listed_paused: "der Verkauf ist unterbrochen"
   listed_ended: "der Verkauf ist beendet"
+  listed_sold_out: "ausverkauft"
+  listed_age: "{price}, ab {age} Jahren"
 
   visitor_answer: "{lines}"
-  visitor_length: "{event} dauert {minutes} Minuten, bis etwa {end} Uhr."
-  visitor_doors: "Einlass für {event} ist um {time} Uhr."
+  visitor_length: "{event} dauert {minutes} Minuten, von {start} bis etwa {end} Uhr."
+  visitor_doors: "Einlass für {event} ist um {time} Uhr, Beginn um {start} Uhr."
+  visitor_age: "{event} ist ab {age} Jahren."
+  visitor_no_age: "Für {event} ist kein Mindestalter angegeben."
+  visitor_fee: "Jeder Preis, den ich nenne, enthält Gebühren und Mehrwertsteuer. An der Kasse kommt nichts dazu."
+  visitor_quote: "{event}: {text}"
   visitor_address: "Hier ist {venue}: {text}"
   visitor_parking: "Parken bei {venue}: {text}"
   visitor_access: "Barrierefreiheit von {venue}: {text}"
@@ -78,7 +95,8 @@ replies:
   available_enough: "Ja: {free} für {event}, {tickets} sind also zu haben. Möchten Sie buchen?"
   not_enough: "Leider nicht ganz: {free} für {event}, das reicht nicht für {tickets}. Nennen Sie weniger Karten, oder sagen Sie „Was läuft?“."
   category_free: "{category}: {free}, {price}"
-  sold_out: "{event} ist im Moment leider ausverkauft. Plätze kommen zurück, wenn eine Reservierung endet oder jemand storniert; es lohnt sich also, wieder zu fragen. „Was läuft?“ zeigt die anderen Veranstaltungen."
+  sold_out: "{event} ist an diesem Termin leider ausverkauft."
+  waitlist_how: "Eine Warteliste hat ein Termin, sobald zu wenige Plätze frei sind."
   waitlist: "Sie können sich in die Warteliste eintragen: `usher waitlist join {event_id} --count N`."
   one_free: "1 freier Platz"
   many_free: "{count} freie Plätze"
@@ -88,19 +106,26 @@ replies:
   prices_without_sale: "Die Karten kosten:\n{lines}"
   kind_line: "{kind} (`--kind {kind_id}`): {prices} {proof}"
   kind_proof: "(Nachweis am Einlass)"
-  kinds_exist: "Das sind Karten zum vollen Preis; sagen Sie „ermäßigt“ für die anderen Arten ({kinds})."
+  kind_prices: "Neben dem vollen Preis gibt es:\n{lines}\nSagen Sie mir, wie viele Sie von welcher Art brauchen."
+  kinds_vary: "Neben dem vollen Preis gibt es diese Kartenarten: {kinds}. Nennen Sie mir eine Veranstaltung, dann sage ich Ihnen die Preise."
+  kinds_exist: "Das sind Karten zum vollen Preis; sagen Sie mir, wie viele eine andere Art haben sollen ({kinds})."
+  kinds_held: "Wie gewünscht ist {kinds} dabei."
+  code_how: "Einen Rabatt- oder Vorverkaufscode schreiben Sie hinter das Wort „Code“, etwa „Code ABC123“, oder geben ihn an der Kasse unter „Sie haben einen Code?“ ein."
+  code_meant: "Wenn das Ihr Code ist, senden Sie bitte „Code {code}“."
+  code_noted: "Den Code {code} probiere ich, sobald ich Plätze für Sie freihalte."
+  code_applied: "Der Code {code} ist eingelöst."
+  code_refused: "{code} konnte ich nicht einlösen. {sentence} Ohne den Code:"
   no_kinds: "Für {event} gibt es keine ermäßigten Karten, deshalb gilt der volle Preis."
   choose_kinds: "{tickets} für {event}, {date}: {seats}, bisher {total}. Gebucht ist noch nichts, und ich halte die Plätze bis {until} frei. Neben dem vollen Preis gibt es:\n{lines}\nSo wählen Sie für jeden Platz die Art und bezahlen: `usher book {event_id} --hold {hold} --kind ART,… --card`, mit `full` für den vollen Preis. Oder sagen Sie „Voller Preis“."
   category_price: "{category}: {price}"
   price_from: "ab {price}"
-  price_some_free: "manche Plätze kostenlos, andere ab {price}"
   free_of_charge: "kostenlos"
 
   ask: "{question}"
   ask_availability: "Gibt es noch Karten für {event}?"
   refused: "{sentence}"
   unavailable: "{sentence}"
-  too_many: "Für {event} kann ich höchstens {tickets} auf einmal buchen. Wie viele möchten Sie?"
+  too_many: "Für {event} kann ich höchstens {tickets} auf einmal buchen; größeren Gruppen hilft die Theaterkasse. Wie viele möchten Sie?"
   seat_unknown: "{seats} gibt es bei {event} nicht. Welche Plätze möchten Sie stattdessen?"
   seat_ambiguous: "{seats} gibt es mehr als einmal: {sections}. Was davon meinen Sie?"
   seats_taken: "Nicht mehr zu haben: {seats}."
@@ -117,12 +142,12 @@ replies:
   wish_unsupported: "Ich kann Plätze nur nach Preis, Bereich, Reihe und Gang aussuchen; für alles andere nennen Sie bitte die Plätze."
   accessible_unknown: "Ich weiß nicht, welche Plätze bei {event} für einen Rollstuhl geeignet sind, und habe deshalb keine ausgesucht. Die Theaterkasse weiß es und hilft gern."
   accessible_too_few: "{tickets} mit Platz für einen Rollstuhl kann ich bei {event} nicht anbieten. Die Theaterkasse hilft gern."
-  confirm_booking: "{tickets} für {event}, {date}, {venue}: {seats}, {prices}. Zusammen {total}, bezahlt mit {payment}. Ich halte die Plätze bis {until} Uhr für Sie frei. Soll ich das buchen?"
+  confirm_booking: "{tickets} für {event}, {date}, {venue}: {seats}, {prices}. Zusammen {total}, bezahlt mit {payment}. Ich halte die Plätze bis {until} Uhr für Sie frei. Bei Karten für einen festen Termin besteht kein gesetzliches Widerrufsrecht. Soll ich das zahlungspflichtig bestellen?"
   confirm_free_booking: "{tickets} für {event}, {date}, {venue}: {seats}. Der Eintritt ist kostenlos. Zu bezahlen ist nichts. Ich halte die Plätze bis {until} Uhr für Sie frei. Soll ich das buchen?"
   confirm_booking_again: "Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Soll ich genau das buchen: {tickets} für {event}, {date}, {seats}, {total}? Bitte sagen Sie „Ja“ oder „Nein“."
   total: "zusammen {total}"
   booking_paused: "Das eilt nicht. Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Wenn Sie sie möchten ({total}), sagen Sie „Ja“ oder „Buchen“."
-  button_pay: "Zahlungspflichtig buchen: {total}"
+  button_pay: "Zahlungspflichtig bestellen: {total}"
   button_book_free: "Kostenlose Karten buchen"
   button_cancel: "Stornieren und {total} erstatten"
   button_cancel_free: "Buchung stornieren"
@@ -131,6 +156,8 @@ replies:
   link_other_payment: "Anders bezahlen"
   link_payment: "Zahlung ansehen"
   link_booking: "Buchung öffnen"
+  link_event: "Plätze im Saalplan wählen"
+  link_find_tickets: "Karten per E-Mail erhalten"
   price_each: "je {price}"
   price_of_some: "{count} zu {price}"
   price_of_some_free: "{count} kostenlos"
@@ -214,6 +241,13 @@ replies:
   booking_kept: "Gut, Ihre Buchung bleibt, wie sie ist."
 
   password_forgotten: "Wählen Sie im Shop „Anmelden“ und dann „Passwort vergessen?“. Hilft das nicht, fragen Sie bitte die Theaterkasse."
+  account_optional: "Ein Konto brauchen Sie nur, wenn eine Veranstaltung es verlangt: Sie können als Gast kaufen, und der Link zu Ihren Karten öffnet die Buchung ohne Anmeldung."
+  admission: "Jede Karte gilt für eine Person, die am Einlass ihren Code zeigt. Verlangt die Kartenart einen Nachweis, bringen Sie ihn mit. Alles Weitere weiß die Theaterkasse."
+  refund_time: "Eine Erstattung geht von selbst auf die Karte, mit der bezahlt wurde. Bis die Bank sie zeigt, können einige Tage vergehen; den Stand sehen Sie auf der Seite der Buchung."
+  no_vouchers: "Geschenkgutscheine verkauft und nimmt dieser Shop nicht. Bitte fragen Sie die Theaterkasse, ob es dort welche gibt."
+  pay_later: "Hier bezahlen Sie gleich beim Buchen mit Karte, und ich kann Plätze nur einige Minuten freihalten. Ob Sie reservieren und später zahlen können, weiß die Theaterkasse."
+  if_cancelled: "Wird eine Veranstaltung abgesagt, werden ihre Buchungen voll erstattet, ohne dass jemand danach fragen muss."
+  seat_map: "Sie können die Plätze selbst im Saalplan auf der Seite der Veranstaltung wählen oder sie hier nennen, zum Beispiel „Reihe F, Plätze 7 und 8“."
   receipt: "Den Beleg finden Sie im Shop auf der Seite der Buchung, und `usher receipt` gibt ihn aus."
   booking_number: "Die Buchungsnummer steht auch auf jeder Karte."
   numbered_booking: "Ihre Buchung {number}: {line}."
@@ -231,9 +265,9 @@ replies:
 
 # Diese ersetzen eine Antwort auf den Seiten für Käufer, die Schaltflächen und eine Kasse haben.
 in_page:
-  waitlist: "Wenn Sie sich in die Warteliste eintragen, bieten wir Ihnen frei werdende Plätze per E-Mail an."
+  waitlist: "Die Warteliste braucht nur Ihre E-Mail-Adresse: Dorthin bieten wir Ihnen frei werdende Plätze an."
   payment_methods: "Mit Kredit- und Debitkarte. Sie geben Ihre an der Kasse ein, oder ich nehme eine, die Sie gespeichert haben; die Summe sehen Sie immer vorher. Für kostenlose Karten brauchen Sie keine."
-  delivery: "Sie müssen auf nichts warten: Sobald eine Buchung bestätigt ist, stehen Ihre Karten mit ihren Codes oben auf dieser Seite unter „Meine Karten“. Zeigen Sie jeden Code am Einlass."
+  delivery: "Ihre Karten stehen auf der Seite der Buchung, unter „Meine Karten“. Zeigen Sie jeden Code am Einlass, auf dem Handy oder auf Papier."
   confirm_booking_again: "Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei: {tickets} für {event}, {date}, {seats}, {total}. Zum Buchen drücken Sie bitte die Schaltfläche."
   booking_paused: "Das eilt nicht. Gebucht ist noch nichts, und ich halte die Plätze bis {until} Uhr frei. Wenn Sie sie möchten ({total}), drücken Sie die Schaltfläche."
   no_payment_method: "{tickets} für {event}, {date}: {seats}, zusammen {total}. Ich halte die Plätze bis {until} Uhr für Sie frei. Bezahlen können Sie an der Kasse."
@@ -247,10 +281,13 @@ in_page:
   payment_authorizing: "Ihre Bank möchte, dass Sie die Zahlung von {total} für {event} bestätigen. Bitte tun Sie das an der Kasse, und zahlen Sie nicht noch einmal."
   payment_cancel_hint: "Beenden können Sie die Zahlung auf ihrer Seite."
   confirm_cancellation_again: "Storniert ist noch nichts. Um die ganze Buchung für {event}, {seats}, zu stornieren, drücken Sie bitte die Schaltfläche. {refund}"
-  whole_booking_only: "Storniert ist nichts: Ich kann nur eine ganze Buchung stornieren. Einzelne Karten von {seats} geben Sie auf der Seite der Buchung zurück."
+  whole_booking_only: "Einzelne Karten von {seats} geben Sie auf der Seite der Buchung zurück: Wählen Sie „Diese Karte zurückgeben“, und Sie sehen vorher die Erstattung. Storniert ist nichts."
   kind_line: "{kind}: {prices} {proof}"
   choose_kinds: "{tickets} für {event}, {date}: {seats}, bisher {total}. Gebucht ist noch nichts, und ich halte die Plätze bis {until} frei. Neben dem vollen Preis gibt es:\n{lines}\nDie Art jeder Karte wählen Sie an der Kasse."
   cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist, solange Sie nicht die Schaltfläche drücken."
+  bookings_need_session: "Ohne Anmeldung sehe ich Ihre Buchungen hier nicht. Auf der Seite einer Buchung können Sie einzelne oder alle Karten zurückgeben, eine weitersenden und den Beleg holen."
+  no_bookings: "Ich sehe hier keine Buchungen von Ihnen."
+  pay: "Sie bezahlen mit Karte an der Kasse, sobald ich Plätze für Sie freihalte. Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“."
 
 # Warum eine Buchung oder Stornierung fehlgeschlagen ist, und was dann zu tun ist.
 refusals:
@@ -324,7 +361,7 @@ suggestions:
   out_of_scope: ["Hilfe", "Was läuft?"]
   no_events_match: ["Was läuft?"]
   event_gone: ["Was läuft?"]
-  event_cancelled: ["Was läuft?", "Meine Buchungen"]
+  event_cancelled: ["Andere Termine", "Was läuft?", "Meine Buchungen"]
   sale_not_started: ["Was läuft?"]
   sale_paused: ["Was läuft?"]
   sale_ended: ["Was läuft?"]
@@ -352,15 +389,10 @@ suggestions:
   confirm_free_cancellation: ["Ja", "Nein"]
   hold_expired_meanwhile: ["Buche das", "Vergiss es"]
   confirmation_outdated: ["Meine Buchungen", "Was läuft?"]
-  cancellation_policy: ["Buchung stornieren"]
-  change_booking: ["Meine Buchungen", "Buchung stornieren"]
-  transfer_or_sell: ["Buchung stornieren"]
-  delivery: ["Meine Buchungen"]
   human_agent: ["Meine Buchungen"]
   smalltalk: ["Was läuft?", "Hilfe"]
   unsure: ["Was läuft?", "Vergiss es"]
-  refund_policy: ["Buchung stornieren"]
-  sold_out: ["Was läuft?"]
+  sold_out: ["Andere Termine", "Was läuft?"]
   booking_paused: ["Ja", "Vergiss es"]
   cancellation_paused: ["Ja", "Vergiss es"]
   outcome_pending: ["Ja", "Meine Buchungen"]
@@ -369,3 +401,8 @@ suggestions:
   payment_status: ["Meine Buchungen"]
   payment_ended: ["Buche das", "Vergiss es"]
   booked_free: ["Meine Buchungen"]
+  one_event: ["1 Karte", "2 Karten"]
+  cancellation_policy: ["Buchung stornieren"]
+  change_booking: ["Meine Buchungen", "Buchung stornieren"]
+  delivery_by_mail: ["Meine Buchungen"]
+  code_meant: ["Code {code}"]

@@ -7,15 +7,18 @@ replies:
   help: >-
     I can tell you what's on ("What's on this weekend?"), check seats ("Any seats left for …?") and prices, book tickets
     ("Two tickets for …"), show your bookings and cancel one. I always read a booking back before I make it; "stop" drops what we are doing.
-  refund_policy: "When you cancel a booking here, its seats are freed at once and what you paid goes back to the card you paid with. Each event has a deadline for that, and some keep their fees; I name the sum first. To begin, say \"cancel my booking\"."
-  cancellation_policy: "You can cancel a booking here until its event's deadline, if no ticket of it was used. Then what you paid goes back to the card, less the fees if the event keeps them; I name the sum first. To begin, say \"cancel my booking\"."
-  change_booking: "I can't change a booking, but until the event's deadline I can cancel it and book anew: say \"cancel my booking\", and then what you would like instead. Your seats are not kept in between, so look first whether there are others."
-  transfer_or_sell: "Whoever shows a ticket's code first gets in, so you can send somebody the ticket's PDF or a picture of its code. Keep the booking's link to yourself: it can also cancel. I can't send or resell tickets for you. If nobody can use them, say \"cancel my booking\": until the event's deadline you get your money back, less any fees that it keeps."
+  cancellation_policy: "Until its event's deadline you can return unused tickets: single ones with \"Return this ticket\" on the booking's page, or all if you say \"cancel my booking\". What you paid goes back to the card, less the fees if the event keeps them; you see the sum first."
+  change_booking: "I can't change a booking, but the people at the box office can exchange tickets. Or book the new seats first, and return the old ones on the booking's page before the event's deadline."
+  transfer_or_sell: "You can pass a ticket on: choose \"Send to a friend\" below it on the booking's page. They get it by email with a new code, and yours stops working. We don't resell tickets, but you can return them there until the event's deadline."
+  transfer_without_mail: "This shop sends no email, so it can't send a ticket on. Please ask the people at the box office."
   pay: "You pay when you book, never separately: say what you would like, for example \"two tickets for …\", and I read the total back before anything is charged."
   payment_methods: "Credit and debit cards. Choose one when you start the chat (`usher chat --card`, or the `payment_method` field of the message); I always read back what will be charged. Free tickets need no card."
-  delivery: "There is nothing to wait for: a booking is valid as soon as I confirm it, and you find it under \"my bookings\". At the entrance, show each ticket's code (`usher tickets`, or in the browser)."
+  delivery: "Your tickets are on the booking's page in the shop, and `usher tickets` prints them. At the entrance, show each ticket's code."
+  delivery_by_mail: "Tickets come by email, and are on the booking's page under \"My tickets\". Show each code at the entrance, on your phone or on paper. If no email has come, look in the spam folder, and check the address on that page."
+  wrong_address: "Open the booking in the browser in which you bought it, and choose \"Wrong address?\": the tickets are sent again, and the old link stops working. If you don't see that, the people at the box office can correct the address."
+  find_tickets: "The link in the mail with your tickets opens a booking on any device, and we can send it again."
   privacy_policy: "I keep what a booking needs: your account, your seats, what was paid. I never see card numbers, and this conversation is deleted after an hour without a message."
-  human_agent: "The people at the box office will gladly help you. I can't connect you from here, but what we did so far is under \"my bookings\" for them to see."
+  human_agent: "The people at the box office will gladly help you. I can't connect you from here."
   smalltalk: "I'm the box office assistant, a program, and better at tickets than at small talk. What would you like to see?"
   unsure: "No hurry. Say \"what's on\" to look around, or \"stop\" to drop what we are doing."
   repeat: "{text}"
@@ -35,29 +38,43 @@ replies:
   no_events: "Nothing is on sale at the moment. Please look in again later."
   no_events_match: "I found nothing like that on sale. Say \"what's on\" to see everything."
   event_not_found: "I found no event called \"{name}\"."
-  place_not_found: "I don't know \"{name}\" as a place or period of our programme, so I searched without it."
+  place_not_found: "I don't know \"{name}\" from our programme, so I searched without it."
+  none_for_age: "No event is marked as suitable for that age."
+  nothing_that_day: "I found nothing on sale then. The nearest dates are:\n{lines}"
   not_at_that_time: "I found no performance at that time of day."
   cheapest_first: "The cheapest comes first."
   events_found: "Here is what I found:\n{lines}"
   event_line: "{event}: {date}, {venue}, {price}"
   event_line_city: "{event}: {date}, {venue}, {city}, {price}"
-  more_events: "… and {count} more. A day or a city narrows it down."
+  more_events: "… and {count} more. A day or a month narrows it down."
+  one_event: "{lines}\nHow many tickets would you like?"
+  which_date: "{lines}\nWhich date would you like?"
+  production_line: "{event}: {period}, {price}"
+  short_date: "{weekday} {day} {month}, {time}"
+  short_day: "{day} {month}"
+  choose_option: "Option {number}"
   which_event: "Which of these do you mean?\n{lines}"
   other_days: "{event} isn't on sale for that day or place. It is for these; which would you like?\n{lines}"
   choice_line: "{number}. {line}"
   event_gone: "That event is no longer on sale. Say \"what's on\" to see what is."
   event_cancelled: "{event}, {date}, is cancelled. Its bookings are refunded in full, without anybody having to ask."
-  sale_not_started: "The sale for {event}, {date}, opens on {opens}. Until then I can't hold any seats."
+  sale_not_started: "The sale for {event}, {date}, opens on {opens}. Until then I can hold seats only with a presale code."
   sale_paused: "The sale for {event}, {date}, is paused, so I can't hold any seats. Please try again later."
   sale_ended: "The sale for {event}, {date}, has ended. The box office may still have seats at the door."
   listed_cancelled: "cancelled"
   listed_not_started: "on sale from {opens}"
   listed_paused: "the sale is paused"
   listed_ended: "the sale has ended"
+  listed_sold_out: "sold out"
+  listed_age: "{price}, ages {age}+"
 
   visitor_answer: "{lines}"
-  visitor_length: "{event} lasts {minutes} minutes, until about {end}."
-  visitor_doors: "The doors for {event} open at {time}."
+  visitor_length: "{event} lasts {minutes} minutes, from {start} until about {end}."
+  visitor_doors: "The doors for {event} open at {time}, and it starts at {start}."
+  visitor_age: "{event} is for ages {age} and up."
+  visitor_no_age: "No minimum age is stated for {event}."
+  visitor_fee: "Every price that I name includes fees and VAT. Nothing is added at the checkout."
+  visitor_quote: "{event}: {text}"
   visitor_address: "{venue} is here: {text}"
   visitor_parking: "Parking at {venue}: {text}"
   visitor_access: "Accessibility of {venue}: {text}"
@@ -78,7 +95,8 @@ replies:
   available_enough: "Yes: {free} for {event}, so {tickets} can be had. Would you like to book?"
   not_enough: "Not quite: there are {free} for {event}, which is not enough for {tickets}."
   category_free: "{category}: {free}, {price}"
-  sold_out: "{event} is sold out at the moment, I'm sorry. Seats come back when a reservation ends or somebody cancels, so it is worth asking again; \"what's on\" shows the other events."
+  sold_out: "{event} is sold out on that date, I'm sorry."
+  waitlist_how: "A date has a waiting list once too few seats are left."
   waitlist: "You can join its waiting list: `usher waitlist join {event_id} --count N`."
   one_free: "1 free seat"
   many_free: "{count} free seats"
@@ -88,19 +106,26 @@ replies:
   prices_without_sale: "Tickets cost:\n{lines}"
   kind_line: "{kind} (`--kind {kind_id}`): {prices} {proof}"
   kind_proof: "(show proof at the entrance)"
-  kinds_exist: "These are full-price tickets; say \"reduced\" for the other kinds ({kinds})."
+  kind_prices: "Besides the full price there are:\n{lines}\nTell me how many of which kind you need."
+  kinds_vary: "Besides the full price there are these kinds of ticket: {kinds}. Name an event, and I'll tell you its prices."
+  kinds_exist: "These are full-price tickets; tell me how many should be of another kind ({kinds})."
+  kinds_held: "This includes {kinds}, as you asked."
+  code_how: "To use a discount or presale code, write it after the word \"code\", as in \"code ABC123\", or enter it under \"Have a code?\" at the checkout."
+  code_meant: "If that is your code, please send \"Code {code}\"."
+  code_noted: "I'll try the code {code} when I hold seats for you."
+  code_applied: "The code {code} is applied."
+  code_refused: "I couldn't use {code}. {sentence} Without it:"
   no_kinds: "{event} has no reduced tickets, so these are at the full price."
   choose_kinds: "{tickets} for {event}, {date}: {seats}, {total} as they stand. Nothing is booked yet, and I'm holding the seats until {until}. Besides the full price there are:\n{lines}\nTo choose a kind for each seat and pay: `usher book {event_id} --hold {hold} --kind KIND,… --card`, with `full` for the full price. Or say \"full price\"."
   category_price: "{category}: {price}"
   price_from: "from {price}"
-  price_some_free: "some seats free, others from {price}"
   free_of_charge: "free"
 
   ask: "{question}"
   ask_availability: "Are there any seats left for {event}?"
   refused: "{sentence}"
   unavailable: "{sentence}"
-  too_many: "For {event} I can book at most {tickets} at a time. How many would you like?"
+  too_many: "For {event} I can book at most {tickets} at a time; for a larger group, please ask the box office. How many would you like?"
   seat_unknown: "There is no seat {seats} at {event}. Which seats would you like instead?"
   seat_ambiguous: "There is more than one seat {seats}: {sections}. Which of these do you mean?"
   seats_taken: "{seats} can't be had any more."
@@ -131,6 +156,8 @@ replies:
   link_other_payment: "Pay another way"
   link_payment: "See the payment"
   link_booking: "Open the booking"
+  link_event: "Choose seats on the map"
+  link_find_tickets: "Get your tickets by email"
   price_each: "{price} each"
   price_of_some: "{count} at {price}"
   price_of_some_free: "{count} free"
@@ -214,6 +241,13 @@ replies:
   booking_kept: "Fine, your booking stays as it is."
 
   password_forgotten: "In the shop, choose \"Log in\" and then \"Forgot your password?\". If that doesn't help, please ask the people at the box office."
+  account_optional: "You need no account unless an event asks for one: you can buy as a guest, and the link to your tickets opens the booking without a login."
+  admission: "Each ticket admits one person, who shows its code at the entrance. If its kind needs proof, bring that too. For anything beyond that, please ask the people at the box office."
+  refund_time: "A refund goes to the card that paid, without your asking again. Banks can take several days to show it; the booking's page says how far it is."
+  no_vouchers: "This shop neither sells nor takes gift vouchers. Please ask the people at the box office whether they do."
+  pay_later: "Here you pay by card when you book, and I can hold seats for a few minutes only. To reserve seats and pay later, please ask the box office."
+  if_cancelled: "If an event is cancelled, its bookings are refunded in full, without anybody having to ask."
+  seat_map: "You can choose seats yourself on the map on the event's page, or name them here, for example \"row F, seats 7 and 8\"."
   receipt: "The receipt is on the booking's page in the shop, and `usher receipt` prints it."
   booking_number: "The booking number is also on each ticket."
   numbered_booking: "Your booking {number}: {line}."
@@ -231,9 +265,9 @@ replies:
 
 # These take the place of a reply in the buyers' pages, which have buttons and a checkout.
 in_page:
-  waitlist: "If you join the waiting list, seats that come back are offered to you by email."
+  waitlist: "The waiting list needs only your email address: seats that come back are offered to you there."
   payment_methods: "Credit and debit cards. You enter yours at the checkout, or I use one that you have saved; you always see the sum first. Free tickets need no card."
-  delivery: "There is nothing to wait for: your tickets and their codes are under \"My tickets\" at the top of this page as soon as a booking is confirmed. Show each code at the entrance."
+  delivery: "Your tickets are on the booking's page, under \"My tickets\". Show each code at the entrance, on your phone or on paper."
   confirm_booking_again: "Nothing is booked yet, and I'm holding the seats until {until}: {tickets} for {event}, {date}, {seats}, {total}. To book them, please press the button."
   booking_paused: "No hurry. Nothing is booked yet, and I'm holding the seats until {until}. When you want them ({total}), press the button."
   no_payment_method: "{tickets} for {event}, {date}: {seats}, {total} altogether. I'm holding the seats for you until {until}. You can pay for them at the checkout."
@@ -248,9 +282,12 @@ in_page:
   payment_cancel_hint: "You can end the payment on its page."
   confirm_cancellation_again: "Nothing is cancelled yet. To cancel the whole booking for {event}, {seats}, please press the button. {refund}"
   cancellation_paused: "No hurry. Your booking stays as it is, unless you press the button."
-  whole_booking_only: "Nothing is cancelled: I can cancel only a whole booking. You can return single tickets of {seats} on the booking's page."
+  whole_booking_only: "You can return single tickets of {seats} on the booking's page: choose \"Return this ticket\", and you see the refund first. Nothing is cancelled so far."
   kind_line: "{kind}: {prices} {proof}"
   choose_kinds: "{tickets} for {event}, {date}: {seats}, {total} as they stand. Nothing is booked yet, and I'm holding the seats until {until}. Besides the full price there are:\n{lines}\nYou choose the kind of each ticket at the checkout."
+  bookings_need_session: "I can't see your bookings here unless you log in. On a booking's page you can return single tickets or all, send one to a friend, and get the receipt."
+  no_bookings: "I see no bookings of yours here."
+  pay: "You pay by card at the checkout, once I hold seats for you. Say what you would like, for example \"two tickets for …\"."
 
 # Why a booking or cancellation failed, and what to do next.
 refusals:
@@ -324,7 +361,7 @@ suggestions:
   out_of_scope: ["Help", "What's on?"]
   no_events_match: ["What's on?"]
   event_gone: ["What's on?"]
-  event_cancelled: ["What's on?", "My bookings"]
+  event_cancelled: ["Other dates", "What's on?", "My bookings"]
   sale_not_started: ["What's on?"]
   sale_paused: ["What's on?"]
   sale_ended: ["What's on?"]
@@ -352,15 +389,10 @@ suggestions:
   confirm_free_cancellation: ["Yes", "No"]
   hold_expired_meanwhile: ["Book it", "Never mind"]
   confirmation_outdated: ["My bookings", "What's on?"]
-  cancellation_policy: ["Cancel my booking"]
-  change_booking: ["My bookings", "Cancel my booking"]
-  transfer_or_sell: ["Cancel my booking"]
-  delivery: ["My bookings"]
   human_agent: ["My bookings"]
   smalltalk: ["What's on?", "Help"]
   unsure: ["What's on?", "Never mind"]
-  refund_policy: ["Cancel my booking"]
-  sold_out: ["What's on?"]
+  sold_out: ["Other dates", "What's on?"]
   booking_paused: ["Yes", "Never mind"]
   cancellation_paused: ["Yes", "Never mind"]
   outcome_pending: ["Yes", "My bookings"]
@@ -369,3 +401,8 @@ suggestions:
   payment_status: ["My bookings"]
   payment_ended: ["Book it", "Never mind"]
   booked_free: ["My bookings"]
+  one_event: ["1 ticket", "2 tickets"]
+  cancellation_policy: ["Cancel my booking"]
+  change_booking: ["My bookings", "Cancel my booking"]
+  delivery_by_mail: ["My bookings"]
+  code_meant: ["Code {code}"]

@@ -13,14 +13,15 @@ import { OrderTerms } from './order-terms.js';
 /**
  * @param {object} props
  * @param {Action[]} props.actions
- * @param {(text: string, consent?: { confirmed: true, confirmationToken: string }) => void} props.onSend
+ * @param {(text: string, consent?: { confirmed: true, confirmationToken: string }, label?: string) => void} props.onSend
  * @param {() => void} props.onLeave called when a link opens a page
  */
 export function AssistantActions({ actions, onSend, onLeave }) {
   /** @param {Action} action */
   const control = ({ label, text = '', page, confirmationToken }) => {
     if (page) return html`<a class="quiet" href=${page} onClick=${onLeave}>${label}</a>`;
-    if (!confirmationToken) return html`<button class="quiet" onClick=${() => onSend(text)}>${label}</button>`;
+    if (!confirmationToken)
+      return html`<button class="quiet" onClick=${() => onSend(text, undefined, label)}>${label}</button>`;
     /** @param {MouseEvent} event */
     const confirm = (event) => {
       // The second click of a double click was meant for the button that stood here before.

@@ -1,6 +1,7 @@
 /** Sends messages to the assistant. Anybody can ask; a session is made only when seats are to be held. */
 import { call } from '../shared/rpc.js';
 import { isAccount, setUser, user, withBuyer, withSession } from '../shared/session.js';
+import { eventsOfCode, promoCode } from './kept-code.js';
 
 /** @import { SendMessageRequestJson, SendMessageResponseJson } from '@api/chatbot/v1/chatbot_service_pb.js' */
 
@@ -26,6 +27,13 @@ async function post(request) {
   // Somebody else has logged in, or out, since the conversation began.
   const isForeign = answer.templateId === 'not_conversation_owner' && request.conversation;
   return isForeign ? post({ ...request, conversation: '' }) : answer;
+}
+
+/** The tab's promo code, if it works anywhere. Sending another would count as a guess. */
+export async function usableCode() {
+  const code = promoCode.value;
+  const events = code ? await eventsOfCode(code).catch(() => undefined) : undefined;
+  return events?.size ? code : '';
 }
 
 /** @param {SendMessageRequestJson} request */

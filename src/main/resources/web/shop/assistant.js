@@ -5,7 +5,7 @@ import { Refusal } from '../shared/parts.js';
 import { SessionDeclined } from '../shared/session.js';
 import { language, w } from '../shared/words.js';
 import { AssistantActions } from './assistant-actions.js';
-import { sendMessage, shownAt } from './assistant-calls.js';
+import { sendMessage, shownAt, usableCode } from './assistant-calls.js';
 import { refreshReservations } from './holds.js';
 
 const MAX_MESSAGES = 100;
@@ -16,18 +16,20 @@ export function Assistant({ onClose }) {
   const [error, setError] = useState(null);
   const conversation = useRef({});
   const lastEvent = useRef(undefined);
+  const lastCode = useRef('');
   const log = useRef(null);
   const input = useRef(null);
   useEffect(() => {
-    log.current.scrollTop = log.current.scrollHeight;
-  }, [messages]);
+    // A long reply is read from its first line.
+    log.current.scrollTop = log.current.lastElementChild.offsetTop - log.current.offsetTop;
+  }, [messages, isBusy]);
   useEffect(() => input.current.focus(), []);
 
   const say = (message) => setMessages((all) => [...all, message].slice(-MAX_MESSAGES));
-  const send = async (text, consent) => {
+  const send = async (text, consent, label = text) => {
     if (isBusy || !text.trim()) return;
     const pressed = consent && last.actions.find((action) => action.confirmationToken);
-    say({ text: pressed?.label ?? text, isMine: true });
+    say({ text: pressed?.label ?? label, isMine: true });
     setBusy(true);
     setError(null);
     const shown = shownAt(location.pathname);
@@ -42,7 +44,11 @@ export function Assistant({ onClose }) {
       eventIsNew: shown.event !== lastEvent.current,
     };
     try {
-      const answer = await sendMessage(request);
+      const code = await usableCode();
+      // The conversation keeps a code, and one that was typed there replaces the tab's.
+      const isNew = code !== lastCode.current || request.eventIsNew;
+      const answer = await sendMessage({ ...request, promoCode: (isNew && code) || undefined });
+      lastCode.current = code;
       lastEvent.current = shown.event;
       conversation.current = { conversation: answer.conversation, confirmationToken: answer.confirmationToken };
       say({ text: answer.text, actions: answer.suggestedActions, booking: answer.booking });

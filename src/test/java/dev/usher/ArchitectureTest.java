@@ -134,7 +134,9 @@ class ArchitectureTest {
   void understandingAMessageCanChangeNothing() {
     allowOnly("chat.language chat.model chat.understanding", "seats");
     forbid(
-        in("chat.language chat.model chat.understanding chat.dialogue"),
+        in(
+            "chat.language chat.model chat.understanding chat.dialogue chat.rules"
+                + " chat.conversation"),
         in("replica").or(JavaClass.Predicates.simpleName("SeatGroups")));
   }
 

@@ -7,7 +7,7 @@ questions are answered from the newest booking:
     - { say: "where do I find my QR code?", hear: ["The Tempest"], link: /events/tempest/bookings/ }
     - { say: "what is my order number", hear: ["Your booking ", "number is also on each ticket"] }
     - { say: "can I get an invoice?", hear: ["receipt"], link: /events/tempest/bookings/ }
-    - { say: "how do I send one ticket to a friend?", hear: ["PDF"], bookings: ["tempest:A-3,A-4"] }
+    - { say: "how do I send one ticket to a friend?", hear: ["Send to a friend"], bookings: ["tempest:A-3,A-4"] }
     - { say: "I forgot my password", hear: ["Forgot your password?", "0113 496 0000"] }
     - { say: "when is the box office open?", hear: ["Mon-Fri 10-18"] }
     - { say: "I need a third seat beside ours", hear: ["Beside your seats", "1 ticket", "row A, seat 2"], button: ["Pay £45.00"] }
@@ -21,7 +21,7 @@ questions after the sale, in German:
     - { say: "Wo sind meine Karten?", hear: ["Reihe A, Plätze 3 und 4"], link: /events/tempest/bookings/ }
     - { say: "Wie lautet meine Buchungsnummer?", hear: ["Ihre Buchung "] }
     - { say: "Ich brauche eine Quittung", hear: ["Beleg"] }
-    - { say: "Kann ich eine Karte an meine Freundin schicken?", hear: ["PDF"] }
+    - { say: "Kann ich eine Karte an meine Freundin schicken?", hear: ["An jemanden senden"] }
     - { say: "Ich habe mein Passwort vergessen", hear: ["Passwort vergessen?", "Theaterkasse: 0113"] }
     - { say: "Gibt es noch zwei Plätze neben uns?", hear: ["Neben Ihren Plätzen", "Plätze 1 und 2"] }
 

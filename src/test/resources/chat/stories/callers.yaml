@@ -3,8 +3,8 @@ a visitor asks, and goes on with a session:
   steps:
     - { say: "what's on?", as: visitor, hear: ["Hamlet", "The Tempest"] }
     - { say: "how much is the Tempest?", as: visitor, hear: ["£45.00"] }
-    - { say: "my bookings", as: visitor, hear: ["not logged in"] }
-    - { say: "did my payment go through?", as: visitor, hear: ["not logged in"] }
+    - { say: "my bookings", as: visitor, hear: ["unless you log in"] }
+    - { say: "did my payment go through?", as: visitor, hear: ["unless you log in"] }
     - { say: "two tickets please", as: visitor, wants_seats: 2, hear: ["log in"], free: 16 }
     - { say: "two tickets please", button: ["Pay £90.00"], free: 14 }
     - { say: "Yes", press: 1, as: visitor, hear: ["another user"], bookings: [] }

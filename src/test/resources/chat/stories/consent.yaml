@@ -47,7 +47,7 @@ a change after a pause is read back as a question:
 in German:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"] }
+    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das zahlungspflichtig bestellen"] }
     - { say: "Das ist ja Wucher", never: ["Erledigt"], bookings: [] }
     - { say: "klingt gut, aber ich frag erst nach", hear: ["Gebucht ist noch nichts"], bookings: [] }
     - { say: "ok danke", never: ["Erledigt", "?"], bookings: [] }

@@ -82,7 +82,7 @@ who comes along is counted, in German:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest", hear: ["2 Karten"] }
-    - { say: "Moment, meine Schwester kommt auch mit", hear: ["3 Karten", "Soll ich das buchen"], bookings: [] }
+    - { say: "Moment, meine Schwester kommt auch mit", hear: ["3 Karten", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }
 
 a weekday after a list is a day of what was listed:
   - { say: "what's on?", hear: ["Hamlet"] }

@@ -11,7 +11,7 @@ what is on at a weekend, then another day:
   - { say: "What about 16 January?", hear: ["Jazz"], never: ["Hamlet"], intent: inform }
 
 nothing that day:
-  - { say: "what's on tomorrow", hear: ["nothing like that"], suggests: ["What's on?"] }
+  - { say: "what's on tomorrow", hear: ["nothing on sale then", "1. Hamlet: Friday 9 January"], never: ["Tempest"] }
 
 when something starts:
   - { say: "When does the Tempest start?", hear: ["Sunday 1 February 2026, 19:30"] }

@@ -3,7 +3,7 @@
 alles auf einmal:
   language: de
   steps:
-    - { say: "Ich möchte zwei Karten für The Tempest buchen", intent: book_tickets, hear: ["2 Karten für The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr, Corn Hall: Stalls, Reihe A, Plätze 3 und 4", "je 45,00 £", "Zusammen 90,00 £", "Ihrer Visa, die auf 4242 endet", "bis 00:10 Uhr", "Soll ich das buchen?"], bookings: [], suggests: ["Ja", "Nein"] }
+    - { say: "Ich möchte zwei Karten für The Tempest buchen", intent: book_tickets, hear: ["2 Karten für The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr, Corn Hall: Stalls, Reihe A, Plätze 3 und 4", "je 45,00 £", "Zusammen 90,00 £", "Ihrer Visa, die auf 4242 endet", "bis 00:10 Uhr", "Soll ich das zahlungspflichtig bestellen?"], bookings: [], suggests: ["Ja", "Nein"] }
     - { say: "Ja, bitte", intent: affirm, hear: ["Erledigt", "Stalls, Reihe A, Plätze 3 und 4", "Abgebucht: 90,00 £", "events/tempest/bookings/b"], bookings: ["tempest:A-3,A-4"] }
     - { say: "Ja", hear: ["nichts zu bestätigen"], bookings: ["tempest:A-3,A-4"] }
 
@@ -63,14 +63,14 @@ noch keine Karte zum Bezahlen:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest", card: none, hear: ["Mit welcher Karte", "1. American Express", "90,00 £"], bookings: [] }
-    - { say: "Buche das", hear: ["Soll ich das buchen"], bookings: [] }
+    - { say: "Buche das", hear: ["Soll ich das zahlungspflichtig bestellen"], bookings: [] }
     - { say: "ja", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 eine Karte statt eines Ja:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", card: pm_amex, hear: ["auf 0005 endet", "Soll ich das buchen"], free: 14 }
-    - { say: "Meine Karte 4242", card: none, intent: inform, hear: ["2 Karten für The Tempest", "Ihrer Visa, die auf 4242 endet", "Soll ich das buchen"], free: 14, bookings: [] }
+    - { say: "Zwei Karten für The Tempest", card: pm_amex, hear: ["auf 0005 endet", "Soll ich das zahlungspflichtig bestellen"], free: 14 }
+    - { say: "Meine Karte 4242", card: none, intent: inform, hear: ["2 Karten für The Tempest", "Ihrer Visa, die auf 4242 endet", "Soll ich das zahlungspflichtig bestellen"], free: 14, bookings: [] }
     - { say: "ja", card: none, hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 eine Karte, die zur Wahl steht, und eine, die es nicht gibt:
@@ -78,33 +78,33 @@ eine Karte, die zur Wahl steht, und eine, die es nicht gibt:
   steps:
     - { say: "Zwei Karten für The Tempest", card: none, hear: ["Mit welcher Karte"], free: 14 }
     - { say: "Meine Karte 1234", card: none, hear: ["Eine solche Karte haben Sie hier nicht", "Mit welcher Karte"], free: 14 }
-    - { say: "Nehmen Sie die Visa", card: none, hear: ["Ihrer Visa, die auf 4242 endet", "Soll ich das buchen"], free: 14 }
-    - { say: "lieber mit der Karte die auf 0005 endet", card: none, hear: ["auf 0005 endet", "Soll ich das buchen"], free: 14, bookings: [] }
+    - { say: "Nehmen Sie die Visa", card: none, hear: ["Ihrer Visa, die auf 4242 endet", "Soll ich das zahlungspflichtig bestellen"], free: 14 }
+    - { say: "lieber mit der Karte die auf 0005 endet", card: none, hear: ["auf 0005 endet", "Soll ich das zahlungspflichtig bestellen"], free: 14, bookings: [] }
 
 eine andere Anzahl:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest", hear: ["90,00 £"], free: 14 }
-    - { say: "Nein, doch lieber drei", hear: ["3 Karten", "135,00 £", "Soll ich das buchen"], bookings: [], free: 13 }
+    - { say: "Nein, doch lieber drei", hear: ["3 Karten", "135,00 £", "Soll ich das zahlungspflichtig bestellen"], bookings: [], free: 13 }
     - { say: "Ja", hear: ["Erledigt", "135,00 £"], bookings: ["tempest:A-1,A-2,A-3"] }
 
 ein anderer Tag:
   language: de
   steps:
     - { say: "Zwei Karten für Hamlet am 9. Januar", hear: ["Freitag, 9. Januar"] }
-    - { say: "lieber am 10. Januar", hear: ["Samstag, 10. Januar", "Soll ich das buchen"] }
+    - { say: "lieber am 10. Januar", hear: ["Samstag, 10. Januar", "Soll ich das zahlungspflichtig bestellen"] }
 
 erst nein, dann weniger:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"], free: 14 }
+    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das zahlungspflichtig bestellen"], free: 14 }
     - { say: "Nein", intent: deny, hear: ["nichts gebucht"], bookings: [], free: 16 }
     - { say: "eine Karte", hear: ["1 Karte für The Tempest"] }
 
 Stopp:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"], free: 14 }
+    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das zahlungspflichtig bestellen"], free: 14 }
     - { say: "Vergiss es", intent: abort, hear: ["fallen lassen"], free: 16 }
     - { say: "Ja", hear: ["nichts zu bestätigen"], bookings: [] }
 
@@ -118,8 +118,8 @@ andere Plätze:
 eine Frage zwischendurch wird beantwortet:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"] }
-    - { say: "Was kostet eine Karte für Hamlet am 9. Januar?", intent: ask_price, hear: ["Premium: 45,00 £", "Zurück zu dem, wo wir waren: 2 Karten für The Tempest", "Soll ich das buchen"], bookings: [] }
+    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das zahlungspflichtig bestellen"] }
+    - { say: "Was kostet eine Karte für Hamlet am 9. Januar?", intent: ask_price, hear: ["Premium: 45,00 £", "Zurück zu dem, wo wir waren: 2 Karten für The Tempest", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }
     - { say: "Ja", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 eine Frage, während nach der Anzahl gefragt wird:
@@ -133,7 +133,7 @@ ein Ja, nachdem die Zeit um ist:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest", hear: ["bis 00:10 Uhr"] }
-    - { say: "Ja", after_minutes: 11, hear: ["die ist um", "bis 00:21 Uhr", "Soll ich das buchen"], bookings: [] }
+    - { say: "Ja", after_minutes: 11, hear: ["die ist um", "bis 00:21 Uhr", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }
     - { say: "Ja", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 Unsinn mitten im Formular:
@@ -146,26 +146,26 @@ Unsinn mitten im Formular:
 zwei Karten, abgelehnt und mit einer anderen bezahlt:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", card: pm_poor, hear: ["Soll ich das buchen"] }
+    - { say: "Zwei Karten für The Tempest", card: pm_poor, hear: ["Soll ich das zahlungspflichtig bestellen"] }
     - { say: "Ja", card: pm_poor, hear: ["abgelehnt", "nicht genug Geld", "Abgebucht wurde nichts"], bookings: [] }
-    - { say: "Buche das", hear: ["Visa", "Soll ich das buchen"], bookings: [] }
+    - { say: "Buche das", hear: ["Visa", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }
     - { say: "Ja", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 jemand anderes war schneller:
   language: de
   steps:
     - { say: "Zwei Karten für Hamlet am 9. Januar", hear: ["Stalls, Reihe A, Plätze 3 und 4"] }
-    - { say: "Ja", undone: SEAT_UNAVAILABLE, hear: ["Jemand anderes", "stattdessen anbieten", "Soll ich das buchen"], bookings: [] }
+    - { say: "Ja", undone: SEAT_UNAVAILABLE, hear: ["Jemand anderes", "stattdessen anbieten", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }
 
 kein Leiter, dann noch einmal Ja:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"] }
+    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das zahlungspflichtig bestellen"] }
     - { say: "Ja", undone: NO_LEADER, hear: ["noch einmal Ja"], suggests: ["Ja"], bookings: [] }
     - { say: "Ja", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 ein anderer Preis wird neu vorgelesen:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das buchen"] }
-    - { say: "Ja", undone: PRICE_CHANGED, hear: ["Der Preis hat sich gerade geändert", "Soll ich das buchen"], bookings: [] }
+    - { say: "Zwei Karten für The Tempest", hear: ["Soll ich das zahlungspflichtig bestellen"] }
+    - { say: "Ja", undone: PRICE_CHANGED, hear: ["Der Preis hat sich gerade geändert", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }

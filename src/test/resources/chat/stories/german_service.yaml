@@ -13,7 +13,7 @@ an einem Wochenende, dann an einem anderen Tag:
 nichts an diesem Tag:
   language: de
   steps:
-    - { say: "Was läuft morgen?", hear: ["nicht im Verkauf gefunden"], suggests: ["Was läuft?"] }
+    - { say: "Was läuft morgen?", hear: ["nichts im Verkauf", "1. Hamlet: Freitag, 9. Januar"] }
 
 freie Plätze an einem von zwei Abenden, und dann ein Ja:
   language: de
@@ -68,8 +68,8 @@ Regeln und Auskünfte:
   steps:
     - { say: "Wie sind die Stornobedingungen?", intent: cancellation_policy, hear: ["ohne die Gebühren"], suggests: ["Buchung stornieren"] }
     - { say: "Ich muss meine Buchung ändern", intent: change_booking, hear: ["Ändern kann ich eine Buchung nicht"] }
-    - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["weiterverkaufen kann ich Karten nicht"] }
-    - { say: "Wie bekomme ich meine Karten?", intent: delivery, hear: ["auf nichts warten"] }
+    - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["Einen Weiterverkauf gibt es nicht"] }
+    - { say: "Wie bekomme ich meine Karten?", intent: delivery, hear: ["kommen per E-Mail"] }
     - { say: "Was macht ihr mit meinen Daten?", intent: privacy_policy, hear: ["Kartennummern sehe ich nie"] }
     - { say: "Welche Zahlungsarten gibt es?", intent: payment_methods, hear: ["Kredit- und Debitkarte"] }
     - { say: "Meine Zahlung wurde abgelehnt", intent: payment_issue, hear: ["keine offene Zahlung"] }

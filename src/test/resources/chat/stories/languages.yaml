@@ -15,7 +15,7 @@ one word is not enough to be followed:
 
 asked for in the middle of a booking:
   - { say: "two tickets for the Tempest", language: en, hear: ["Shall I book"], free: 14 }
-  - { say: "auf Deutsch bitte", language: de, hear: ["Gern, ab jetzt auf Deutsch", "2 Karten für The Tempest, Sonntag, 1. Februar", "Soll ich das buchen?"], free: 14, bookings: [] }
+  - { say: "auf Deutsch bitte", language: de, hear: ["Gern, ab jetzt auf Deutsch", "2 Karten für The Tempest, Sonntag, 1. Februar", "Soll ich das zahlungspflichtig bestellen?"], free: 14, bookings: [] }
   - { say: "Ja", token: 1, language: de, hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
 asked for while something is asked:

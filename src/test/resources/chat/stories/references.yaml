@@ -22,7 +22,7 @@ a booking by its place in the list, and only as a whole:
   - { say: "yes", hear: ["Done"] }
   - { say: "my bookings", hear: ["Hamlet"] }
   - { say: "cancel the second one", hear: ["Cancel The Tempest"] }
-  - { say: "do I get everything back?", hear: ["what you paid"] }
+  - { say: "do I get everything back?", hear: ["What you paid"] }
   - { say: "yes but only one of them", hear: ["only a whole booking", "Nothing is cancelled"] }
 
 that is the only event listed:

@@ -15,13 +15,13 @@ how far a refund is:
   - { say: "Where is my refund?", hear: ["The Tempest", "on its way back"], intent: refund_status }
 
 a booking is not changed but cancelled and made anew:
-  - { say: "I need to change my booking", hear: ["can't change a booking", "cancel"], intent: change_booking }
+  - { say: "I need to change my booking", hear: ["can't change a booking", "exchange tickets"], intent: change_booking }
 
 tickets are not resold:
-  - { say: "Can I sell my tickets?", hear: ["can't send or resell"], intent: transfer_or_sell }
+  - { say: "Can I sell my tickets?", hear: ["don't resell"], intent: transfer_or_sell }
 
 delivery:
-  - { say: "How will I get my tickets?", hear: ["nothing to wait for"], intent: delivery }
+  - { say: "How will I get my tickets?", hear: ["come by email"], intent: delivery }
 
 privacy:
   - { say: "What is your privacy policy?", hear: ["I never see card numbers"], intent: privacy_policy }

@@ -7,7 +7,7 @@ help:
   - { say: "What can you do?", hear: ["what's on"], intent: help }
 
 refunds:
-  - { say: "What is your refund policy?", hear: ["what you paid goes back"], intent: refund_policy }
+  - { say: "What is your refund policy?", hear: ["What you paid goes back"], intent: refund_policy }
 
 out of scope:
   - { say: "What's the weather like?", hear: ["beyond me"], intent: out_of_scope }

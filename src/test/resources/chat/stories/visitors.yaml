@@ -25,16 +25,16 @@ where the seats are, in German:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest", hear: ["Stalls, Reihe A, Plätze 3 und 4"] }
-    - { say: "Wo sind die Plätze denn genau?", hear: ["Reihe A, Plätze 3 und 4: mit Blick zur Bühne in der Mitte", "Soll ich das buchen"], bookings: [] }
+    - { say: "Wo sind die Plätze denn genau?", hear: ["Reihe A, Plätze 3 und 4: mit Blick zur Bühne in der Mitte", "Soll ich das zahlungspflichtig bestellen"], bookings: [] }
     - { say: "Wie weit ist das von der Bühne?", hear: ["Reihe 1 von 2"], bookings: [] }
 
 whether a refund is possible, before anything is paid:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
-  - { say: "do I get my money back or not", hear: ["what you paid goes back", "Shall I book"], bookings: [] }
+  - { say: "do I get my money back or not", hear: ["What you paid goes back", "Shall I book"], bookings: [] }
   - { say: "yes", hear: ["Done"] }
 
 what is not known is not answered with something else:
-  - { say: "do you sell gift vouchers?", hear: ["don't know that"] }
+  - { say: "do you sell gift vouchers?", hear: ["neither sells nor takes"] }
   - { say: "who wrote the Tempest?", hear: ["don't know that"] }
 
 complaints go to a person:

@@ -27,7 +27,7 @@ seats for other wishes are asked for in German too:
   language: de
   steps:
     - { say: "Zwei Karten für The Tempest, aber höchstens 30 Pfund pro Karte", hear: ["je 25,00 £"] }
-    - { say: "lieber weiter vorne", hear: ["Weiter vorne habe ich nichts gefunden", "je 25,00 £", "Soll ich das buchen"] }
+    - { say: "lieber weiter vorne", hear: ["Weiter vorne habe ich nichts gefunden", "je 25,00 £", "Soll ich das zahlungspflichtig bestellen"] }
     - { say: "die besten Plätze bitte", hear: ["Stalls, Reihe A, Plätze 3 und 4"] }
     - { say: "Geht es noch billiger?", hear: ["je 25,00 £"] }
     - { say: "im Parkett", hear: ["Reihe A"] }

@@ -2,21 +2,21 @@ package dev.usher.chat;
 
 import static java.util.stream.Collectors.toMap;
 
+import com.google.common.collect.ImmutableListMultimap;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.TurnCheck;
-import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
-import dev.usher.chat.dialogue.Conversation;
-import dev.usher.chat.dialogue.DialogueAction;
-import dev.usher.chat.dialogue.DialogueAction.CancellationTerms;
-import dev.usher.chat.dialogue.DialogueAction.EventSeats;
-import dev.usher.chat.dialogue.DialogueAction.HoldFailed;
-import dev.usher.chat.dialogue.DialogueAction.HoldResult;
-import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
-import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
-import dev.usher.chat.dialogue.Purchases;
-import dev.usher.chat.facts.BoxOfficeContact;
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.CancellationTerms;
+import dev.usher.chat.conversation.DialogueAction.EventSeats;
+import dev.usher.chat.conversation.DialogueAction.HoldFailed;
+import dev.usher.chat.conversation.DialogueAction.HoldResult;
+import dev.usher.chat.conversation.DialogueAction.OwnBooking;
+import dev.usher.chat.conversation.DialogueAction.SeatRequest;
+import dev.usher.chat.conversation.Purchases;
+import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.directory.AccountDirectoryClient;
@@ -26,7 +26,6 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
-import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
@@ -35,33 +34,38 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
-import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.text.PromoCodeKeys;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes the {@link DialogueAction}s of conversations: linearizable reads, holds, bookings. Safe
  * for any thread.
+ *
+ * @param sendsMail without mail there are no waiting lists
  */
-public final class ActionExecutor {
+public record ActionExecutor(
+    SeatGroups seats,
+    AccountDirectoryClient directory,
+    BookingCoordinator bookings,
+    boolean sendsMail) {
   /** Long enough to read the reply, ask another question and find a card. */
   private static final Duration HOLD_TTL = Duration.ofMinutes(10);
 
@@ -79,28 +83,6 @@ public final class ActionExecutor {
           .reversed()
           .thenComparing(own -> own.booking().getBookingId());
 
-  private final SeatGroups seats;
-  private final AccountDirectoryClient directory;
-  private final BookingCoordinator bookings;
-  private final boolean sendsMail;
-
-  /** The sections of each event on sale, by event id. A seating plan never changes. */
-  private final Map<String, List<String>> sections = new ConcurrentHashMap<>();
-
-  /**
-   * @param sendsMail without mail there are no waiting lists
-   */
-  public ActionExecutor(
-      SeatGroups seats,
-      AccountDirectoryClient directory,
-      BookingCoordinator bookings,
-      boolean sendsMail) {
-    this.sendsMail = sendsMail;
-    this.seats = seats;
-    this.directory = directory;
-    this.bookings = bookings;
-  }
-
   /**
    * Executes an action.
    *
@@ -116,12 +98,7 @@ public final class ActionExecutor {
           then(readBookings(turn.userId(), nowMs, timeout), read.then());
       case DialogueAction.ReadPurchases read ->
           then(readPurchases(turn.userId(), read.conversation(), timeout), read.then());
-      case DialogueAction.ReadCards read ->
-          then(
-              turn.caller() == TurnFacts.Caller.ACCOUNT
-                  ? readCards(turn.userId(), timeout)
-                  : CompletableFuture.completedStage(List.<SavedCard>of()),
-              read.then());
+      case DialogueAction.ReadCards read -> then(readCards(turn, timeout), read.then());
       case DialogueAction.Hold hold -> then(hold(turn, hold, timeout), hold.then());
       case DialogueAction.Release release ->
           releaseHold(turn.userId(), release.held(), timeout).thenApply(released -> release.then());
@@ -171,78 +148,64 @@ public final class ActionExecutor {
    * @param plans of all published events, by event id; bookings are also for past ones
    */
   record Offer(
-      EventCatalog catalog,
-      Map<String, SeatPlan> plans,
-      BoxOfficeContact contact,
-      boolean hasWaitlists) {}
+      EventCatalog catalog, Map<String, SeatPlan> plans, String contact, boolean hasMail) {}
 
   CompletionStage<Offer> readOffer(long nowMs, Duration timeout) {
-    var contact =
-        directory
-            .house()
-            .handle((house, failure) -> failure == null ? contactOf(house) : BoxOfficeContact.NONE);
-    return readAllGroups(view -> List.of(new GroupOffer(onSale(view, nowMs), plans(view))), timeout)
-        .thenCombine(
-            contact,
-            (groups, known) -> {
-              var plans = new HashMap<String, SeatPlan>();
-              groups.forEach(group -> plans.putAll(group.plans()));
-              return new Offer(
-                  catalog(groups.stream().flatMap(group -> group.events().stream()).toList()),
-                  plans,
-                  known,
-                  sendsMail && ClusterFeature.GUESTS.isOn(directory.replica()));
-            });
+    var house = directory.house().thenApply(Optional::of).exceptionally(unread -> Optional.empty());
+
+    return readAllGroups(ActionExecutor::published, timeout)
+        .thenCombine(house, (events, known) -> offer(events, known, nowMs));
   }
 
-  private record GroupOffer(List<OnSale> events, Map<String, SeatPlan> plans) {}
+  private record Published(Event event, SeatPlan plan) {}
 
-  private static BoxOfficeContact contactOf(HouseSettings house) {
-    var settings = house.current();
-    return new BoxOfficeContact(
-        settings.getTelephone(), settings.getContactEmail(), settings.getBoxOfficeHours());
-  }
-
-  private static Map<String, SeatPlan> plans(SeatGroupView view) {
-    var plans = new HashMap<String, SeatPlan>();
-    for (var event : view.events()) {
-      if (event.published()) {
-        view.planOfEvent(event.eventId()).ifPresent(plan -> plans.put(event.eventId(), plan));
-      }
-    }
-    return plans;
-  }
-
-  private record OnSale(Event event, List<String> sections) {}
-
-  /** The published events that have not started, or are still sold, at {@code nowMs}. */
-  private List<OnSale> onSale(SeatGroupView view, long nowMs) {
-    var events = new ArrayList<OnSale>();
-    for (var event : view.events()) {
-      if (event.published() && (event.startTimeMs() >= nowMs || event.saleEndMs() > nowMs)) {
-        var cached = sections.get(event.eventId());
-        events.add(
-            new OnSale(event, cached == null ? sectionsOf(view.seats(event.eventId())) : cached));
-      }
-    }
-    return events;
-  }
-
-  private static List<String> sectionsOf(List<Seat> seats) {
-    var standing =
-        seats.stream().filter(Seat::isStanding).limit(1).map(seat -> PlaceAliases.STANDING);
-    return Stream.concat(seats.stream().map(Seat::section), standing)
-        .filter(name -> !name.isEmpty())
-        .distinct()
+  private static List<Published> published(SeatGroupView view) {
+    return view.events().stream()
+        .filter(Event::published)
+        .map(
+            event -> new Published(event, view.planOfEvent(event.eventId()).orElse(SeatPlan.EMPTY)))
         .toList();
   }
 
-  private EventCatalog catalog(List<OnSale> events) {
-    var current = new HashMap<String, List<String>>();
-    events.forEach(one -> current.put(one.event().eventId(), one.sections()));
-    sections.putAll(current);
-    sections.keySet().retainAll(current.keySet());
-    return new EventCatalog(events.stream().map(OnSale::event).sorted(BY_START).toList(), current);
+  private Offer offer(List<Published> all, Optional<HouseSettings> house, long nowMs) {
+    var plans = new HashMap<String, SeatPlan>();
+    var sections = new HashMap<String, List<String>>();
+    var events = new ArrayList<Event>();
+    for (var one : all) {
+      var event = one.event();
+      plans.put(event.eventId(), one.plan());
+      if (event.startTimeMs() >= nowMs || event.saleEndMs() > nowMs) {
+        events.add(event);
+        sections.put(event.eventId(), sectionsOf(one.plan()));
+      }
+    }
+    events.sort(BY_START);
+    boolean hasMail = sendsMail && ClusterFeature.GUESTS.isOn(directory.replica());
+    var translated =
+        house.stream()
+            .flatMap(known -> known.translations().all().stream())
+            .map(one -> Map.entry(one.getOriginal(), one.getText()));
+    var catalog =
+        new EventCatalog(events, sections, ImmutableListMultimap.copyOf(translated.toList()));
+    var contact = house.map(ActionExecutor::contactOf).orElse("");
+    return new Offer(catalog, plans, contact, hasMail);
+  }
+
+  private static List<String> sectionsOf(SeatPlan plan) {
+    var names = new ArrayList<>(plan.rowsBySection().keySet());
+    if (plan.definition().getStandingAreasCount() > 0) {
+      names.add(PlaceAliases.STANDING);
+    }
+    return names;
+  }
+
+  private static String contactOf(HouseSettings house) {
+    var settings = house.current();
+    var ways = Stream.of(settings.getTelephone(), settings.getContactEmail());
+    return Stream.concat(ways, settings.getBoxOfficeHours().lines())
+        .map(String::strip)
+        .filter(part -> !part.isEmpty())
+        .collect(Collectors.joining(" · "));
   }
 
   private CompletionStage<EventSeats> readSeats(String eventId, Duration timeout) {
@@ -308,23 +271,7 @@ public final class ActionExecutor {
     var hold = conversation.hold();
     var bookingId = conversation.pendingRequestId().map(id -> ResourceIds.bookingId(userId, id));
     return readAllGroups(view -> List.of(purchases(view, userId, hold, bookingId)), timeout)
-        .thenApply(
-            groups ->
-                new Purchases(
-                    groups.stream()
-                        .flatMap(group -> group.unfinished().stream())
-                        .sorted(Comparator.comparingLong(PaymentAttempt::getCreateTimeMillis))
-                        .toList(),
-                    groups.stream()
-                        .map(Purchases::hold)
-                        .filter(Objects::nonNull)
-                        .findAny()
-                        .orElse(null),
-                    groups.stream()
-                        .map(Purchases::refusal)
-                        .filter(Objects::nonNull)
-                        .findAny()
-                        .orElse(null)));
+        .thenApply(Purchases::ofGroups);
   }
 
   private static Purchases purchases(
@@ -356,19 +303,18 @@ public final class ActionExecutor {
       all =
           all.thenCombine(
               group.read(query, timeout),
-              (before, more) -> {
-                var joined = new ArrayList<T>(before);
-                joined.addAll(more);
-                return joined;
-              });
+              (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
     }
     return all;
   }
 
-  private CompletionStage<List<SavedCard>> readCards(String userId, Duration timeout) {
+  private CompletionStage<List<SavedCard>> readCards(ChatClient.Turn turn, Duration timeout) {
+    if (turn.caller() != TurnFacts.Caller.ACCOUNT) {
+      return CompletableFuture.completedStage(List.of());
+    }
     return directory.read(
         view ->
-            view.paymentMethodsOf(userId).stream()
+            view.paymentMethodsOf(turn.userId()).stream()
                 .map(
                     method ->
                         new SavedCard(method.paymentMethodId(), method.brand(), method.last4()))
@@ -384,6 +330,8 @@ public final class ActionExecutor {
         CreateHold.newBuilder()
             .setEventId(hold.eventId())
             .setHoldId(hold.holdId())
+            .addAllKindIds(hold.kindIds())
+            .setPromoKey(PromoCodeKeys.of(hold.promoCode()))
             .setUserId(turn.userId())
             .setGuestSharePercent(guest == null ? 0 : guest.sharePercent())
             .setOfAccount(guest != null && guest.isAccount())

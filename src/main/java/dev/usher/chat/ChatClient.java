@@ -1,8 +1,8 @@
 package dev.usher.chat;
 
 import dev.usher.auth.AuthActorMessages.Principal;
-import dev.usher.chat.dialogue.DialogueReply;
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.TurnFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -43,6 +43,7 @@ public interface ChatClient {
    * @param eventId of the event that the user is looking at, if any
    * @param bookingId of the booking for that event that the user is looking at, if any
    * @param eventIsNew whether the user has opened that event since the previous message
+   * @param promoCode has passed the caller's limit on guesses; null or empty for none
    * @param guest null unless the user has the limits of a guest
    */
   record Turn(
@@ -58,6 +59,7 @@ public interface ChatClient {
       @Nullable String eventId,
       @Nullable String bookingId,
       boolean eventIsNew,
+      @Nullable String promoCode,
       @Nullable GuestAllowance guest) {
     /** The user of a message without a session. */
     public static final Principal VISITOR = new Principal("", "", Set.of());
@@ -117,7 +119,7 @@ public interface ChatClient {
       List<Slot> slots,
       List<String> missingSlots,
       String templateId,
-      List<DialogueReply.SuggestedAction> suggestions,
+      List<SuggestedAction> suggestions,
       String bookingName,
       String confirmationToken,
       String model,

@@ -2,7 +2,7 @@ package dev.usher.chat;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import dev.usher.chat.dialogue.Conversation;
+import dev.usher.chat.conversation.Conversation;
 import dev.usher.sharding.CborSerializable;
 import java.time.Duration;
 import java.util.ArrayList;

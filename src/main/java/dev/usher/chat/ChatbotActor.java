@@ -1,9 +1,10 @@
 package dev.usher.chat;
 
-import dev.usher.chat.dialogue.Conversation;
-import dev.usher.chat.dialogue.DialogueAction;
-import dev.usher.chat.dialogue.Purchases;
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.ChatState.ChatEvent;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.Purchases;
+import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.journal.ReplicatedJournal;
 import dev.usher.sharding.CborSerializable;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * repeated; its holds and bookings have the same ids again.
  */
 public final class ChatbotActor
-    extends EventSourcedBehavior<ChatbotActor.Command, ChatState.ChatEvent, ChatState> {
+    extends EventSourcedBehavior<ChatbotActor.Command, ChatEvent, ChatState> {
   public sealed interface Command {}
 
   /**
@@ -179,12 +180,12 @@ public final class ChatbotActor
   }
 
   @Override
-  public EventHandler<ChatState, ChatState.ChatEvent> eventHandler() {
+  public EventHandler<ChatState, ChatEvent> eventHandler() {
     return ChatState::apply;
   }
 
   @Override
-  public Set<String> tagsFor(ChatState.ChatEvent event) {
+  public Set<String> tagsFor(ChatEvent event) {
     return Set.of(ReplicatedJournal.ExpiryTag.of(deps.retention()));
   }
 
@@ -207,33 +208,25 @@ public final class ChatbotActor
   }
 
   @Override
-  public CommandHandler<Command, ChatState.ChatEvent, ChatState> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(ProcessTurn.class, this::processTurn)
-        .onCommand(ResetConversation.class, this::resetConversation)
-        .onCommand(
-            StateRead.class,
-            loaded ->
-                turn == null
-                    ? none()
-                    : execute(turn, turn.understand(loaded.offer(), loaded.purchases())))
-        .onCommand(
-            ActionCompleted.class,
-            completed -> turn == null ? none() : execute(turn, completed.next().get()))
-        .onCommand(
-            ReadFailed.class,
-            (state, failed) -> turn == null ? none() : failTurn(state, turn, failed.cause()))
-        .onCommand(Stop.class, stop -> turn == null ? Effect().stop() : Effect().stash())
-        .onCommand(IdleTimeout.class, idle -> turn == null ? passivate() : none())
-        .build();
+  public CommandHandler<Command, ChatEvent, ChatState> commandHandler() {
+    return (state, command) ->
+        switch (command) {
+          case ProcessTurn process -> processTurn(state, process);
+          case ResetConversation reset -> resetConversation(state, reset);
+          case ActionCompleted done -> turn == null ? none() : execute(turn, done.next().get());
+          case StateRead(var offer, var purchases) ->
+              turn == null ? none() : execute(turn, turn.understand(offer, purchases));
+          case ReadFailed failed -> turn == null ? none() : failTurn(state, turn, failed.cause());
+          case Stop stop -> turn == null ? Effect().stop() : Effect().stash();
+          case IdleTimeout idle -> turn == null ? passivate() : none();
+        };
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> none() {
+  private Effect<ChatEvent, ChatState> none() {
     return Effect().none();
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> passivate() {
+  private Effect<ChatEvent, ChatState> passivate() {
     if (shard == null) {
       return Effect().stop();
     }
@@ -241,8 +234,7 @@ public final class ChatbotActor
     return none();
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> processTurn(
-      ChatState stored, ProcessTurn command) {
+  private Effect<ChatEvent, ChatState> processTurn(ChatState stored, ProcessTurn command) {
     if (turn != null) {
       return stash(stored, command);
     }
@@ -271,7 +263,7 @@ public final class ChatbotActor
     return none();
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> stash(ChatState state, ProcessTurn command) {
+  private Effect<ChatEvent, ChatState> stash(ChatState state, ProcessTurn command) {
     if (waitingTurns >= MAX_WAITING_TURNS) {
       command.replyTo().tell(new TurnReply(immediateReply(state, command.turn(), ReplyId.BUSY)));
       return none();
@@ -310,7 +302,7 @@ public final class ChatbotActor
         null);
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> resetConversation(
+  private Effect<ChatEvent, ChatState> resetConversation(
       ChatState stored, ResetConversation command) {
     if (turn != null) {
       return Effect().stash();
@@ -326,7 +318,7 @@ public final class ChatbotActor
     }
     conversation.holdToRelease().ifPresent(hold -> releaseHold(command, hold));
     return Effect()
-        .persist(new ChatState.ChatEvent.ConversationReset(nowMs))
+        .persist(new ChatEvent.ConversationReset(nowMs))
         .thenRun(none -> command.replyTo().tell(new ResetReply(true)));
   }
 
@@ -335,8 +327,7 @@ public final class ChatbotActor
     deps.actions().releaseHold(command.userId(), hold, command.timeout());
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> execute(
-      PendingTurn current, DialogueAction action) {
+  private Effect<ChatEvent, ChatState> execute(PendingTurn current, DialogueAction action) {
     return switch (action) {
       case DialogueAction.Respond respond -> completeTurn(current, respond);
       case DialogueAction.Book book ->
@@ -361,14 +352,14 @@ public final class ChatbotActor
     };
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> persistThenStart(
+  private Effect<ChatEvent, ChatState> persistThenStart(
       PendingTurn current, DialogueAction action, Conversation conversation) {
     return Effect()
-        .persist(new ChatState.ChatEvent.ActionStarted(conversation))
+        .persist(new ChatEvent.ActionStarted(conversation))
         .thenRun(state -> start(current, action));
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> run(PendingTurn current, DialogueAction action) {
+  private Effect<ChatEvent, ChatState> run(PendingTurn current, DialogueAction action) {
     start(current, action);
     return none();
   }
@@ -387,7 +378,7 @@ public final class ChatbotActor
             failure == null ? message.apply(value) : new ReadFailed(String.valueOf(failure)));
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> completeTurn(
+  private Effect<ChatEvent, ChatState> completeTurn(
       PendingTurn current, DialogueAction.Respond response) {
     var completed = current.complete(response);
     if (current.isOfVisitor()) {
@@ -404,8 +395,7 @@ public final class ChatbotActor
         .thenUnstashAll();
   }
 
-  private Effect<ChatState.ChatEvent, ChatState> endUnpersisted(
-      PendingTurn current, ChatClient.Reply reply) {
+  private Effect<ChatEvent, ChatState> endUnpersisted(PendingTurn current, ChatClient.Reply reply) {
     sendReply(current, reply);
     passivateAfterVisitor(current.turn());
     return Effect().unstashAll();
@@ -425,7 +415,7 @@ public final class ChatbotActor
   }
 
   /** The user may send the same message again: a confirmed action keeps its request id. */
-  private Effect<ChatState.ChatEvent, ChatState> failTurn(
+  private Effect<ChatEvent, ChatState> failTurn(
       ChatState state, PendingTurn current, String cause) {
     context.getLog().warn("chat turn failed: conversation={} cause=\"{}\"", id, cause);
     return endUnpersisted(current, immediateReply(state, current.turn(), ReplyId.READ_FAILED));

@@ -1,8 +1,9 @@
 package dev.usher.chat;
 
-import dev.usher.chat.dialogue.Conversation;
+import dev.usher.chat.conversation.Conversation.LanguageChoice;
+import dev.usher.chat.conversation.Conversation.LanguageChoice.Source;
+import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.dialogue.DialogueManager;
-import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.model.IntentModel;
@@ -85,7 +86,7 @@ public final class Languages {
     return findByCode(languageCode).orElse(all().getFirst()).language();
   }
 
-  LanguagePipeline pipelineFor(Conversation.LanguageChoice choice) {
+  LanguagePipeline pipelineFor(LanguageChoice choice) {
     return findById(choice.language()).orElse(all().getFirst());
   }
 
@@ -104,35 +105,20 @@ public final class Languages {
   }
 
   /** The language of a turn: requested in a message, else chosen by the client, else detected. */
-  Conversation.LanguageChoice chooseLanguage(
-      Conversation.LanguageChoice before, ChatClient.Turn turn, EventCatalog catalog) {
+  LanguageChoice chooseLanguage(LanguageChoice before, ChatClient.Turn turn, EventCatalog catalog) {
     var requested = detector().requestedLanguage(turn.text());
     if (requested.isPresent()) {
-      return new Conversation.LanguageChoice(
-          requested.get(), Conversation.LanguageChoice.Source.REQUESTED);
+      return new LanguageChoice(requested.get(), Source.REQUESTED);
     }
     var chosen = findByCode(turn.languageCode());
-    return switch (before.source()) {
-      case REQUESTED -> before;
-      case CLIENT_CODE -> chosen.map(Languages::clientChoice).orElse(before);
-      case DETECTED ->
-          chosen
-              .map(Languages::clientChoice)
-              .or(
-                  () ->
-                      detector()
-                          .detect(turn.text(), catalog, before.language())
-                          .map(
-                              id ->
-                                  new Conversation.LanguageChoice(
-                                      id, Conversation.LanguageChoice.Source.DETECTED)))
-              .orElse(before);
-    };
-  }
-
-  private static Conversation.LanguageChoice clientChoice(LanguagePipeline pipeline) {
-    return new Conversation.LanguageChoice(
-        pipeline.language().id(), Conversation.LanguageChoice.Source.CLIENT_CODE);
+    if (chosen.isPresent() && before.source() != Source.REQUESTED) {
+      return new LanguageChoice(chosen.get().language().id(), Source.CLIENT_CODE);
+    }
+    return detector()
+        .detect(turn.text(), catalog, before.language())
+        .filter(id -> before.source() == Source.DETECTED)
+        .map(id -> new LanguageChoice(id, Source.DETECTED))
+        .orElse(before);
   }
 
   /** For a reply to a message that is not parsed. */

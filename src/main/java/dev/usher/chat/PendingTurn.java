@@ -5,29 +5,34 @@ import static java.util.Objects.requireNonNullElse;
 
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingRefusals;
-import dev.usher.chat.dialogue.Conversation;
-import dev.usher.chat.dialogue.DialogueAction;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.Purchases;
+import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.dialogue.DialogueManager;
-import dev.usher.chat.dialogue.Form;
-import dev.usher.chat.dialogue.Purchases;
-import dev.usher.chat.dialogue.TurnInput;
-import dev.usher.chat.facts.TurnFacts;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.PromoCodeMention;
 import dev.usher.error.ErrorReason;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** The turn that a conversation is working on, from the message to the reply. */
 final class PendingTurn {
+  private static final Pattern BEFORE_LAST_CLAUSE =
+      Pattern.compile("(?s)^.*\\D[.,;:!?–-] (?=\\S+ \\S+ \\S)");
 
   private final ChatbotActor.ProcessTurn command;
   private final Conversation before;
@@ -80,21 +85,25 @@ final class PendingTurn {
     var catalog = offer.catalog();
     var now = deps.clock().instant();
     var clusterToday = LocalDate.ofInstant(now, deps.zone());
-    String text = turn().text();
+    // Only a code that the port has counted may be tried.
+    String code = requireNonNullElse(turn().promoCode(), "");
+    var mention = PromoCodeMention.in(turn().text()).filter(found -> found.code().equals(code));
+    String text = mention.map(PromoCodeMention::rest).orElse(turn().text());
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
     var page =
         new TurnFacts.ShownPage(
             requireNonNullElse(turn().eventId(), ""), requireNonNullElse(turn().bookingId(), ""));
     var conversation =
-        (turn().eventIsNew() ? before.afterOpening(page.eventId()) : before).withLanguage(choice);
+        (turn().eventIsNew() ? before.afterOpening(page.eventId()) : before)
+            .withLanguage(choice)
+            .withPromoCode(code.isEmpty() ? before.task().promoCode() : code);
     var dialogue =
         new DialogueManager(
             pipeline.language(),
             deps.zone(),
             turn().inPage(),
-            new TurnFacts(
-                turn().caller(), page, offer.plans(), offer.contact(), offer.hasWaitlists()));
+            new TurnFacts(turn().caller(), page, offer.plans(), offer.contact(), offer.hasMail()));
     turnDialogue = dialogue;
     var first = pipeline.nlu().parse(text, catalog, clusterToday, conversation.context());
     List<String> shown = page.eventId().isEmpty() ? List.of() : List.of(page.eventId());
@@ -104,10 +113,15 @@ final class PendingTurn {
             ? first
             : pipeline.nlu().parse(text, catalog, today, conversation.context());
     nluResult = parsed;
+    String clause = BEFORE_LAST_CLAUSE.matcher(text).replaceFirst("");
     var input =
         new TurnInput(
             text,
             parsed,
+            clause.equals(text)
+                ? parsed
+                : pipeline.nlu().parse(clause, catalog, today, conversation.context()),
+            pipeline.nlu().findUnknownNames(text, parsed, catalog),
             catalog,
             purchases,
             List.of(turn().paymentMethodId()),
@@ -121,7 +135,8 @@ final class PendingTurn {
           exactly(input, IntentId.INFORM, "language_request." + language, "asks for " + language));
     }
     boolean consent =
-        turn().confirmed() || dialogue.isConsent(conversation, text, parsed.entities());
+        turn().confirmed()
+            || (mention.isEmpty() && dialogue.isConsent(conversation, text, parsed.entities()));
     if (consent) {
       var yes = exactly(input, IntentId.AFFIRM, "consent", "a yes word for word");
       // Repeating a booking without an outcome is how its saga is asked.
@@ -134,6 +149,9 @@ final class PendingTurn {
     var outcome = dialogue.reportOutcome(conversation, input);
     if (outcome.isPresent()) {
       return outcome.get();
+    }
+    if (mention.isPresent()) {
+      return dialogue.handleCode(conversation, input);
     }
     if (conversation.acceptsCard()) {
       var card = pipeline.nlu().findCard(text);
@@ -148,8 +166,7 @@ final class PendingTurn {
         return dialogue.handleAll(conversation, input, parts);
       }
     }
-    return dialogue.handle(
-        conversation, input, pipeline.nlu().findUnknownNames(text, parsed, catalog));
+    return dialogue.handle(conversation, input);
   }
 
   boolean isOfVisitor() {
@@ -251,7 +268,8 @@ final class PendingTurn {
         reply.bookingName(),
         response.conversation().confirmationToken(),
         result.model(),
-        result.reasons(),
+        Stream.concat(result.reasons().stream(), reply.rules().stream().map("rule "::concat))
+            .toList(),
         pipeline.language().id(),
         null);
   }
@@ -260,18 +278,16 @@ final class PendingTurn {
   private List<ChatClient.Slot> slots(NluResult result, Conversation conversation) {
     var slots = new ArrayList<ChatClient.Slot>();
     result.entities().forEach(entity -> slots.add(slot(entity)));
-    for (var known : pipeline.dialogue().knownSlots(conversation)) {
-      if (result.entitiesOf(known.slot()).isEmpty()) {
-        slots.add(new ChatClient.Slot(known.slot().label(), known.value(), 0, 0));
-      }
-    }
+    var known = conversation.slots().known();
+    known.keySet().removeIf(result::has);
+    known.forEach((slot, value) -> slots.add(new ChatClient.Slot(slot.label(), value, 0, 0)));
     return slots;
   }
 
   private static ChatClient.Slot slot(Entity entity) {
     String value =
         entity.slot() == SlotId.EVENT
-            ? Form.SlotValues.eventNames(entity.values())
+            ? SlotValues.eventNames(entity.values())
             : String.join(",", entity.values());
     return new ChatClient.Slot(entity.slot().label(), value, entity.begin(), entity.end());
   }

@@ -18,7 +18,8 @@ public final class MoneyDecimals {
         .setScale(digits(money.getCurrencyCode()), RoundingMode.HALF_EVEN);
   }
 
-  private static int digits(String currency) {
+  /** The number of decimals; two for an unknown currency. */
+  public static int digits(String currency) {
     try {
       return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
     } catch (IllegalArgumentException unknown) {

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.chat.dialogue.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.seats.proto.BookingRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,6 +70,7 @@ class ActionExecutorTest {
             null,
             null,
             false,
+            null,
             null);
     var unused =
         fixture

@@ -12,6 +12,7 @@ import dev.usher.journal.JournalSetup;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
+import java.util.Map;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -39,6 +40,15 @@ final class ChatDirectoryFixture {
         .getValuesBuilder()
         .setTelephone("0113 496 0000")
         .setBoxOfficeHours("Mon-Fri 10-18\nSat 10-14");
+    Map.of("Swan Lake", "Schwanensee", "The Magic Flute", "Die Zauberflöte", "Balcony", "Balkon")
+        .forEach(
+            (original, text) ->
+                house
+                    .getUpdateHouseBuilder()
+                    .addTranslationsBuilder()
+                    .setLanguage("de")
+                    .setOriginal(original)
+                    .setText(text));
     apply(house.build());
     addCard("mallory", "pm_stolen", "visa", "6666");
   }

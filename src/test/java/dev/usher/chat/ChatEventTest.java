@@ -43,6 +43,7 @@ class ChatEventTest {
             null,
             null,
             false,
+            null,
             null);
     chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
     probe.receiveMessage(TIMEOUT);
@@ -60,7 +61,7 @@ class ChatEventTest {
     var written = written("other-release");
     var cbor = new CBORMapper();
     var event = (ObjectNode) cbor.readTree(written.getData().toByteArray());
-    for (var field : List.of("atCheckout", "confirms", "page")) {
+    for (var field : List.of("atCheckout", "confirms", "page", "kinds", "promoCode", "age")) {
       assertThat(event.findParents(field)).isNotEmpty();
       event
           .findParents(field)

@@ -69,6 +69,7 @@ class ChatFailoverTest {
             null,
             null,
             false,
+            null,
             null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, replyTo);
   }

@@ -56,6 +56,13 @@ final class ChatFixture {
   }
 
   ChatFixture(ChatDirectoryFixture directory) {
+    this(directory, false);
+  }
+
+  /**
+   * @param season whether the events are those of {@link ChatSeason} instead
+   */
+  ChatFixture(ChatDirectoryFixture directory, boolean season) {
     this.directory = directory;
     this.deps =
         ChatbotActor.ChatDependencies.of(
@@ -63,6 +70,10 @@ final class ChatFixture {
             LONDON,
             () -> Instant.ofEpochMilli(replica.time()),
             new ActionExecutor(seats, directory.directory, bookings, true));
+    if (season) {
+      ChatSeason.addTo(this);
+      return;
+    }
     createEvent(
         "hamlet-fri", "Hamlet", "Royal Theatre", "London", "2026-01-09T19:30:00Z", 4500, 2500);
     createEvent(
@@ -277,7 +288,7 @@ final class ChatFixture {
         .build();
   }
 
-  private void createEvent(CreateEvent event) {
+  void createEvent(CreateEvent event) {
     propose(SeatCommand.newBuilder().setCreateEvent(event).build());
     var publish = PublishEvent.newBuilder().setEventId(event.getEventId());
     propose(SeatCommand.newBuilder().setPublishEvent(publish).build());
@@ -311,7 +322,7 @@ final class ChatFixture {
                         .setY(y)));
   }
 
-  private void propose(SeatCommand command) {
+  void propose(SeatCommand command) {
     var outcome = seats.propose("", command, TIMEOUT).toCompletableFuture().join();
     if (!(outcome instanceof SeatOutcome.Applied)) {
       throw new AssertionError("command not applied: " + outcome);
@@ -333,7 +344,7 @@ final class ChatFixture {
             .join();
     var request =
         new BookingCoordinator.BookingRequest(
-            TestPrincipal.customer("other"),
+            TestPrincipal.customer("other-" + seatIds.getFirst()),
             "other-" + eventId + seatIds,
             eventId,
             seatIds,
@@ -365,7 +376,7 @@ final class ChatFixture {
             hold.getHoldId(),
             "pm_new",
             OptionalLong.of(hold.getTotalMinor()),
-            "GBP",
+            hold.getCurrency(),
             true,
             BookingRecord.State.STATE_CONFIRMED);
     bookings.book(request, TIMEOUT).toCompletableFuture().join();

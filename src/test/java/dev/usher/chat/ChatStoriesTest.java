@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.chat.dialogue.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.language.IntentId;
+import dev.usher.chat.understanding.PromoCodeMention;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReversalRecord;
 import java.io.IOException;
@@ -76,6 +77,8 @@ class ChatStoriesTest {
           "counted",
           "wants_seats",
           "yard_event",
+          "labels",
+          "rule",
           "press",
           "button",
           "link",
@@ -113,10 +116,13 @@ class ChatStoriesTest {
   /** A story with a {@code language} expects every reply in it. */
   private static void play(Object story) {
     if (story instanceof List) {
-      new Story("", false).play(list(story));
+      new Story("", false, false).play(list(story));
     } else {
       var parts = map(story);
-      new Story(text(parts, "language", ""), parts.containsKey("in_page"))
+      new Story(
+              text(parts, "language", ""),
+              parts.containsKey("in_page"),
+              parts.containsKey("season"))
           .play(list(parts.getOrDefault("steps", List.of())));
     }
   }
@@ -137,16 +143,18 @@ class ChatStoriesTest {
   }
 
   private static final class Story {
-    private final ChatFixture fixture = new ChatFixture(DIRECTORY);
-    private final ActorRef<ChatbotActor.Command> chat =
-        KIT.spawn(ChatbotActor.create("node-1~story-" + STORIES.incrementAndGet(), fixture.deps));
+    private final ChatFixture fixture;
+    private final ActorRef<ChatbotActor.Command> chat;
     private final List<String> tokens = new ArrayList<>();
     private final String language;
     private int turns;
 
     private final boolean inPage;
 
-    Story(String language, boolean inPage) {
+    Story(String language, boolean inPage, boolean season) {
+      fixture = new ChatFixture(DIRECTORY, season);
+      chat =
+          KIT.spawn(ChatbotActor.create("node-1~story-" + STORIES.incrementAndGet(), fixture.deps));
       this.inPage = inPage;
       this.language = language;
     }
@@ -272,6 +280,7 @@ class ChatStoriesTest {
                       text(parts, "looking_at", ""), text(parts, "looking_at_booking", ""))
                   : "",
               parts.containsKey("opened"),
+              PromoCodeMention.in(text(parts, "say", "")).map(PromoCodeMention::code).orElse(""),
               parts.containsKey("guest_seats")
                   ? new ChatClient.GuestAllowance(
                       10,
@@ -327,6 +336,14 @@ class ChatStoriesTest {
         assertThat(reply.suggestions())
             .extracting(DialogueReply.SuggestedAction::text)
             .containsAll(texts(parts.get("suggests")));
+      }
+      if (parts.containsKey("labels")) {
+        assertThat(reply.suggestions())
+            .extracting(DialogueReply.SuggestedAction::label)
+            .isEqualTo(texts(parts.get("labels")));
+      }
+      if (parts.containsKey("rule")) {
+        assertThat(reply.reasons()).contains("rule " + parts.get("rule"));
       }
       if (parts.containsKey("button")) {
         assertThat(reply.suggestions())

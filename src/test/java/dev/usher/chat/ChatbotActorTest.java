@@ -50,6 +50,7 @@ class ChatbotActorTest {
             null,
             null,
             false,
+            null,
             null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, user.ref());
   }

@@ -1,7 +1,7 @@
 package dev.usher.chat;
 
 import dev.usher.auth.TestPrincipal;
-import dev.usher.chat.dialogue.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -33,6 +33,7 @@ public final class TestAssistant {
             null,
             null,
             false,
+            null,
             null);
     var reason = new CompletableFuture<String>();
     var hold =
@@ -40,6 +41,8 @@ public final class TestAssistant {
             UUID.randomUUID().toString(),
             eventId,
             new DialogueAction.SeatRequest.Named(seatIds),
+            List.of(),
+            "",
             result -> {
               reason.complete(
                   result instanceof DialogueAction.HoldFailed failed ? failed.reason() : "");

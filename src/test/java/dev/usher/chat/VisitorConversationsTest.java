@@ -2,7 +2,7 @@ package dev.usher.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.chat.dialogue.Conversation;
+import dev.usher.chat.conversation.Conversation;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;

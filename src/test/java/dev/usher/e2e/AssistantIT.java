@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.TestCard;
@@ -73,6 +75,26 @@ class AssistantIT {
       say(tab, "two tickets please");
       tab.locator(".assistant").getByText(", row ").waitFor();
       tab.getByText("Go to the checkout").click();
+      tab.locator(".contact input").waitFor();
+    }
+  }
+
+  @Test
+  void theCodeOfALinkAppliesAndTheWayToPayStaysInSight(EndToEndFixture fixture) {
+    var code = CreatePromoCodeRequest.newBuilder().setParent(event);
+    code.getPromoCodeBuilder().setCode("Newsletter").setOpensPresale(true);
+    fixture.sale().operator().call(BookingServiceGrpc.getCreatePromoCodeMethod(), code.build());
+    try (var window = fixture.browser().newWindow(new Browser.NewContextOptions())) {
+      var tab = window.newPage();
+      tab.navigate(fixture.site() + "/" + event + "?code=Newsletter");
+      click(tab, "Assistant");
+      say(tab, "two tickets please");
+      tab.locator(".assistant").getByText("The code Newsletter is applied").waitFor();
+
+      say(tab, "do you take PayPal?");
+      tab.getByText("Credit and debit cards").waitFor();
+      tab.getByText("Go to the checkout").click();
+
       tab.locator(".contact input").waitFor();
     }
   }

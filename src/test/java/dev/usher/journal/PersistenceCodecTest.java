@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -11,6 +12,7 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.booking.ResourceIds;
 import dev.usher.chat.ChatbotActor;
+import dev.usher.chat.conversation.ConfirmationRequest;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView.JournalView;
 import dev.usher.directory.proto.JournalEvent;
@@ -178,6 +180,11 @@ class PersistenceCodecTest {
       assertThat(readBack.at("/conversation/lastAct").asText()).isEqualTo("CONFIRMATION_REQUEST");
       assertThat(readBack.at("/conversation/task/confirmation/eventName").asText())
           .isEqualTo("Hamlet");
+      var confirmation =
+          new ObjectMapper()
+              .treeToValue(
+                  readBack.at("/conversation/task/confirmation"), ConfirmationRequest.class);
+      assertThat(confirmation.token()).isEqualTo(told.at("/readBack/confirmationToken").asText());
       JsonNode question = lastEvent(journal, chatId(told, "question"));
       assertThat(question.at("/conversation/task/form/requestedSlot").asText())
           .isEqualTo("QUANTITY");

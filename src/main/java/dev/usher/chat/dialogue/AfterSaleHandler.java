@@ -1,16 +1,19 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.aftersale.AfterSaleTopic;
-import dev.usher.chat.aftersale.NeighbourSeats;
-import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
-import dev.usher.chat.dialogue.DialogueAction.ReadBookings;
-import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
-import dev.usher.chat.facts.TurnFacts;
-import dev.usher.chat.language.IntentId;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.OwnBooking;
+import dev.usher.chat.conversation.DialogueAction.ReadBookings;
+import dev.usher.chat.conversation.DialogueAction.ReadSeats;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.rules.AfterSaleTopic;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
@@ -18,48 +21,53 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Answers from the booking that the message names, else the one in the page, else the newest. */
-final class AfterSaleHandler {
-  private final ReplyFormatter formatter;
-  private final Lexicon lexicon;
-  private final MyBookingsHandler myBookings;
-  private final BookingFormHandler bookingHandler;
-
-  AfterSaleHandler(
-      ReplyFormatter formatter,
-      Lexicon lexicon,
-      MyBookingsHandler myBookings,
-      BookingFormHandler bookingHandler) {
-    this.formatter = formatter;
-    this.lexicon = lexicon;
-    this.myBookings = myBookings;
-    this.bookingHandler = bookingHandler;
-  }
+record AfterSaleHandler(
+    ReplyFormatter formatter,
+    Lexicon lexicon,
+    MyBookingsHandler myBookings,
+    BookingFormHandler bookingHandler) {
 
   /**
    * @param usual the topic, unless the message has another
    */
   DialogueAction answer(Conversation conversation, TurnInput input, AfterSaleTopic usual) {
     var topic = topic(input).orElse(usual);
+    boolean mail = formatter.facts().hasMail();
     var reply =
         formatter.reply(
             switch (topic) {
-              case PASSWORD -> ReplyId.PASSWORD_FORGOTTEN;
+              case GENERAL ->
+                  AfterSaleTopic.generalAnswer(input.nluResult(), input.wording(), lexicon)
+                      .orElseThrow();
               case RECEIPT -> ReplyId.RECEIPT;
-              case PASS_ON -> ReplyId.TRANSFER_OR_SELL;
+              case PASS_ON -> mail ? ReplyId.TRANSFER_OR_SELL : ReplyId.TRANSFER_WITHOUT_MAIL;
               case NUMBER -> ReplyId.BOOKING_NUMBER;
-              case TICKETS, SEATS_BESIDE -> ReplyId.DELIVERY;
+              case ADDRESS -> mail ? ReplyId.WRONG_ADDRESS : ReplyId.DELIVERY;
+              case TICKETS, SEATS_BESIDE -> mail ? ReplyId.DELIVERY_BY_MAIL : ReplyId.DELIVERY;
             });
-    if (topic == AfterSaleTopic.PASSWORD) {
-      return new Respond(conversation, reply);
+    var events = conversation.slots().eventIds();
+    if (reply.id() == ReplyId.SEAT_MAP && events.size() == 1) {
+      reply = formatter.withLink(reply, ReplyId.LINK_EVENT, "events/" + events.getFirst());
     }
+    return topic == AfterSaleTopic.GENERAL
+        ? new Respond(conversation, reply)
+        : withBooking(conversation, input, reply);
+  }
+
+  /** Leads to the booking that a reply speaks of, or to where its link is mailed. */
+  DialogueAction withBooking(Conversation conversation, TurnInput input, DialogueReply reply) {
+    if (conversation.hold() != null || conversation.confirmation() != null) {
+      return new Respond(conversation, reply.withSuggestions(List.of()));
+    }
+    var elsewhere = formatter.withFindTickets(reply);
     if (formatter.facts().caller() == TurnFacts.Caller.VISITOR) {
       var page = formatter.facts().page();
       return new Respond(
           conversation,
-          reply.withSuffix(
-              page.bookingId().isEmpty()
-                  ? formatter.text(ReplyId.BOOKINGS_NEED_SESSION)
-                  : formatter.text(
+          page.bookingId().isEmpty()
+              ? elsewhere
+              : reply.withSuffix(
+                  formatter.text(
                       ReplyId.SHOWN_BOOKING, BookingNumber.of(page.eventId(), page.bookingId()))));
     }
     return new ReadBookings(
@@ -68,8 +76,11 @@ final class AfterSaleHandler {
                 conversation,
                 myBookings
                     .meant(bookings, input)
-                    .map(own -> withBooking(reply, own))
-                    .orElse(reply)));
+                    .map(
+                        own ->
+                            withBooking(
+                                reply.id() == ReplyId.DELIVERY_BY_MAIL ? elsewhere : reply, own))
+                    .orElse(elsewhere)));
   }
 
   private DialogueReply withBooking(DialogueReply reply, OwnBooking own) {
@@ -121,10 +132,10 @@ final class AfterSaleHandler {
           conversation, slots.withSection(seats.getFirst().section()), input);
     }
     String names = formatter.seats(eventId, own.booking().getSeatIdsList());
-    var beside = NeighbourSeats.find(read.seats(), seats, count);
+    var beside = SeatMatcher.beside(read.seats(), seats, count);
     if (beside.isEmpty()) {
       return new Respond(
-          conversation.withBookingSuggested(Form.of(IntentId.BOOK_TICKETS, slots)),
+          conversation.withBookingSuggested(Form.booking(slots)),
           formatter.reply(ReplyId.NONE_BESIDE, names, formatter.tickets(count)));
     }
     return bookingHandler
@@ -133,9 +144,7 @@ final class AfterSaleHandler {
             offer ->
                 offer.conversation().hold() == null
                     ? offer
-                    : new Respond(
-                        offer.conversation(),
-                        offer.reply().withPrefix(formatter.text(ReplyId.SEATS_BESIDE, names))));
+                    : offer.withPrefix(formatter.text(ReplyId.SEATS_BESIDE, names)));
   }
 
   private Optional<AfterSaleTopic> topic(TurnInput input) {

@@ -1,30 +1,21 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import java.util.List;
 
 /** Handles the answers that are no consent: a no, a stop, courtesy, and an unclear or late yes. */
-final class AnswerHandler {
-  private final ReplyFormatter formatter;
-  private final ConfirmationPrompt confirmationPrompt;
-  private final InterruptionHandler interruptionHandler;
-  private final OutcomeHandler outcomes;
-  private final MyBookingsHandler myBookingsHandler;
-
-  AnswerHandler(
-      ReplyFormatter formatter,
-      ConfirmationPrompt confirmationPrompt,
-      InterruptionHandler interruptionHandler,
-      OutcomeHandler outcomes,
-      MyBookingsHandler myBookingsHandler) {
-    this.formatter = formatter;
-    this.confirmationPrompt = confirmationPrompt;
-    this.interruptionHandler = interruptionHandler;
-    this.outcomes = outcomes;
-    this.myBookingsHandler = myBookingsHandler;
-  }
+record AnswerHandler(
+    ReplyFormatter formatter,
+    ConfirmationPrompt confirmationPrompt,
+    InterruptionHandler interruptionHandler,
+    OutcomeHandler outcomes,
+    MyBookingsHandler myBookingsHandler) {
 
   Respond rejectOutdated(Conversation conversation, TurnInput input) {
     return interruptionHandler.remind(
@@ -82,12 +73,10 @@ final class AnswerHandler {
     if (hold != null && hold.atCheckout() && conversation.confirmation() == null) {
       return outcomes.stop(conversation, hold, input);
     }
-    var form = conversation.form();
     boolean busy =
-        form != null
-            && (form.intent() == IntentId.BOOK_TICKETS
-                || form.intent() == IntentId.CANCEL_BOOKING
-                || form.requestedSlot() != null);
+        conversation.concernsBooking()
+            || conversation.concerns(IntentId.CANCEL_BOOKING)
+            || conversation.requestedSlot() != null;
     String recent = conversation.task().recentBooking();
     if (!busy && !recent.isEmpty()) {
       return myBookingsHandler.cancelChosen(conversation, recent); // "undo" right after a booking

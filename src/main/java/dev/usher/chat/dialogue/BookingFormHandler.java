@@ -1,49 +1,46 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
-import dev.usher.chat.dialogue.DialogueAction.EventSeats;
-import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
-import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
-import dev.usher.chat.facts.TurnFacts;
-import dev.usher.chat.language.IntentId;
+import dev.usher.chat.conversation.ConfirmationRequest.OfBooking;
+import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.EventSeats;
+import dev.usher.chat.conversation.DialogueAction.ReadSeats;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueAction.SeatRequest;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.rules.KindWishes;
+import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.text.PromoCodeKeys;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Fills the form of a booking, holds seats and reads them back. {@link ConfirmationHandler} books
  * them after a yes.
  */
-final class BookingFormHandler {
+record BookingFormHandler(
+    ReplyFormatter formatter,
+    EventResolver eventResolver,
+    SeatSelector seatSelector,
+    ConfirmationPrompt confirmationPrompt,
+    OutcomeHandler outcomes,
+    KindWishes kinds) {
   /** Maximum attempts to hold seats in one turn when other buyers take them first. */
   private static final int MAX_ATTEMPTS = 3;
-
-  private final ReplyFormatter formatter;
-  private final EventResolver eventResolver;
-  private final SeatSelector seatSelector;
-  private final ConfirmationPrompt confirmationPrompt;
-  private final OutcomeHandler outcomes;
-  private final ReductionHandler kinds;
-
-  BookingFormHandler(
-      ReplyFormatter formatter,
-      EventResolver eventResolver,
-      ConfirmationPrompt confirmationPrompt,
-      OutcomeHandler outcomes,
-      ReductionHandler kinds) {
-    this.kinds = kinds;
-    this.outcomes = outcomes;
-    this.formatter = formatter;
-    this.eventResolver = eventResolver;
-    this.seatSelector = new SeatSelector(formatter);
-    this.confirmationPrompt = confirmationPrompt;
-  }
 
   /**
    * The search for seats in one turn.
@@ -57,8 +54,8 @@ final class BookingFormHandler {
       return new SeatSearch(next, form, input, prefix, attempt);
     }
 
-    SeatSearch withPrefix(String next) {
-      return new SeatSearch(conversation, form, input, next, attempt);
+    SeatSearch withRemark(String next) {
+      return new SeatSearch(conversation, form, input, (prefix + " " + next).strip(), attempt);
     }
 
     SeatSearch nextAttempt() {
@@ -70,32 +67,46 @@ final class BookingFormHandler {
    * Seats to hold.
    *
    * @param plan all seats of the event
-   * @param cards the user's cards; not read when the event is free
    */
   private record SeatProposal(
-      Event event, List<Seat> plan, SeatRequest request, List<SavedCard> cards) {}
+      Event event,
+      List<Seat> plan,
+      SeatRequest request,
+      List<String> kindIds,
+      String code,
+      List<SavedCard> cards) {
+    SeatProposal with(List<String> otherKinds, String otherCode) {
+      return new SeatProposal(event, plan, request, otherKinds, otherCode, cards);
+    }
+  }
 
   /** Asks for a missing slot, or proposes seats. */
   DialogueAction continueForm(Conversation conversation, Form.SlotValues known, TurnInput input) {
     var slots = kinds.merge(known, input);
     var next = conversation.withoutConfirmation();
+    var dates = eventResolver.candidates(slots, input.catalog());
+    if (EventCatalog.isOneProduction(dates)
+        && dates.stream().allMatch(date -> saleNotice(next, date, input).isPresent())) {
+      return continueWithEvent(next, Form.booking(slots), dates.getFirst(), input);
+    }
     return eventResolver.resolve(
         next,
-        Form.of(IntentId.BOOK_TICKETS, slots),
+        Form.booking(slots),
         input,
         event ->
-            continueWithEvent(
-                next,
-                Form.of(IntentId.BOOK_TICKETS, slots.withEvent(event.eventId())),
-                event,
-                input));
+            continueWithEvent(next, Form.booking(slots.withEvent(event.eventId())), event, input));
   }
 
   private DialogueAction continueWithEvent(
       Conversation conversation, Form form, Event event, TurnInput input) {
-    var notice = formatter.saleNotice(event, input.nowMs());
+    var notice = saleNotice(conversation, event, input);
     if (notice.isPresent()) {
-      return new Respond(conversation.withForm(null), notice.get());
+      return new Respond(conversation.withForm(form), notice.get());
+    }
+    if (event.availability().seats() == 0
+        && form.slots().quantity() == 0
+        && !form.slots().wishes().has(Wish.ACCESSIBLE)) {
+      return new Respond(conversation.withForm(form), formatter.soldOut(event));
     }
     int quantity = form.slots().quantity();
     if (quantity == 0) {
@@ -108,10 +119,21 @@ final class BookingFormHandler {
               ReplyId.TOO_MANY,
               event.displayName(),
               formatter.tickets(event.seatLimitPerBooking()));
-      var withoutQuantity = Form.of(IntentId.BOOK_TICKETS, form.slots().withQuantity(0));
+      var withoutQuantity = Form.booking(form.slots().withQuantity(0));
       return askForSlot(conversation, withoutQuantity, SlotId.QUANTITY, reply);
     }
     return proposeSeats(conversation, form, event.eventId(), input, "");
+  }
+
+  /** Whether a code opens the presale is for the log to say. */
+  private Optional<DialogueReply> saleNotice(
+      Conversation conversation, Event event, TurnInput input) {
+    return formatter
+        .saleNotice(event, input.nowMs())
+        .filter(
+            notice ->
+                notice.id() != ReplyId.SALE_NOT_STARTED
+                    || conversation.task().promoCode().isEmpty());
   }
 
   private static Respond askForSlot(
@@ -138,7 +160,11 @@ final class BookingFormHandler {
       var before = conversation.form();
       if (!held.get().getEventId().equals(eventId)) {
         next = conversation.withHold(null); // the buyer may still pay for it
-      } else if (before != null && before.slots().equals(form.slots())) {
+      } else if (before != null
+          && before.slots().equals(form.slots())
+          && (conversation.task().promoCode().isEmpty()
+              || PromoCodeKeys.of(conversation.task().promoCode())
+                  .equals(held.get().getPromo().getKey()))) {
         return new Respond(
             conversation.withBookingSuggested(form),
             chooseKinds(held.get(), form, input)
@@ -159,26 +185,25 @@ final class BookingFormHandler {
 
   /** Proposes other seats. The old ones stay held until there are new ones, so they aren't free. */
   DialogueAction proposeOtherSeats(
-      Conversation conversation, ConfirmationRequest.OfBooking confirmation, TurnInput input) {
-    var form = conversation.form();
-    var hold = conversation.hold();
-    if (form == null || hold == null) {
-      return continueForm(conversation, Form.SlotValues.EMPTY, input);
-    }
+      Conversation conversation, Conversation.HeldSeats hold, TurnInput input) {
+    var readBack = conversation.confirmation() instanceof OfBooking of ? of : null;
+    var none = formatter.reply(ReplyId.NO_OTHER_SEATS);
+    var kept =
+        new Respond(
+            conversation,
+            readBack == null
+                ? none
+                : confirmationPrompt.promptFor(readBack).withPrefix(none.text()));
     return proposeSeats(
             conversation.withHold(null).withoutConfirmation(),
-            Form.of(IntentId.BOOK_TICKETS, form.slots().withAnySeats()),
-            confirmation.eventId(),
-            input.withDefaultCard(confirmation.card()),
+            Form.booking(conversation.slots().withoutSeats()),
+            hold.eventId(),
+            readBack == null ? input : input.withDefaultCard(readBack.card()),
             "")
         .mapResponse(
             response ->
-                response.conversation().confirmation() == null
-                    ? new Respond(
-                        conversation,
-                        confirmationPrompt
-                            .promptFor(confirmation)
-                            .withPrefix(formatter.text(ReplyId.NO_OTHER_SEATS)))
+                response.conversation().hold() == null || response.reply().id() == ReplyId.REFUSED
+                    ? kept
                     : new DialogueAction.Release(hold, () -> response));
   }
 
@@ -187,42 +212,37 @@ final class BookingFormHandler {
       return new Respond(search.conversation().withForm(null), formatter.reply(ReplyId.EVENT_GONE));
     }
     var event = seats.event().get();
-    var notice = formatter.saleNotice(event, search.input().nowMs());
+    var notice = saleNotice(search.conversation(), event, search.input());
     if (notice.isPresent()) {
       return new Respond(search.conversation().withForm(null), notice.get());
     }
+    var kindIds = kinds.idsFor(event, search.form().slots());
+    String code = search.conversation().task().promoCode();
     return switch (seatSelector.choose(event, seats.seats(), search.form().slots())) {
-      case SeatSelector.Chosen chosen -> {
-        var next = search.withPrefix((search.prefix() + " " + chosen.remark()).strip());
+      case SeatSelector.Chosen(var request, var remark) -> {
+        Function<List<SavedCard>, DialogueAction> hold =
+            cards ->
+                hold(
+                    search.withRemark(remark),
+                    new SeatProposal(event, seats.seats(), request, kindIds, code, cards));
         boolean free = seats.seats().stream().allMatch(seat -> seat.priceMinor() == 0);
-        yield free
-            ? hold(next, new SeatProposal(event, seats.seats(), chosen.request(), List.of()))
-            : new DialogueAction.ReadCards(
-                cards ->
-                    hold(next, new SeatProposal(event, seats.seats(), chosen.request(), cards)));
+        yield free ? hold.apply(List.of()) : new DialogueAction.ReadCards(hold);
       }
       case SeatSelector.NoSeats none -> respondNoSeats(search, event.eventId(), none);
     };
   }
 
   private Respond respondNoSeats(SeatSearch search, String eventId, SeatSelector.NoSeats none) {
-    return switch (none) {
-      case SeatSelector.AskForSlot ask ->
-          askForSlot(
-              search.conversation(),
-              search.form(),
-              ask.slot(),
-              formatter.withWaitlist(ask.reply(), eventId).withPrefix(search.prefix()));
-      case SeatSelector.NothingFree nothing ->
-          new Respond(
-              search.conversation().withForm(search.form()),
-              formatter.withWaitlist(nothing.reply(), eventId).withPrefix(search.prefix()));
-    };
+    var reply = formatter.withWaitlist(none.reply(), eventId).withPrefix(search.prefix());
+    return reply.missing().isEmpty()
+        ? new Respond(search.conversation().withForm(search.form()), reply)
+        : askForSlot(search.conversation(), search.form(), reply.missing().getFirst(), reply);
   }
 
   private DialogueAction hold(SeatSearch search, SeatProposal proposal) {
     String eventId = proposal.event().eventId();
-    String holdId = search.conversation().holdId(eventId, proposal.request().key());
+    String key = proposal.request().key() + String.join(",", proposal.kindIds()) + proposal.code();
+    String holdId = search.conversation().holdId(eventId, key);
     var holding =
         search.withConversation(
             search.conversation().withHold(new Conversation.HeldSeats(eventId, holdId, false)));
@@ -230,6 +250,8 @@ final class BookingFormHandler {
         holdId,
         eventId,
         proposal.request(),
+        proposal.kindIds(),
+        proposal.code(),
         result ->
             switch (result) {
               case DialogueAction.HoldCreated created ->
@@ -241,50 +263,71 @@ final class BookingFormHandler {
 
   private Respond requestConfirmation(SeatSearch search, SeatProposal proposal, HoldRecord hold) {
     boolean apart = proposal.request() instanceof SeatRequest.Best && !hold.getAdjacent();
-    String ofSeats =
-        apart
-            ? (formatter.text(ReplyId.NOT_TOGETHER) + " " + search.prefix()).strip()
-            : search.prefix();
+    var told =
+        search
+            .withRemark(apart ? formatter.text(ReplyId.NOT_TOGETHER) : "")
+            .withRemark(
+                hold.hasPromo()
+                    ? formatter.text(ReplyId.CODE_APPLIED, hold.getPromo().getSpelling())
+                    : "");
     var handOver = chooseKinds(hold, search.form(), search.input());
     if (handOver.isPresent()) {
       return new Respond(
           search.conversation().withBookingSuggested(search.form()).withHoldAtCheckout(true),
-          handOver.get().withPrefix(ofSeats));
+          handOver.get().withPrefix(told.prefix()));
     }
-    String ofKinds =
-        hold.getTotalMinor() == 0
-            ? ""
-            : kinds.fullPriceRemark(proposal.event(), search.form().slots());
-    String prefix = (ofKinds + " " + ofSeats).strip();
+    told = told.withRemark(aboutKinds(hold, proposal.event(), search.form().slots()));
     var card = search.input().chooseCard(search.form().slots(), proposal.cards());
     // The checkout asks a guest for the address that even free tickets need.
     boolean guest = formatter.facts().caller() == TurnFacts.Caller.GUEST;
     if (guest || (hold.getTotalMinor() > 0 && !card.exists())) {
-      return requestCard(search.withPrefix(prefix), proposal, hold);
+      return requestCard(told, hold, proposal.cards());
     }
     var seats = SeatMatcher.withIds(proposal.plan(), hold.getSeatIdsList());
     var confirmation =
-        ConfirmationRequest.OfBooking.of(
-            proposal.event(), formatter.zoneOf(proposal.event()), seats, card, hold);
+        OfBooking.of(proposal.event(), formatter.zoneOf(proposal.event()), seats, card, hold);
     return new Respond(
         search.conversation().withConfirmation(search.form(), confirmation),
-        confirmationPrompt.promptFor(confirmation).withPrefix(prefix));
+        confirmationPrompt.promptFor(confirmation).withPrefix(told.prefix()));
   }
 
-  /**
-   * Leads to where the kinds are chosen; empty unless the user asked for one and there are some.
-   */
+  /** Names the hold's kinds, or says that it has the full price if that may surprise. */
+  private String aboutKinds(HoldRecord hold, Event event, Form.SlotValues slots) {
+    var held = new ArrayList<String>();
+    for (var kind : KindWishes.of(event)) {
+      int count = Collections.frequency(hold.getKindIdsList(), kind.getKindId());
+      String proof = kind.getNeedsProof() ? " " + formatter.text(ReplyId.KIND_PROOF) : "";
+      if (count > 0) {
+        held.add(count + " × " + KindWishes.name(kind) + proof);
+      }
+    }
+    if (!held.isEmpty()) {
+      return formatter.text(ReplyId.KINDS_HELD, formatter.join(held));
+    }
+    var names = KindWishes.of(event).stream().map(KindWishes::name).toList();
+    if (hold.getTotalMinor() == 0 || (!slots.reduction() && (names.isEmpty() || hold.hasPromo()))) {
+      return "";
+    }
+    return names.isEmpty()
+        ? formatter.text(ReplyId.NO_KINDS, event.displayName())
+        : formatter.text(ReplyId.KINDS_EXIST, formatter.join(names));
+  }
+
+  /** Leads to where the kinds are chosen; empty unless a wish for one is still open. */
   private Optional<DialogueReply> chooseKinds(HoldRecord hold, Form form, TurnInput input) {
     return input
         .catalog()
         .event(hold.getEventId())
-        .filter(event -> form.slots().reduction() && !ReductionHandler.kindsOf(event).isEmpty())
-        .map(event -> outcomes.describeHold(ReplyId.CHOOSE_KINDS, hold, input, kinds.lines(event)))
-        .map(reply -> outcomes.withCheckoutLink(reply, hold));
+        .filter(event -> form.slots().reduction() && hold.getKindIdsCount() == 0)
+        .filter(event -> !KindWishes.of(event).isEmpty())
+        .map(
+            event ->
+                outcomes.describeHold(
+                    ReplyId.CHOOSE_KINDS, hold, input, formatter.kindLines(event)))
+        .map(outcomes::forCheckout);
   }
 
-  private Respond requestCard(SeatSearch search, SeatProposal proposal, HoldRecord hold) {
-    var cards = proposal.cards();
+  private Respond requestCard(SeatSearch search, HoldRecord hold, List<SavedCard> cards) {
     if (cards.isEmpty()) {
       var reply = outcomes.atCheckout(hold, search.input());
       return new Respond(
@@ -295,7 +338,7 @@ final class BookingFormHandler {
                   formatter.inPage() || formatter.facts().caller() == TurnFacts.Caller.GUEST),
           reply.withPrefix(search.prefix()));
     }
-    var lines = cards.stream().map(formatter::cardLine).toList();
+    var lines = cards.stream().map(card -> formatter.card(ReplyId.CARD_LINE, card)).toList();
     var reply =
         outcomes
             .describeHold(ReplyId.WHICH_CARD, hold, search.input(), formatter.numberedList(lines))
@@ -309,6 +352,15 @@ final class BookingFormHandler {
   private DialogueAction handleHoldFailed(
       SeatSearch search, SeatProposal proposal, DialogueAction.HoldFailed failed) {
     var reason = ErrorReason.of(failed.reason()).orElse(ErrorReason.INTERNAL);
+    String sentence = formatter.refusal(failed.reason(), "");
+    if (reason == ErrorReason.KIND_NOT_SOLD && !proposal.kindIds().isEmpty()) {
+      return hold(search, proposal.with(List.of(), proposal.code()));
+    }
+    if (failed.reason().startsWith("PROMO_CODE_") && !proposal.code().isEmpty()) {
+      String remark = formatter.text(ReplyId.CODE_REFUSED, proposal.code(), sentence);
+      var without = search.withConversation(search.conversation().withPromoCode(""));
+      return hold(without.withRemark(remark), proposal.with(proposal.kindIds(), ""));
+    }
     if (reason == ErrorReason.SOLD_OUT || reason == ErrorReason.NOT_ENOUGH_ADJACENT_SEATS) {
       int free = Integer.parseInt(failed.details().getOrDefault("free", "0"));
       int eventFree = Integer.parseInt(failed.details().getOrDefault("event_free", "0"));
@@ -326,6 +378,6 @@ final class BookingFormHandler {
     }
     return new Respond(
         search.conversation().withBookingSuggested(search.form()),
-        formatter.reply(ReplyId.REFUSED, formatter.refusal(failed.reason(), "")));
+        formatter.reply(ReplyId.REFUSED, sentence).withPrefix(search.prefix()));
   }
 }

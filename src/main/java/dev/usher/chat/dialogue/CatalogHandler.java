@@ -1,138 +1,166 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.EventSeats;
-import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.EventSeats;
+import dev.usher.chat.conversation.DialogueAction.ReadSeats;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
-import dev.usher.chat.programme.ProgrammeRules;
-import dev.usher.chat.understanding.SeatPreferences;
-import dev.usher.seats.SeatGroupView;
+import dev.usher.chat.language.SlotId;
+import dev.usher.chat.rules.KindWishes;
+import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.event.EventRows.SaleState;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 /** Lists events, free seats and prices. */
-final class CatalogHandler {
+record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
   private static final int MAX_SUGGESTIONS = 3;
   private static final String LIST_SEATS = "usher.booking.v1.BookingService/ListSeats";
 
-  private final ReplyFormatter formatter;
-  private final EventResolver.EventFilter eventFilter;
-  private final EventResolver eventResolver;
-  private final ReductionHandler kinds;
-
-  CatalogHandler(
-      ReplyFormatter formatter,
-      EventResolver.EventFilter eventFilter,
-      EventResolver eventResolver,
-      ReductionHandler kinds) {
-    this.kinds = kinds;
-    this.formatter = formatter;
-    this.eventFilter = eventFilter;
-    this.eventResolver = eventResolver;
-  }
-
   DialogueAction listEvents(Conversation conversation, Form.SlotValues slots, TurnInput input) {
-    boolean byPrice = slots.wishes().has(SeatPreferences.Wish.CHEAPEST);
+    var search = Form.of(IntentId.FIND_EVENTS, slots);
+    var matching = eventResolver.candidates(slots, input.catalog());
+    var none = new Respond(conversation, formatter.reply(ReplyId.NO_EVENTS_MATCH));
+    if (matching.isEmpty()) {
+      return eventResolver.resolve(conversation, search, input, event -> none);
+    }
+
+    boolean byPrice = slots.wishes().has(Wish.CHEAPEST);
+    int count = Math.max(1, slots.quantity());
     var found =
-        eventFilter.matching(slots, input.catalog()).stream()
-            .filter(event -> isAffordable(event, slots))
+        matching.stream()
+            .filter(
+                event ->
+                    EventList.lowestMinor(event)
+                        <= SeatSelector.limitMinor(event, slots.wishes(), count))
             .sorted(
                 byPrice
-                    ? ProgrammeRules.cheapestFirst(formatter.facts())
+                    ? Comparator.comparing(Event::currency)
+                        .thenComparingLong(EventList::lowestMinor)
                     : Comparator.comparingLong(Event::startTimeMs))
             .toList();
     if (found.isEmpty()) {
-      var reply = input.catalog().events().isEmpty() ? ReplyId.NO_EVENTS : ReplyId.NO_EVENTS_MATCH;
-      return new Respond(conversation, formatter.reply(reply));
+      return none;
     }
-    var lines = new ArrayList<String>();
-    found.stream()
-        .limit(EventResolver.MAX_LINES)
-        .map(event -> formatter.eventLine(event, input.nowMs()))
-        .forEach(lines::add);
-    if (found.size() > EventResolver.MAX_LINES) {
-      String count = Integer.toString(found.size() - EventResolver.MAX_LINES);
-      lines.add(formatter.text(ReplyId.MORE_EVENTS, count));
+    var list = EventList.of(formatter, found, input.nowMs());
+    boolean hasButtons =
+        formatter.inPage()
+            && conversation.confirmation() == null
+            && !(conversation.concernsBooking() && conversation.requestedSlot() != null);
+    var first = found.getFirst();
+    var reply =
+        formatter
+            .reply(ReplyId.EVENTS_FOUND, list.text(false, hasButtons))
+            .withPrefix(byPrice && found.size() > 1 ? formatter.text(ReplyId.CHEAPEST_FIRST) : "")
+            .withSuggestions(hasButtons ? list.buttons() : seatsFor(found, input.nowMs()));
+    var next = keepBookingForm(conversation, search);
+    if (found.size() > 1) {
+      return new Respond(next.withList(list.choices()), reply);
     }
-    var form = conversation.form();
+    var notice = formatter.saleNotice(first, input.nowMs());
+    if (notice.isPresent()) {
+      reply = notice.get();
+    } else if (first.availability().seats() == 0) {
+      reply = formatter.soldOut(first);
+    } else if (hasButtons
+        && conversation.hold() == null
+        && !input.nluResult().is(IntentId.EVENT_INFO)) {
+      var offer = formatter.reply(ReplyId.ONE_EVENT, list.text(false, true));
+      reply = formatter.withLink(offer, ReplyId.LINK_EVENT, "events/" + first.eventId());
+    }
     // After "the first", "no, the second" still refers to the longer list.
     boolean chosen =
-        found.size() == 1
-            && !slots.eventIds().isEmpty()
-            && form != null
-            && form.choices().contains(found.getFirst().eventId());
-    var listed =
-        form != null && chosen
-            ? form.choices()
-            : found.stream().limit(EventResolver.MAX_LINES).map(Event::eventId).toList();
-    var reply = formatter.reply(ReplyId.EVENTS_FOUND, String.join("\n", lines));
-    if (byPrice && found.size() > 1) {
-      reply = reply.withPrefix(formatter.text(ReplyId.CHEAPEST_FIRST));
-    }
-    if (found.size() == 1) {
-      var notice = formatter.saleNotice(found.getFirst(), input.nowMs());
-      reply = reply.withPrefix(notice.map(DialogueReply::text).orElse(""));
-    }
-    var titles = new LinkedHashMap<String, Event>();
-    found.stream()
-        .filter(event -> event.saleState(input.nowMs()) == SaleState.OPEN)
-        .forEach(event -> titles.putIfAbsent(event.displayName(), event));
+        !slots.eventIds().isEmpty() && conversation.choices().contains(first.eventId());
     return new Respond(
-        keepBookingForm(conversation, Form.of(IntentId.FIND_EVENTS, slots)).withList(listed),
-        reply.withSuggestions(
-            titles.values().stream().limit(MAX_SUGGESTIONS).map(this::seatsFor).toList()));
+        next.withList(chosen ? conversation.choices() : list.choices()),
+        reply.id() == ReplyId.EVENTS_FOUND && hasButtons
+            ? reply.withSuggestions(List.of())
+            : reply);
   }
 
-  private boolean isAffordable(Event event, Form.SlotValues slots) {
-    long limitMinor = SeatSelector.limitMinor(event, slots.wishes(), Math.max(1, slots.quantity()));
-    return formatter.facts().openPricesMinor(event).stream().anyMatch(minor -> minor <= limitMinor);
+  private List<SuggestedAction> seatsFor(List<Event> events, long nowMs) {
+    var titles = new LinkedHashMap<String, Event>();
+    events.stream()
+        .filter(event -> event.saleState(nowMs) == SaleState.OPEN)
+        .forEach(event -> titles.putIfAbsent(event.displayName(), event));
+    return titles.values().stream().limit(MAX_SUGGESTIONS).map(this::seatsFor).toList();
   }
 
-  private DialogueReply.SuggestedAction seatsFor(Event event) {
-    return DialogueReply.SuggestedAction.ofText(
-            formatter.text(ReplyId.ASK_AVAILABILITY, event.displayName()))
+  private SuggestedAction seatsFor(Event event) {
+    return SuggestedAction.ofText(formatter.text(ReplyId.ASK_AVAILABILITY, event.displayName()))
         .withRpc(LIST_SEATS, Map.of("parent", "events/" + event.eventId()));
   }
 
+  /** Asks for the date only if the prices depend on it. */
   DialogueAction showPrices(Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var form = Form.of(IntentId.ASK_PRICE, slots);
-    return eventResolver.resolve(
-        conversation,
-        form,
-        input,
-        event -> {
-          var notice = formatter.saleNotice(event, input.nowMs());
-          if (notice.isPresent() && event.saleState(input.nowMs()) == SaleState.ENDED) {
-            return new Respond(keepBookingForm(conversation, form), notice.get());
-          }
-          var full =
-              event.prices().stream()
-                  .map(
-                      price ->
-                          formatter.text(
-                              ReplyId.CATEGORY_PRICE,
-                              price.category(),
-                              formatter.price(price.priceMinor(), event.currency())))
-                  .toList();
-          String lines = (String.join("\n", full) + "\n" + kinds.lines(event)).strip();
-          var reply =
-              formatter.reply(
-                  notice.isEmpty() ? ReplyId.PRICES : ReplyId.PRICES_WITHOUT_SALE,
-                  event.displayName(),
-                  lines);
-          return notice.isEmpty()
-              ? new Respond(suggestBooking(conversation, form, event), reply)
-              : new Respond(
-                  keepBookingForm(conversation, form), reply.withPrefix(notice.get().text()));
-        });
+    var events = eventResolver.candidates(slots, input.catalog());
+    var kinds =
+        events.stream()
+            .flatMap(event -> KindWishes.of(event).stream())
+            .map(KindWishes::name)
+            .distinct()
+            .toList();
+    if (!kinds.isEmpty()
+        && !input.nluResult().has(SlotId.QUANTITY)
+        && new KindWishes(formatter.language().lexicon()).areAskedFor(input)) {
+      var prices = events.stream().map(formatter::kindLines).distinct().toList();
+      return new Respond(
+          keepBookingForm(conversation, form),
+          prices.size() == 1
+              ? formatter.reply(ReplyId.KIND_PRICES, prices.getFirst())
+              : formatter.reply(ReplyId.KINDS_VARY, formatter.join(kinds)));
+    }
+    var offers = events.stream().map(event -> priceLines(event) + event.saleState(input.nowMs()));
+    return EventCatalog.isOneProduction(events) && offers.distinct().count() == 1
+        ? showPrices(conversation, form, events, input.nowMs())
+        : eventResolver.resolve(
+            conversation,
+            form,
+            input,
+            event -> showPrices(conversation, form, List.of(event), input.nowMs()));
+  }
+
+  private Respond showPrices(Conversation conversation, Form form, List<Event> events, long nowMs) {
+    var event = events.getFirst();
+    var notice = formatter.saleNotice(event, nowMs);
+    if (notice.isEmpty() && events.stream().anyMatch(date -> date.availability().seats() > 0)) {
+      var id = conversation.hold() == null ? ReplyId.PRICES : ReplyId.PRICES_WITHOUT_SALE;
+      var reply = formatter.reply(id, event.displayName(), priceLines(event));
+      var order = SuggestedAction.ofText(formatter.tickets(form.slots().quantity()));
+      boolean counted = form.slots().quantity() > 0 && id == ReplyId.PRICES;
+      return new Respond(
+          suggestBooking(conversation, form, events),
+          counted ? reply.withSuggestions(List.of(order)) : reply);
+    }
+    String prices =
+        event.saleState(nowMs) == SaleState.ENDED
+            ? ""
+            : formatter.text(ReplyId.PRICES_WITHOUT_SALE, event.displayName(), priceLines(event));
+    return new Respond(
+        keepBookingForm(conversation, form),
+        notice.orElseGet(() -> formatter.soldOut(event)).withSuffix(prices));
+  }
+
+  private String priceLines(Event event) {
+    var lines = new StringJoiner("\n");
+    for (var price : event.prices()) {
+      String amount = formatter.price(price.priceMinor(), event.currency());
+      lines.add(formatter.text(ReplyId.CATEGORY_PRICE, price.category(), amount));
+    }
+    return lines.add(formatter.kindLines(event)).toString().strip();
   }
 
   DialogueAction showAvailability(
@@ -143,24 +171,21 @@ final class CatalogHandler {
         form,
         input,
         event ->
-            formatter
-                .saleNotice(event, input.nowMs())
-                .<DialogueAction>map(
-                    notice -> new Respond(keepBookingForm(conversation, form), notice))
-                .orElseGet(
-                    () ->
-                        new ReadSeats(
-                            event.eventId(),
-                            seats -> showAvailability(conversation, form, seats))));
+            new ReadSeats(event.eventId(), seats -> showSeats(conversation, form, seats, input)));
   }
 
-  private DialogueAction showAvailability(Conversation conversation, Form form, EventSeats read) {
+  private DialogueAction showSeats(
+      Conversation conversation, Form form, EventSeats read, TurnInput input) {
     if (read.event().isEmpty()) {
       return new Respond(conversation.withForm(null), formatter.reply(ReplyId.EVENT_GONE));
     }
     var event = read.event().get();
+    var notice = formatter.saleNotice(event, input.nowMs());
+    if (notice.isPresent()) {
+      return new Respond(keepBookingForm(conversation, form), notice.get());
+    }
     var slots = SeatMatcher.withSectionOf(read.seats(), form.slots());
-    boolean accessible = slots.wishes().has(SeatPreferences.Wish.ACCESSIBLE);
+    boolean accessible = slots.wishes().has(Wish.ACCESSIBLE);
     if (accessible && read.seats().stream().noneMatch(SeatMatcher::isAccessible)) {
       return new Respond(
           keepBookingForm(conversation, form),
@@ -169,26 +194,24 @@ final class CatalogHandler {
     var free =
         SeatMatcher.inSection(read.seats(), slots.section()).stream()
             .filter(SeatMatcher::isFree)
-            .filter(seat -> !accessible || SeatMatcher.isAccessible(seat))
+            .filter(seat -> accessible == SeatMatcher.isAccessible(seat))
             .toList();
-    if (free.isEmpty() && slots.section().isEmpty()) {
+    if (free.isEmpty() && (accessible || event.availability().seats() == 0)) {
       return new Respond(
           keepBookingForm(conversation, form),
-          formatter.withWaitlist(
-              formatter.reply(ReplyId.SOLD_OUT, event.displayName()), event.eventId()));
+          accessible
+              ? formatter.reply(
+                  ReplyId.ACCESSIBLE_TOO_FEW, event.displayName(), formatter.tickets(1))
+              : formatter.soldOut(event));
     }
-    var next = suggestBooking(conversation, form, event);
+    var next = suggestBooking(conversation, form, List.of(event));
     if (!slots.seats().isEmpty()) {
       return new Respond(
           next,
           describeNamedSeats(event, SeatMatcher.findNamed(read.seats(), slots), slots.seats()));
     }
-    return accessible
-        ? new Respond(next, describeCategories(event, free, accessiblePrices(event, free)))
-        : new Respond(
-            next,
-            formatter.withWaitlist(
-                describeFreeSeats(event, free, slots.quantity()), event.eventId()));
+    var reply = describeFreeSeats(event, free, accessible ? 0 : slots.quantity());
+    return new Respond(next, formatter.withWaitlist(reply, event.eventId()));
   }
 
   private DialogueReply describeNamedSeats(
@@ -218,53 +241,39 @@ final class CatalogHandler {
           formatter.tickets(quantity),
           formatter.freeSeats(free.size()));
     }
-    return describeCategories(event, free, event.prices());
-  }
 
-  /** The prices of the categories with an accessible seat. */
-  private static List<SeatGroupView.Price> accessiblePrices(Event event, List<Seat> free) {
-    return event.prices().stream()
-        .filter(price -> free.stream().anyMatch(seat -> seat.category().equals(price.category())))
-        .toList();
-  }
-
-  private DialogueReply describeCategories(
-      Event event, List<Seat> free, List<SeatGroupView.Price> prices) {
+    var lines = new StringJoiner("\n");
+    for (var price : event.prices()) {
+      long count = free.stream().filter(seat -> seat.category().equals(price.category())).count();
+      if (count > 0) {
+        String each = formatter.priceEach(price.priceMinor(), event.currency());
+        lines.add(
+            formatter.text(
+                ReplyId.CATEGORY_FREE, price.category(), formatter.freeSeats(count), each));
+      }
+    }
     return formatter.reply(
         ReplyId.AVAILABILITY,
         event.displayName(),
         formatter.start(event),
         formatter.freeSeats(free.size()),
-        categories(event, free, prices));
-  }
-
-  private String categories(Event event, List<Seat> free, List<SeatGroupView.Price> prices) {
-    var counts = new HashMap<String, Integer>();
-    free.forEach(seat -> counts.merge(seat.category(), 1, Integer::sum));
-    var lines = new ArrayList<String>();
-    for (var price : prices) {
-      lines.add(
-          formatter.text(
-              ReplyId.CATEGORY_FREE,
-              price.category(),
-              formatter.freeSeats(counts.getOrDefault(price.category(), 0)),
-              formatter.priceEach(price.priceMinor(), event.currency())));
-    }
-    return String.join("\n", lines);
+        lines.toString());
   }
 
   /** A question during a booking keeps the form of the booking. */
   private static Conversation keepBookingForm(Conversation conversation, Form form) {
-    var current = conversation.form();
-    boolean booking = current != null && current.intent() == IntentId.BOOK_TICKETS;
-    return conversation.withForm(booking ? current : form);
+    return conversation.withForm(conversation.concernsBooking() ? conversation.form() : form);
   }
 
-  private static Conversation suggestBooking(Conversation conversation, Form form, Event event) {
+  private static Conversation suggestBooking(
+      Conversation conversation, Form form, List<Event> events) {
     if (conversation.outcomePending()) {
       return conversation; // the next yes repeats the pending action
     }
-    var settled = form.slots().withEvent(event.eventId());
+    var settled = form.slots().withAnyOf(EventCatalog.ids(events));
+    if (conversation.isAtCheckout() && settled.eventIds().equals(conversation.slots().eventIds())) {
+      return conversation;
+    }
     return conversation.withBookingSuggested(Form.of(form.intent(), settled));
   }
 }

@@ -1,9 +1,14 @@
 package dev.usher.chat.dialogue;
 
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.chat.dialogue.ConfirmationRequest.OfBooking;
-import dev.usher.chat.dialogue.ConfirmationRequest.SavedCard;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.conversation.ConfirmationRequest.OfBooking;
+import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
@@ -11,27 +16,17 @@ import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.PaymentAttempt;
 import java.util.List;
 
 /**
  * Handles a yes to a booking that was read back, its outcome, and a change of the card before it.
  */
-final class ConfirmationHandler {
-  private final ReplyFormatter formatter;
-  private final BookingFormHandler bookingHandler;
-  private final ConfirmationPrompt confirmationPrompt;
-  private final OutcomeHandler outcomes;
-
-  ConfirmationHandler(
-      ReplyFormatter formatter,
-      BookingFormHandler bookingHandler,
-      ConfirmationPrompt confirmationPrompt,
-      OutcomeHandler outcomes) {
-    this.outcomes = outcomes;
-    this.formatter = formatter;
-    this.bookingHandler = bookingHandler;
-    this.confirmationPrompt = confirmationPrompt;
-  }
+record ConfirmationHandler(
+    ReplyFormatter formatter,
+    BookingFormHandler bookingHandler,
+    ConfirmationPrompt confirmationPrompt,
+    OutcomeHandler outcomes) {
 
   /** Books, unless the hold has expired or the user now pays with another card. */
   DialogueAction confirm(Conversation conversation, OfBooking confirmation, TurnInput input) {
@@ -57,17 +52,16 @@ final class ConfirmationHandler {
               .atCheckout(hold, input)
               .withPrefix(formatter.refusal(ErrorReason.PRICE_CHANGED.name(), "")));
     }
-    boolean sameCard =
-        input.paymentMethodIds().isEmpty()
-            || input.paymentMethodIds().getFirst().equals(confirmation.card().paymentMethodId());
-    return sameCard || confirmation.totalMinor() == 0
+    var paying = input.withDefaultCard(confirmation.card());
+    return confirmation.totalMinor() == 0
+            || paying.paymentMethodIds().getFirst().equals(confirmation.card().paymentMethodId())
         ? book(conversation, confirmation, input)
-        : new DialogueAction.ReadCards(cards -> confirm(conversation, confirmation, input, cards));
+        : new DialogueAction.ReadCards(cards -> confirm(conversation, confirmation, paying, cards));
   }
 
   private DialogueAction confirm(
       Conversation conversation, OfBooking confirmation, TurnInput input, List<SavedCard> cards) {
-    var card = input.withDefaultCard(confirmation.card()).chooseCard(Form.SlotValues.EMPTY, cards);
+    var card = input.chooseCard(Form.SlotValues.EMPTY, cards);
     if (!card.exists() || card.equals(confirmation.card())) {
       return book(conversation, confirmation, input);
     }
@@ -85,8 +79,7 @@ final class ConfirmationHandler {
     var form = conversation.form();
     return form != null && form.intent() == IntentId.BOOK_TICKETS
         ? form
-        : Form.of(
-            IntentId.BOOK_TICKETS,
+        : Form.booking(
             Form.SlotValues.EMPTY
                 .withEvents(List.of(confirmation.eventId()))
                 .withSeats(confirmation.seatIds()));
@@ -135,17 +128,18 @@ final class ConfirmationHandler {
       TurnInput input,
       String bookingId,
       String address) {
-    var payment =
-        new OutcomeHandler.Unfinished(
-            confirmation.eventId(),
-            bookingId,
-            confirmation.holdId(),
-            confirmation.totalMinor(),
-            confirmation.currency(),
-            address);
-    var reply = outcomes.unfinished(payment, pending, input);
+    var payment = PaymentAttempt.newBuilder().setNextActionUri(address);
+    payment
+        .getOrderBuilder()
+        .setEventId(confirmation.eventId())
+        .setBookingId(bookingId)
+        .setHoldId(confirmation.holdId())
+        .setTotalMinor(confirmation.totalMinor())
+        .setCurrency(confirmation.currency());
+    var reply = outcomes.unfinished(payment.build(), pending, input);
     // A page would offer the tickets of a booking that it is given.
-    String name = formatter.inPage() ? "" : DialogueReply.bookingName(payment.eventId(), bookingId);
+    String name =
+        formatter.inPage() ? "" : DialogueReply.bookingName(confirmation.eventId(), bookingId);
     return new Respond(pending, reply.withBookingName(name));
   }
 
@@ -169,27 +163,20 @@ final class ConfirmationHandler {
     var form = formOf(conversation, confirmation);
     String sentence = formatter.refusal(refusal.getReason(), "");
     var reply = formatter.reply(ReplyId.REFUSED, sentence);
+    var done = conversation.withActionCompleted(form);
+    var paying = input.withCard(confirmation.card());
+    String eventId = confirmation.eventId();
+    String instead = sentence + " " + formatter.text(ReplyId.BEST_ALTERNATIVE);
     return switch (ErrorReason.of(refusal.getReason()).orElse(ErrorReason.INTERNAL)) {
       case SEAT_UNAVAILABLE, HOLD_EXPIRED ->
           bookingHandler.proposeSeats(
-              conversation.withActionCompleted(form),
-              Form.of(IntentId.BOOK_TICKETS, form.slots().withAnySeats()),
-              confirmation.eventId(),
-              input.withCard(confirmation.card()),
-              sentence + " " + formatter.text(ReplyId.BEST_ALTERNATIVE));
-      case PRICE_CHANGED ->
-          bookingHandler.proposeSeats(
-              conversation.withActionCompleted(form),
-              form,
-              confirmation.eventId(),
-              input.withCard(confirmation.card()),
-              sentence);
+              done, Form.booking(form.slots().withoutSeats()), eventId, paying, instead);
+      case PRICE_CHANGED -> bookingHandler.proposeSeats(done, form, eventId, paying, sentence);
       case PAYMENT_DECLINED, PAYMENT_CANCELLED, PAYMENT_TIMED_OUT ->
           outcomes.refused(conversation, refusal, input);
-      case SESSION_REQUIRED, SESSION_EXPIRED ->
-          new Respond(conversation.withActionCompleted(form).withBookingSuggested(form), reply);
+      case SESSION_REQUIRED, SESSION_EXPIRED -> new Respond(done.withBookingSuggested(form), reply);
       case SEAT_LIMIT_PER_BOOKING, SEAT_LIMIT_PER_USER -> {
-        var withoutQuantity = Form.of(IntentId.BOOK_TICKETS, form.slots().withQuantity(0));
+        var withoutQuantity = Form.booking(form.slots().withQuantity(0));
         yield new Respond(
             conversation.withActionCompleted(
                 withoutQuantity.withRequestedSlot(SlotId.QUANTITY, sentence)),
@@ -201,61 +188,26 @@ final class ConfirmationHandler {
 
   /** Pays with another card. Only while the conversation {@link Conversation#acceptsCard}. */
   DialogueAction changeCard(
-      Conversation conversation, TurnInput input, NluPipeline.CardMention mention) {
-    return new DialogueAction.ReadCards(
-        cards -> {
-          var matching =
-              cards.stream().filter(card -> mention.matches(card.brand(), card.last4())).toList();
-          var card = matching.size() == 1 ? matching.getFirst() : SavedCard.NONE;
-          String remark = matching.isEmpty() ? formatter.text(ReplyId.NO_SUCH_CARD) : "";
-          return conversation.confirmation() instanceof OfBooking confirmation
-              ? changeCard(conversation, confirmation, input, card, remark)
-              : proposeAgain(conversation, currentForm(conversation), input, card, remark);
-        });
-  }
-
-  private DialogueAction changeCard(
       Conversation conversation,
-      OfBooking confirmation,
       TurnInput input,
-      SavedCard card,
-      String remark) {
-    var form = formOf(conversation, confirmation);
-    boolean expired = input.isHoldOver();
-    if (expired || !card.exists()) {
-      return proposeAgain(
-          conversation.withoutConfirmation(),
-          form,
-          input,
-          card,
-          expired ? formatter.text(ReplyId.HOLD_EXPIRED) : remark);
+      NluPipeline.CardMention mention,
+      List<SavedCard> cards) {
+    var matching =
+        cards.stream().filter(card -> mention.matches(card.brand(), card.last4())).toList();
+    var card = matching.size() == 1 ? matching.getFirst() : SavedCard.NONE;
+    var form = Form.booking(conversation.slots().withCard(card.paymentMethodId()));
+    String remark = matching.isEmpty() ? formatter.text(ReplyId.NO_SUCH_CARD) : "";
+    if (conversation.confirmation() instanceof OfBooking confirmation) {
+      if (input.isHoldOver()) {
+        remark = formatter.text(ReplyId.HOLD_EXPIRED);
+      } else if (card.exists()) {
+        var changed = confirmation.withCard(card);
+        return new Respond(
+            conversation.withConfirmation(form, changed), confirmationPrompt.promptFor(changed));
+      }
     }
-    var changed = confirmation.withCard(card);
-    return new Respond(
-        conversation.withConfirmation(withCard(form, card), changed),
-        confirmationPrompt.promptFor(changed));
-  }
-
-  /** Asks for the card when {@code card} is missing. */
-  private DialogueAction proposeAgain(
-      Conversation conversation, Form form, TurnInput input, SavedCard card, String prefix) {
+    String eventId = form.slots().eventIds().getFirst();
     return bookingHandler.proposeSeats(
-        conversation,
-        withCard(form, card),
-        form.slots().eventIds().getFirst(),
-        input.withCard(card),
-        prefix);
-  }
-
-  private static Form currentForm(Conversation conversation) {
-    var form = conversation.form();
-    if (form == null) {
-      throw new IllegalStateException("a card was named, but there is nothing to pay");
-    }
-    return form;
-  }
-
-  private static Form withCard(Form form, SavedCard card) {
-    return Form.of(IntentId.BOOK_TICKETS, form.slots().withCard(card.paymentMethodId()));
+        conversation.withoutConfirmation(), form, eventId, input.withCard(card), remark);
   }
 }

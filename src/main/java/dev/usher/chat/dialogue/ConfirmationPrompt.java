@@ -1,6 +1,10 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.ConfirmationRequest.OfBooking;
+import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.language.ReplyId;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,72 +15,40 @@ import java.util.TreeMap;
  * Reads back the action that a yes will confirm. Uses the {@link ConfirmationRequest} only, so its
  * token covers it.
  */
-final class ConfirmationPrompt {
+record ConfirmationPrompt(ReplyFormatter formatter) {
   private static final String CREATE_BOOKING = "usher.booking.v1.BookingService/CreateBooking";
   private static final String CANCEL_BOOKING = "usher.booking.v1.BookingService/CancelBooking";
 
-  private final ReplyFormatter formatter;
-
-  ConfirmationPrompt(ReplyFormatter formatter) {
-    this.formatter = formatter;
-  }
-
   DialogueReply promptFor(ConfirmationRequest confirmation) {
     return switch (confirmation) {
-      case ConfirmationRequest.OfBooking booking -> promptFor(booking);
-      case ConfirmationRequest.OfCancellation cancellation -> promptFor(cancellation);
+      case OfBooking booking -> promptFor(booking);
+      case OfCancellation cancellation -> promptFor(cancellation);
     };
   }
 
   /** A shorter read-back, after an answer that was not a clear yes. */
   DialogueReply askAgain(ConfirmationRequest confirmation) {
-    var suggestions = promptFor(confirmation).suggestions();
-    return switch (confirmation) {
-      case ConfirmationRequest.OfBooking booking ->
-          formatter
-              .reply(
-                  ReplyId.CONFIRM_BOOKING_AGAIN,
-                  booking.eventName(),
-                  formatter.date(booking.startTimeMs(), formatter.zoneOf(booking)),
-                  formatter.tickets(booking.seatIds().size()),
-                  formatter.seats(booking.eventId(), booking.seatIds()),
-                  formatter.total(booking.totalMinor(), booking.currency()),
-                  formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)))
-              .withSuggestions(suggestions);
-      case ConfirmationRequest.OfCancellation cancellation ->
-          formatter
-              .reply(
-                  ReplyId.CONFIRM_CANCELLATION_AGAIN,
-                  eventName(cancellation),
-                  formatter.seats(cancellation.eventId(), cancellation.seatIds()),
-                  cancellation.refundMinor() == 0
-                      ? ""
-                      : formatter.text(
-                          ReplyId.REFUND_WOULD_BE,
-                          formatter.money(cancellation.refundMinor(), cancellation.currency())))
-              .withSuffix(keptFee(cancellation))
-              .withSuggestions(suggestions);
-    };
+    var reply =
+        switch (confirmation) {
+          case OfBooking booking -> describe(ReplyId.CONFIRM_BOOKING_AGAIN, booking);
+          case OfCancellation cancellation ->
+              describe(ReplyId.CONFIRM_CANCELLATION_AGAIN, cancellation);
+        };
+    return reply.withSuggestions(promptFor(confirmation).suggestions());
   }
 
   /** Asks nothing, so that the thanks for it is no yes. */
   DialogueReply noHurry(ConfirmationRequest confirmation) {
-    return switch (confirmation) {
-      case ConfirmationRequest.OfBooking booking ->
-          formatter.reply(
-              ReplyId.BOOKING_PAUSED,
-              formatter.total(booking.totalMinor(), booking.currency()),
-              formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)));
-      case ConfirmationRequest.OfCancellation cancellation ->
-          formatter.reply(ReplyId.CANCELLATION_PAUSED);
-    };
+    return confirmation instanceof OfBooking booking
+        ? describe(ReplyId.BOOKING_PAUSED, booking)
+        : formatter.reply(ReplyId.CANCELLATION_PAUSED);
   }
 
   /** The suggestions in a page: a button with the sum takes the place of the yes. */
   List<SuggestedAction> buttons(ConfirmationRequest confirmation) {
     var buttons = new ArrayList<>(promptFor(confirmation).suggestions());
     buttons.set(0, SuggestedAction.button(buttonLabel(confirmation), buttons.getFirst().text()));
-    if (confirmation instanceof ConfirmationRequest.OfBooking booking && booking.totalMinor() > 0) {
+    if (confirmation instanceof OfBooking booking && booking.totalMinor() > 0) {
       String hold = DialogueReply.holdName(booking.eventId(), booking.holdId());
       buttons.add(SuggestedAction.link(formatter.text(ReplyId.LINK_OTHER_PAYMENT), hold));
     }
@@ -85,50 +57,47 @@ final class ConfirmationPrompt {
 
   private String buttonLabel(ConfirmationRequest confirmation) {
     return switch (confirmation) {
-      case ConfirmationRequest.OfBooking booking ->
+      case OfBooking booking ->
           formatter.text(
               booking.totalMinor() == 0 ? ReplyId.BUTTON_BOOK_FREE : ReplyId.BUTTON_PAY,
               formatter.money(booking.totalMinor(), booking.currency()));
-      case ConfirmationRequest.OfCancellation cancellation ->
+      case OfCancellation cancellation ->
           formatter.text(
               cancellation.refundMinor() == 0 ? ReplyId.BUTTON_CANCEL_FREE : ReplyId.BUTTON_CANCEL,
               formatter.money(cancellation.refundMinor(), cancellation.currency()));
     };
   }
 
-  private String eventName(ConfirmationRequest.OfCancellation confirmation) {
+  String eventName(OfCancellation confirmation) {
     return confirmation.eventName().isEmpty()
         ? formatter.text(ReplyId.UNKNOWN_EVENT)
         : confirmation.eventName();
   }
 
-  private DialogueReply promptFor(ConfirmationRequest.OfBooking confirmation) {
-    boolean free = confirmation.totalMinor() == 0;
-    var reply =
-        formatter.reply(
-            free ? ReplyId.CONFIRM_FREE_BOOKING : ReplyId.CONFIRM_BOOKING,
-            confirmation.eventName(),
-            formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
-            confirmation.venueName(),
-            formatter.tickets(confirmation.seatIds().size()),
-            formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-            formatter.time(confirmation.holdExpireTimeMs(), formatter.zoneOf(confirmation)),
-            prices(confirmation.pricesMinor(), confirmation.currency()),
-            formatter.money(confirmation.totalMinor(), confirmation.currency()),
-            formatter.card(confirmation.card()));
-    var hold = DialogueReply.holdName(confirmation.eventId(), confirmation.holdId());
-    var arguments = Map.of("parent", "events/" + confirmation.eventId(), "hold", hold);
-    return reply.withRpc(
-        CREATE_BOOKING,
-        free
-            ? arguments
-            : with(arguments, "payment_method", confirmation.card().paymentMethodId()));
+  private DialogueReply promptFor(OfBooking booking) {
+    var hold = DialogueReply.holdName(booking.eventId(), booking.holdId());
+    var arguments = new TreeMap<>(Map.of("parent", "events/" + booking.eventId(), "hold", hold));
+    if (booking.totalMinor() == 0) {
+      return describe(ReplyId.CONFIRM_FREE_BOOKING, booking).withRpc(CREATE_BOOKING, arguments);
+    }
+    arguments.put("payment_method", "paymentMethods/" + booking.card().paymentMethodId());
+    return describe(ReplyId.CONFIRM_BOOKING, booking).withRpc(CREATE_BOOKING, arguments);
   }
 
-  private static Map<String, String> with(Map<String, String> all, String field, String id) {
-    var more = new TreeMap<>(all);
-    more.put(field, "paymentMethods/" + id);
-    return more;
+  private DialogueReply describe(ReplyId reply, OfBooking booking) {
+    return formatter.reply(
+        reply,
+        reply == ReplyId.CONFIRM_BOOKING
+            ? formatter.money(booking.totalMinor(), booking.currency())
+            : formatter.total(booking.totalMinor(), booking.currency()),
+        formatter.time(booking.holdExpireTimeMs(), formatter.zoneOf(booking)),
+        booking.eventName(),
+        formatter.start(booking),
+        formatter.tickets(booking.seatIds().size()),
+        formatter.seats(booking.eventId(), booking.seatIds()),
+        booking.venueName(),
+        prices(booking.pricesMinor(), booking.currency()),
+        formatter.card(ReplyId.CARD, booking.card()));
   }
 
   /** The price of each ticket, or the number of tickets at each price. */
@@ -149,27 +118,23 @@ final class ConfirmationPrompt {
             .toList());
   }
 
-  private DialogueReply promptFor(ConfirmationRequest.OfCancellation confirmation) {
+  private DialogueReply promptFor(OfCancellation booking) {
     var reply =
-        formatter.reply(
-            confirmation.refundMinor() == 0
-                ? ReplyId.CONFIRM_FREE_CANCELLATION
-                : ReplyId.CONFIRM_CANCELLATION,
-            eventName(confirmation),
-            confirmation.startTimeMs() == 0
-                ? ""
-                : formatter.date(confirmation.startTimeMs(), formatter.zoneOf(confirmation)),
-            formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-            formatter.money(confirmation.refundMinor(), confirmation.currency()));
-    String name = DialogueReply.bookingName(confirmation.eventId(), confirmation.bookingId());
-    return reply.withSuffix(keptFee(confirmation)).withRpc(CANCEL_BOOKING, Map.of("name", name));
+        booking.refundMinor() == 0
+            ? ReplyId.CONFIRM_FREE_CANCELLATION
+            : ReplyId.CONFIRM_CANCELLATION;
+    String name = DialogueReply.bookingName(booking.eventId(), booking.bookingId());
+    return describe(reply, booking).withRpc(CANCEL_BOOKING, Map.of("name", name));
   }
 
-  private String keptFee(ConfirmationRequest.OfCancellation confirmation) {
-    return confirmation.keptFeeMinor() == 0
-        ? ""
-        : formatter.text(
-            ReplyId.FEE_KEPT,
-            formatter.money(confirmation.keptFeeMinor(), confirmation.currency()));
+  private DialogueReply describe(ReplyId reply, OfCancellation booking) {
+    String total = formatter.money(booking.refundMinor(), booking.currency());
+    String refund =
+        booking.refundMinor() == 0 ? "" : formatter.text(ReplyId.REFUND_WOULD_BE, total);
+    String seats = formatter.seats(booking.eventId(), booking.seatIds());
+    String fee = formatter.money(booking.keptFeeMinor(), booking.currency());
+    return formatter
+        .reply(reply, eventName(booking), formatter.start(booking), seats, total, refund)
+        .withSuffix(booking.keptFeeMinor() == 0 ? "" : formatter.text(ReplyId.FEE_KEPT, fee));
   }
 }

@@ -2,31 +2,46 @@ package dev.usher.chat.dialogue;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.usher.chat.aftersale.AfterSaleTopic;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
-import dev.usher.chat.facts.ShownEventRule;
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.EventFilter;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
-import dev.usher.chat.programme.ProgrammeRules;
+import dev.usher.chat.rules.AfterSaleTopic;
+import dev.usher.chat.rules.AgeGrammar;
+import dev.usher.chat.rules.ConsentRule;
+import dev.usher.chat.rules.KindWishes;
+import dev.usher.chat.rules.MessageInterpreter;
+import dev.usher.chat.rules.RuleContext;
+import dev.usher.chat.rules.SubjectRules;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.RequestSplitter;
-import dev.usher.chat.understanding.UnknownNames;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -43,20 +58,20 @@ public final class DialogueManager {
   private final Lexicon.Cues cues;
   private final ReplyFormatter formatter;
   private final ConfirmationPrompt confirmationPrompt;
-  private final EventResolver.EventFilter eventFilter;
+  private final EventFilter eventFilter;
   private final VisitorQuestionHandler visitorQuestions;
   private final CatalogHandler catalogHandler;
   private final BookingFormHandler bookingHandler;
   private final ConsentRule consentRule;
-  private final MessageInterpreter interpreter;
+  private final Language language;
   private final ConfirmationHandler confirmationHandler;
   private final MyBookingsHandler myBookingsHandler;
   private final InterruptionHandler interruptionHandler;
   private final InformHandler informHandler;
   private final OutcomeHandler outcomes;
   private final AnswerHandler answers;
-  private final EventResolver eventResolver;
-  private final ReductionHandler kinds;
+
+  private final KindWishes kinds;
   private final PartialReturnRule partialReturns;
   private final AfterSaleHandler afterSale;
   private final RemarkHandler remarks;
@@ -71,26 +86,28 @@ public final class DialogueManager {
     this.formatter = new ReplyFormatter(language, zone, inPage, facts);
     this.outcomes = new OutcomeHandler(formatter);
     this.confirmationPrompt = new ConfirmationPrompt(formatter);
-    this.eventFilter = new EventResolver.EventFilter(zone);
-    this.visitorQuestions = new VisitorQuestionHandler(formatter, language.lexicon());
+    this.eventFilter = new EventFilter(zone);
+    this.visitorQuestions = new VisitorQuestionHandler(formatter, lexicon, lexicon.visitors());
     this.consentRule = new ConsentRule(language.consent(), eventFilter);
-    this.kinds = new ReductionHandler(formatter, cues);
-    this.partialReturns = new PartialReturnRule(formatter, cues);
-    var programme = new ProgrammeRules(lexicon, zone);
-    this.interpreter =
-        new MessageInterpreter(
-            language, eventFilter, kinds, programme, new ShownEventRule(lexicon, facts.page()));
-    this.eventResolver = new EventResolver(formatter, eventFilter);
-    this.catalogHandler = new CatalogHandler(formatter, eventFilter, eventResolver, kinds);
+    this.kinds = new KindWishes(lexicon);
+    this.partialReturns = new PartialReturnRule(formatter, lexicon);
+    this.language = language;
+    var eventResolver = new EventResolver(formatter, eventFilter);
+    this.catalogHandler = new CatalogHandler(formatter, eventResolver);
     this.bookingHandler =
-        new BookingFormHandler(formatter, eventResolver, confirmationPrompt, outcomes, kinds);
+        new BookingFormHandler(
+            formatter,
+            eventResolver,
+            new SeatSelector(formatter),
+            confirmationPrompt,
+            outcomes,
+            kinds);
     this.confirmationHandler =
         new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt, outcomes);
     this.myBookingsHandler = new MyBookingsHandler(formatter, eventFilter, confirmationPrompt);
     this.interruptionHandler = new InterruptionHandler(formatter, confirmationPrompt);
     this.afterSale = new AfterSaleHandler(formatter, lexicon, myBookingsHandler, bookingHandler);
-    this.remarks =
-        new RemarkHandler(formatter, lexicon, programme, eventResolver, interruptionHandler);
+    this.remarks = new RemarkHandler(formatter, lexicon, eventResolver, interruptionHandler);
     this.answers =
         new AnswerHandler(
             formatter, confirmationPrompt, interruptionHandler, outcomes, myBookingsHandler);
@@ -108,12 +125,6 @@ public final class DialogueManager {
     return formatter.withContact(formatter.reply(reply));
   }
 
-  /** The slot values of earlier turns that still count. */
-  public List<Form.SlotValues.SlotValue> knownSlots(Conversation conversation) {
-    var form = conversation.form();
-    return form == null ? List.of() : form.slots().known();
-  }
-
   /**
    * The day that "today" means: that at the events which the message or conversation is about.
    *
@@ -126,7 +137,7 @@ public final class DialogueManager {
       EventCatalog catalog,
       Instant now) {
     var slots = slotsWithKnownEvent(conversation, message.without(SlotId.DATE));
-    var about = slots.equals(Form.SlotValues.EMPTY) ? slots.withEvents(shown) : slots;
+    var about = slots.equals(SlotValues.EMPTY) ? slots.withEvents(shown) : slots;
     return eventFilter.today(eventFilter.matching(about, catalog), now);
   }
 
@@ -141,15 +152,35 @@ public final class DialogueManager {
     return finishTurn(handleRequest(next, input.withNluResult(message), true), input);
   }
 
-  /** The first action of a turn whose message may have names that the catalog does not. */
-  public DialogueAction handle(Conversation conversation, TurnInput input, UnknownNames names) {
-    return remarks
-        .aboutUnknownEvent(conversation, input, names)
-        .map(action -> finishTurn(action, input))
-        .orElseGet(
-            () ->
-                handle(conversation, input)
-                    .mapResponse(response -> remarks.aboutUnknownPlace(names, response)));
+  /** The first action of a turn that brings a promo code, which the conversation already has. */
+  public DialogueAction handleCode(Conversation conversation, TurnInput input) {
+    var noted = formatter.reply(ReplyId.CODE_NOTED, conversation.task().promoCode());
+    var next = conversation.nextTurn();
+    var action =
+        input.nluResult().hasValues()
+            ? handle(conversation, input)
+            : finishTurn(
+                next.concernsBooking() && !next.outcomePending()
+                    ? bookingHandler.continueForm(next, next.slots(), input)
+                    : interruptionHandler.remind(next, input, noted),
+                input);
+    return action.mapResponse(
+        response ->
+            response.conversation().hold() == null
+                    && !response.reply().text().contains(conversation.task().promoCode())
+                ? response.withPrefix(noted.text())
+                : response);
+  }
+
+  private RuleContext context(Conversation conversation, TurnInput input) {
+    return new RuleContext(
+        language,
+        eventFilter,
+        formatter.facts().page().eventId(),
+        formatter.inPage(),
+        conversation,
+        input,
+        input.wording());
   }
 
   /**
@@ -166,14 +197,13 @@ public final class DialogueManager {
 
   private DialogueAction afterNews(Respond news, TurnInput input) {
     var conversation = news.conversation().afterReply(news.reply().id());
-    var message = interpreter.interpret(conversation, input.nluResult(), input);
+    var message = MessageInterpreter.interpret(context(conversation, input)).message();
     var request = input.withNluResult(message);
     var intent = message.intent();
     boolean asks =
-        InterruptionHandler.isQuestion(intent)
+        intent.isQuestion()
             && message.decision() == NluResult.Decision.ACCEPT
-            && intent != IntentId.PAY
-            && intent != IntentId.PAYMENT_ISSUE;
+            && !message.is(IntentId.PAY, IntentId.PAYMENT_ISSUE);
     boolean ends = intent == IntentId.ABORT || intent == IntentId.CANCEL_BOOKING;
     var hold = conversation.hold();
     if (hold != null && input.purchases().paying().isPresent()) {
@@ -193,15 +223,13 @@ public final class DialogueManager {
     // Whoever repeats an order that has just been booked may not have known that.
     boolean otherEvent =
         message.has(SlotId.EVENT)
-            && slotsOf(message).eventIds().stream()
-                .noneMatch(id -> conversation.task().recentBooking().startsWith(id + "/"));
+            && Collections.disjoint(slotsOf(message).eventIds(), conversation.recentEvent());
     boolean orders =
         intent == IntentId.BOOK_TICKETS && (otherEvent || (failed && !conversation.isAtCheckout()));
     return asks || ends || orders
-        ? prefixReply(
-            news.reply(),
-            dispatch(conversation, request)
-                .mapResponse(response -> partialReturns.apply(conversation, input, asks, response)))
+        ? dispatch(conversation, request)
+            .mapResponse(response -> partialReturns.apply(conversation, input, asks, response))
+            .after(news.reply())
         : news;
   }
 
@@ -209,56 +237,50 @@ public final class DialogueManager {
    * @param last whether no other request of the message follows in this turn
    */
   private DialogueAction handleRequest(Conversation before, TurnInput input, boolean last) {
-    var message = input.nluResult();
-    boolean asksForTime = asksForTime(before, input);
-    var conversation = asksForTime ? before.pause() : before;
-    var place = visitorQuestions.answerAboutSeats(conversation, input.wording(), message.wishes());
-    var resolved =
-        input.withNluResult(
-            place.isPresent()
-                ? message.withIntent(IntentId.EVENT_INFO)
-                : interpreter.interpret(conversation, message, input));
-    var intent = resolved.nluResult().intent();
+    var read = MessageInterpreter.interpret(context(before, input));
+    var conversation =
+        before.withAge(AgeGrammar.youngest(input.text(), lexicon).orElse(before.task().age()));
+    return answer(conversation, input, read, last)
+        .mapResponse(
+            done -> new Respond(done.conversation(), done.reply().withRules(read.rules())));
+  }
+
+  private DialogueAction answer(
+      Conversation before, TurnInput input, MessageInterpreter.Interpretation read, boolean last) {
+    var resolved = input.withNluResult(read.message());
+    if (read.rules().contains(MessageInterpreter.UNKNOWN_TITLE)) {
+      return remarks.aboutUnknownEvent(before.withFallbackCount(0), resolved);
+    }
+    if (read.rules().contains(MessageInterpreter.CODE_ALONE)) {
+      var hint = formatter.reply(ReplyId.CODE_MEANT, input.text().toUpperCase(Locale.ROOT));
+      return interruptionHandler.remind(before, input, hint);
+    }
+    boolean asksForTime = read.rules().contains(MessageInterpreter.ASKS_FOR_TIME);
+    // Whoever has ordered nothing yet and searches again is not asked the old question.
+    boolean anew =
+        read.message().is(IntentId.FIND_EVENTS)
+            && before.concernsBooking()
+            && before.slots().quantity() == 0;
+    var conversation = asksForTime ? before.pause() : anew ? before.withForm(null) : before;
+    boolean asks = read.message().intent().isQuestion();
     boolean alsoAsks =
-        InterruptionHandler.isQuestion(intent)
-            && input.wording().isQuestion(lexicon)
-            && !input.wording().has(cues.hold());
+        asks && input.wording().isQuestion(lexicon) && !input.wording().has(cues.hold());
     var confirmation = conversation.confirmation();
     if (confirmation != null
         && !confirmation.attempted()
-        && (intent == IntentId.UNSURE || (asksForTime && !alsoAsks))) {
+        && (read.message().is(IntentId.UNSURE) || (asksForTime && !alsoAsks))) {
       return answers.askAgain(conversation.pause().withFallbackCount(0), confirmation, input);
     }
-    return place
-        .or(() -> queueAddition(conversation, resolved))
-        .orElseGet(
-            () ->
-                dispatch(conversation, resolved)
-                    .mapResponse(response -> remarks.aboutUnmetWishes(resolved, response))
-                    .mapResponse(
-                        response ->
-                            partialReturns.apply(
-                                conversation,
-                                input,
-                                InterruptionHandler.isQuestion(intent),
-                                response)))
+    var action =
+        read.rules().contains(MessageInterpreter.SEAT_LOCATION)
+            ? visitorQuestions.answerAboutSeats(conversation, input, myBookingsHandler)
+            : queueAddition(conversation, resolved)
+                .orElseGet(() -> dispatch(conversation, resolved));
+    return action
+        .mapResponse(done -> remarks.aboutUnmetWishes(resolved, done))
+        .mapResponse(done -> partialReturns.apply(conversation, input, asks, done))
         .mapResponse(
-            response ->
-                last ? interruptionHandler.resume(conversation, resolved, response) : response);
-  }
-
-  private boolean asksForTime(Conversation conversation, TurnInput input) {
-    var confirmation = conversation.confirmation();
-    var message = input.nluResult();
-    boolean until = input.wording().has(lexicon.dates().untilWords());
-    return confirmation != null
-        && !confirmation.attempted()
-        && !message.wishes().exist()
-        && interpreter.withChangedNumber(conversation, message, input.text()).isEmpty()
-        && consentRule.asksForTime(
-            input.text(),
-            (until ? message.without(SlotId.DATE) : message).entities(),
-            confirmation);
+            done -> last ? interruptionHandler.resume(conversation, resolved, done) : done);
   }
 
   /** "Yes, and also two for King Lear" neither confirms nor replaces what was read back. */
@@ -268,7 +290,7 @@ public final class DialogueManager {
     if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)
         || !message.has(SlotId.EVENT)
         || slotsOf(message).eventIds().contains(booking.eventId())
-        || InterruptionHandler.isQuestion(message.intent())
+        || message.intent().isQuestion()
         || !input.wording().has(cues.also())) {
       return Optional.empty();
     }
@@ -281,9 +303,9 @@ public final class DialogueManager {
                 ? message
                 : message.withIntent(IntentId.BOOK_TICKETS)));
     return Optional.of(
-        prefixReply(
-            formatter.reply(ReplyId.REQUEST_QUEUED),
-            answers.askAgain(conversation.withLater(later), booking, input)));
+        answers
+            .askAgain(conversation.withLater(later), booking, input)
+            .after(formatter.reply(ReplyId.REQUEST_QUEUED)));
   }
 
   /**
@@ -331,9 +353,7 @@ public final class DialogueManager {
     var requests =
         parts.stream()
             .map(input::withPart)
-            .sorted(
-                Comparator.comparing(
-                    one -> !InterruptionHandler.isQuestion(one.nluResult().intent())))
+            .sorted(Comparator.comparing(one -> !one.nluResult().intent().isQuestion()))
             .toList();
     return finishTurn(handleInOrder(conversation.nextTurn(), requests), input);
   }
@@ -341,7 +361,7 @@ public final class DialogueManager {
   private DialogueAction handleInOrder(Conversation conversation, List<TurnInput> requests) {
     var first = requests.getFirst();
     var rest = requests.subList(1, requests.size());
-    if (rest.isEmpty() || !InterruptionHandler.isQuestion(first.nluResult().intent())) {
+    if (rest.isEmpty() || !first.nluResult().intent().isQuestion()) {
       return handleRequest(postpone(conversation, rest), first, true);
     }
     return handleRequest(conversation, first, false)
@@ -354,7 +374,7 @@ public final class DialogueManager {
                 return new Respond(postpone(after, rest), answer.reply());
               }
               return after.holdToRelease().equals(conversation.holdToRelease())
-                  ? prefixReply(answer.reply(), handleInOrder(conversation, rest))
+                  ? handleInOrder(conversation, rest).after(answer.reply())
                   : handleInOrder(after, rest);
             });
   }
@@ -362,10 +382,7 @@ public final class DialogueManager {
   private Conversation postpone(Conversation conversation, List<TurnInput> requests) {
     var added =
         requests.stream()
-            .map(
-                one ->
-                    interpreter.withDaysOfEvent(
-                        conversation, one.nluResult(), one.text(), one.catalog()))
+            .map(one -> new SubjectRules(context(conversation, one)).daysOfEvent(one.nluResult()))
             .map(message -> withEventJustBooked(conversation, message))
             .map(Conversation.Request::of);
     return conversation.withLater(
@@ -374,23 +391,20 @@ public final class DialogueManager {
 
   /** "Cancel that and book three instead" stays with the event. */
   private static NluResult withEventJustBooked(Conversation conversation, NluResult message) {
-    var booking = conversation.task().recentBooking();
     return conversation.lastAct() == SystemAct.DONE
-            && !booking.isEmpty()
-            && message.intent() == IntentId.BOOK_TICKETS
-            && !message.has(SlotId.EVENT)
-            && !message.has(SlotId.DATE)
-        ? message.with(SlotId.EVENT, List.of(booking.substring(0, booking.indexOf('/'))))
+            && !conversation.recentEvent().isEmpty()
+            && message.is(IntentId.BOOK_TICKETS)
+            && !message.has(SlotId.EVENT, SlotId.DATE)
+        ? message.with(SlotId.EVENT, conversation.recentEvent())
         : message;
   }
 
   /** The first action of a turn that only names a card to pay with. */
   public DialogueAction changeCard(
       Conversation conversation, TurnInput input, NluPipeline.CardMention mention) {
-    return finishTurn(
-        confirmationHandler.changeCard(
-            conversation.nextTurn().withFallbackCount(0), input, mention),
-        input);
+    var next = conversation.nextTurn().withFallbackCount(0);
+    return new DialogueAction.ReadCards(
+        cards -> finishTurn(confirmationHandler.changeCard(next, input, mention, cards), input));
   }
 
   /**
@@ -405,41 +419,58 @@ public final class DialogueManager {
     var reply = formatter.reply(ReplyId.LANGUAGE_CHANGED);
     var news = outcomes.news(conversation, input);
     if (news.isPresent()) {
-      return prefixReply(reply, news.get());
+      return news.get().after(reply);
     }
     if (conversation.confirmation() != null) {
       return interruptionHandler.remind(conversation, input, reply);
     }
-    var form = conversation.form();
-    if (form != null && form.requestedSlot() != null) {
-      if (form.intent() == IntentId.CANCEL_BOOKING) {
-        return prefixReply(reply, myBookingsHandler.cancel(conversation, Form.SlotValues.EMPTY));
-      }
-      if (form.intent() == IntentId.BOOK_TICKETS) {
-        return prefixReply(reply, bookingHandler.continueForm(conversation, form.slots(), input));
-      }
+    boolean asked = conversation.requestedSlot() != null;
+    if (asked && conversation.concerns(IntentId.CANCEL_BOOKING)) {
+      return myBookingsHandler.cancel(conversation, SlotValues.EMPTY).after(reply);
     }
-    return new Respond(conversation, reply);
-  }
-
-  private static DialogueAction prefixReply(DialogueReply first, DialogueAction action) {
-    return action.mapResponse(
-        response -> new Respond(response.conversation(), first.followedBy("", response.reply())));
+    return asked && conversation.concernsBooking()
+        ? bookingHandler.continueForm(conversation, conversation.slots(), input).after(reply)
+        : new Respond(conversation, reply);
   }
 
   private DialogueAction finishTurn(DialogueAction action, TurnInput input) {
     return action.mapResponse(
         response -> {
-          var conversation = response.conversation().afterReply(response.reply().id());
-          var confirmation = conversation.confirmation();
+          var conversation =
+              forgetEndedHold(response.conversation().afterReply(response.reply().id()), input);
           var reply =
-              formatter.inPage() && confirmation != null && !confirmation.attempted()
-                  ? response.reply().withSuggestions(confirmationPrompt.buttons(confirmation))
+              formatter.inPage()
+                  ? withButtons(conversation, response.reply(), input)
                   : response.reply();
-          return releaseUnusedHold(
-                  forgetEndedHold(conversation, input), formatter.withContact(reply))
+          return releaseUnusedHold(conversation, formatter.withContact(reply))
               .mapResponse(last -> continueWithLater(last, input));
         });
+  }
+
+  /** The way to pay, and the options of the last list, stay in sight during other questions. */
+  private DialogueReply withButtons(
+      Conversation conversation, DialogueReply reply, TurnInput input) {
+    var confirmation = conversation.confirmation();
+    if (confirmation != null) {
+      return confirmation.attempted()
+          ? reply
+          : reply.withSuggestions(confirmationPrompt.buttons(confirmation));
+    }
+    var hold = conversation.hold();
+    if (hold != null && hold.atCheckout()) {
+      return formatter.withLink(
+          reply, ReplyId.LINK_CHECKOUT, DialogueReply.holdName(hold.eventId(), hold.holdId()));
+    }
+    var listed =
+        conversation.listedEvents().stream()
+            .flatMap(id -> input.catalog().event(id).stream())
+            .toList();
+    var list = EventList.of(formatter, listed, input.nowMs());
+    boolean open =
+        conversation.slots().eventIds().size() != 1
+            && listed.size() > 1
+            && conversation.choices().equals(list.choices());
+    return open && reply.suggestions().isEmpty() ? reply.withSuggestions(list.buttons()) : reply;
   }
 
   /** Starts the next request of a message that had several, if nothing else is pending. */
@@ -451,17 +482,10 @@ public final class DialogueManager {
     }
     var next = conversation.withForm(null).withLater(later.subList(1, later.size()));
     var request = input.withNluResult(later.getFirst().toMessage(input.nluResult()));
-    return finishTurn(
-            dispatch(next, request)
-                .mapResponse(first -> partialReturns.apply(next, request, false, first)),
-            input)
-        .mapResponse(
-            more ->
-                new Respond(
-                    more.conversation(),
-                    response
-                        .reply()
-                        .followedBy(formatter.text(ReplyId.NEXT_REQUEST), more.reply())));
+    var action =
+        dispatch(next, request)
+            .mapResponse(first -> partialReturns.apply(next, request, false, first));
+    return finishTurn(action, input).after(response.reply(), formatter.text(ReplyId.NEXT_REQUEST));
   }
 
   private static Conversation forgetEndedHold(Conversation conversation, TurnInput input) {
@@ -476,8 +500,7 @@ public final class DialogueManager {
 
   private static DialogueAction releaseUnusedHold(Conversation conversation, DialogueReply reply) {
     var hold = conversation.hold();
-    var form = conversation.form();
-    boolean needed = conversation.bookingSuggested() || (form != null && form.asksForCard());
+    boolean needed = conversation.bookingSuggested() || conversation.asksForCard();
     return hold == null || needed || hold.atCheckout() || hold.isFor(conversation.confirmation())
         ? new Respond(conversation, reply)
         : new DialogueAction.Release(hold, () -> new Respond(conversation.withHold(null), reply));
@@ -496,11 +519,16 @@ public final class DialogueManager {
       case GOODBYE -> answers.respondPolitely(conversation, ReplyId.GOODBYE, input);
       case HELP -> respond(conversation, ReplyId.HELP);
       case SMALLTALK -> respond(conversation, ReplyId.SMALLTALK);
-      case UNSURE -> respond(conversation, ReplyId.UNSURE);
+      case UNSURE ->
+          outcomes
+              .openPayment(conversation, input)
+              .orElseGet(() -> respond(conversation, ReplyId.UNSURE));
       case HUMAN_AGENT -> respond(conversation, ReplyId.HUMAN_AGENT);
-      case REFUND_POLICY -> withDeadline(conversation, ReplyId.REFUND_POLICY, input);
-      case CANCELLATION_POLICY -> withDeadline(conversation, ReplyId.CANCELLATION_POLICY, input);
-      case CHANGE_BOOKING -> respond(conversation, ReplyId.CHANGE_BOOKING);
+      case REFUND_POLICY, CANCELLATION_POLICY ->
+          withOwnEvent(conversation, input, about -> explainReturns(conversation, input, about));
+
+      case CHANGE_BOOKING ->
+          afterSale.withBooking(conversation, input, formatter.reply(ReplyId.CHANGE_BOOKING));
       case TRANSFER_OR_SELL -> afterSale.answer(conversation, input, AfterSaleTopic.PASS_ON);
       case PAY ->
           outcomes
@@ -518,7 +546,8 @@ public final class DialogueManager {
               .expired(conversation, input)
               .orElseGet(() -> repeat(conversation, input.lastReplyText()));
       case FIND_EVENTS -> catalogHandler.listEvents(conversation, slotsOf(message), input);
-      case EVENT_INFO -> answerAboutEvent(conversation, input);
+      case EVENT_INFO ->
+          withOwnEvent(conversation, input, about -> answerAboutEvent(conversation, about));
       case REQUEST_ALTERNATIVES -> offerAlternatives(conversation, input);
       case CHECK_AVAILABILITY, ASK_PRICE -> answerQuestion(conversation, input);
       case BOOK_TICKETS ->
@@ -544,28 +573,46 @@ public final class DialogueManager {
     };
   }
 
-  /** Adds the deadline for cancellations, if it is clear which event is meant. */
-  private Respond withDeadline(Conversation conversation, ReplyId policy, TurnInput input) {
-    var slots = slotsWithKnownEvent(conversation, input.nluResult());
+  /** Without another subject, "when does it start?" is about the event of the user's booking. */
+  private DialogueAction withOwnEvent(
+      Conversation conversation, TurnInput input, Function<TurnInput, DialogueAction> answer) {
+    var message = input.nluResult();
+    if (conversation.form() != null
+        || message.has(SlotId.DATE)
+        || formatter.facts().caller() == TurnFacts.Caller.VISITOR
+        || slotsOf(message).eventIds().size() == 1) {
+      return answer.apply(input);
+    }
+    return new DialogueAction.ReadBookings(
+        bookings -> {
+          var own = myBookingsHandler.meant(bookings, input);
+          String id = own.map(one -> one.booking().getEventId()).orElse("");
+          var about = input.withNluResult(message.with(SlotId.EVENT, List.of(id)));
+          return answer.apply(input.catalog().event(id).isPresent() ? about : input);
+        });
+  }
+
+  /** The rule for returns, with its deadline if it is clear which event is meant. */
+  private DialogueAction explainReturns(
+      Conversation conversation, TurnInput input, TurnInput about) {
+    var slots = slotsWithKnownEvent(conversation, about.nluResult());
     var events = eventFilter.matching(slots, input.catalog());
-    var reply = formatter.reply(policy);
-    if (slots.eventIds().isEmpty() || events.size() != 1) {
-      return new Respond(conversation, reply);
+    var reply = formatter.reply(ReplyId.CANCELLATION_POLICY);
+    if (!slots.eventIds().isEmpty() && events.size() == 1) {
+      var event = events.getFirst();
+      String date = formatter.date(event.refundEndMs(), formatter.zoneOf(event));
+      String deadline = formatter.text(ReplyId.CANCELLATION_DEADLINE, event.displayName(), date);
+      reply =
+          event.row().hasCancellation()
+              ? formatter.saleNotice(event, input.nowMs()).orElseThrow()
+              : reply.withSuffix(deadline);
     }
-    var event = events.getFirst();
-    if (event.row().hasCancellation()) {
-      return new Respond(conversation, formatter.saleNotice(event, input.nowMs()).orElseThrow());
-    }
-    String date = formatter.date(event.refundEndMs(), formatter.zoneOf(event));
-    return new Respond(
-        conversation,
-        reply.withSuffix(formatter.text(ReplyId.CANCELLATION_DEADLINE, event.displayName(), date)));
+    return afterSale.withBooking(conversation, input, reply);
   }
 
   private DialogueAction cancel(Conversation conversation, TurnInput input) {
     var message = input.nluResult();
-    var form = conversation.form();
-    if (message.has(SlotId.CHOICE) && form != null && form.intent() == IntentId.CANCEL_BOOKING) {
+    if (message.has(SlotId.CHOICE) && conversation.concerns(IntentId.CANCEL_BOOKING)) {
       return informHandler.handle(conversation, input);
     }
     return message.has(SlotId.CHOICE)
@@ -587,7 +634,8 @@ public final class DialogueManager {
         conversation.withDisambiguation(Conversation.Disambiguation.of(message)),
         formatter
             .reply(ReplyId.WHICH_INTENT, first, second)
-            .withSuggestions(formatter.choices(List.of(first, second))));
+            .withSuggestions(
+                List.of(SuggestedAction.ofText(first, "1"), SuggestedAction.ofText(second, "2"))));
   }
 
   private Respond repeat(Conversation conversation, String lastReplyText) {
@@ -603,8 +651,9 @@ public final class DialogueManager {
     if (changesForm(conversation, input.nluResult())) {
       return informHandler.handle(conversation, input);
     }
-    return conversation.confirmation() instanceof ConfirmationRequest.OfBooking confirmation
-        ? bookingHandler.proposeOtherSeats(conversation, confirmation, input)
+    var hold = conversation.hold();
+    return hold != null && conversation.concernsBooking() && conversation.slots().quantity() > 0
+        ? bookingHandler.proposeOtherSeats(conversation, hold, input)
         : catalogHandler.listEvents(conversation, slotsOf(input.nluResult()), input);
   }
 
@@ -612,47 +661,36 @@ public final class DialogueManager {
     return new Respond(conversation, formatter.reply(reply));
   }
 
-  private static Form.SlotValues slotsOf(NluResult message) {
-    return Form.SlotValues.EMPTY.merge(message);
+  private static SlotValues slotsOf(NluResult message) {
+    return SlotValues.EMPTY.merge(message);
   }
 
   /** "When does it start?" is about the event of the current task, or the only one listed. */
-  private static Form.SlotValues slotsWithKnownEvent(Conversation conversation, NluResult message) {
+  private static SlotValues slotsWithKnownEvent(Conversation conversation, NluResult message) {
     var slots = slotsOf(message);
     if (!slots.eventIds().isEmpty()) {
       return slots;
     }
-    var form = conversation.form();
-    var known = reusableSlots(conversation).eventIds();
+    var known = conversation.slots().eventIds();
     if (conversation.confirmation() instanceof ConfirmationRequest.OfCancellation booking) {
       known = List.of(booking.eventId());
-    } else if (known.isEmpty()
-        && form != null
-        && form.intent() == IntentId.FIND_EVENTS
-        && form.choices().size() == 1
-        && !message.hasValues()) {
-      known = form.choices();
+    } else if (known.isEmpty() && !message.hasValues()) {
+      known = conversation.listedEvents();
     }
-    return slots.withEvents(known);
-  }
-
-  /** The slots of the current form; those of a cancellation say nothing about a new task. */
-  private static Form.SlotValues reusableSlots(Conversation conversation) {
-    var form = conversation.form();
-    return form == null || form.intent() == IntentId.CANCEL_BOOKING
-        ? Form.SlotValues.EMPTY
-        : form.slots();
+    return (message.hasValues() ? slots : slots.withDate(conversation.slots().date()))
+        .withAnyOf(known);
   }
 
   private DialogueAction answerAboutEvent(Conversation conversation, TurnInput input) {
     var slots = slotsWithKnownEvent(conversation, input.nluResult());
-    var form = conversation.form();
     // From now on "it" is this event. The last list can still be chosen from.
     var next =
-        conversation.isIdle() && !slots.eventIds().equals(reusableSlots(conversation).eventIds())
+        (conversation.isIdle() || conversation.concerns(IntentId.FIND_EVENTS))
+                && (!slots.eventIds().equals(conversation.slots().eventIds())
+                    || input.nluResult().has(SlotId.SECTION))
             ? conversation.withForm(
-                Form.of(IntentId.FIND_EVENTS, Form.SlotValues.EMPTY.withEvents(slots.eventIds()))
-                    .withList(form == null ? List.of() : form.choices()))
+                Form.of(IntentId.FIND_EVENTS, slots.withQuantity(0))
+                    .withList(conversation.choices()))
             : conversation;
     return visitorQuestions
         .answer(input, eventFilter.matching(slots, input.catalog()))
@@ -661,35 +699,28 @@ public final class DialogueManager {
   }
 
   private DialogueAction answerQuestion(Conversation conversation, TurnInput input) {
-    var before = reusableSlots(conversation).withoutSeats();
+    var before = conversation.slots().withoutSeats();
     var merged = before.merge(input.nluResult());
     // "what is a ticket?" does not ask for a number of tickets
     boolean one = merged.seats().isEmpty() && merged.quantity() == 1;
-    var slots = one ? merged.withQuantity(before.quantity()) : merged;
+    var slots =
+        one
+            ? merged.withQuantity(before.quantity())
+            : input.nluResult().has(SlotId.QUANTITY) ? kinds.merge(merged, input) : merged;
     return input.nluResult().intent() == IntentId.ASK_PRICE
         ? catalogHandler.showPrices(conversation, slots, input)
         : catalogHandler.showAvailability(conversation, slots, input);
   }
 
   private DialogueAction book(Conversation conversation, TurnInput input) {
-    var before = reusableSlots(conversation);
+    var before = conversation.slots();
     var slots = kinds.merge(conversation.merge(before, input.nluResult()), input);
-    if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)) {
-      return bookingHandler.continueForm(conversation, slots, input);
-    }
     var action =
-        slots.equals(before)
+        conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking
+                && slots.equals(before)
             ? answers.askAgain(conversation, booking, input)
             : bookingHandler.continueForm(conversation, slots, input);
-    return action.mapResponse(
-        response ->
-            !input.nluResult().wishes().wishes().isEmpty()
-                    && response.conversation().confirmation()
-                        instanceof ConfirmationRequest.OfBooking now
-                    && now.eventId().equals(booking.eventId())
-                    && now.seatIds().equals(booking.seatIds())
-                ? remarks.add(ReplyId.SAME_SEATS, response)
-                : response);
+    return action.mapResponse(response -> remarks.aboutSameSeats(input, response));
   }
 
   private DialogueAction affirm(Conversation conversation, TurnInput input) {
@@ -705,8 +736,10 @@ public final class DialogueManager {
     if (conversation.confirmation() != null) {
       return answers.askAgain(conversation, conversation.confirmation(), input);
     }
-    return conversation.bookingSuggested() || conversation.concernsBooking()
-        ? bookingHandler.continueForm(conversation, reusableSlots(conversation), input)
+    return conversation.bookingSuggested()
+            || conversation.concernsBooking()
+            || !conversation.slots().eventIds().isEmpty()
+        ? bookingHandler.continueForm(conversation, conversation.slots(), input)
         : respond(conversation, ReplyId.NOTHING_TO_CONFIRM);
   }
 

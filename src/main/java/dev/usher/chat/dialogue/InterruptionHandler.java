@@ -1,8 +1,11 @@
 package dev.usher.chat.dialogue;
 
-import static java.util.Objects.requireNonNull;
-
-import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.conversation.ConfirmationRequest.OfBooking;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
@@ -14,14 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Resumes a booking or cancellation after an interrupting question. Repeats the pending prompt, so
  * that a yes always refers to the last reply.
  */
-final class InterruptionHandler {
-  private final ReplyFormatter formatter;
-  private final ConfirmationPrompt confirmationPrompt;
-
-  InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirmationPrompt) {
-    this.formatter = formatter;
-    this.confirmationPrompt = confirmationPrompt;
-  }
+record InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirmationPrompt) {
 
   /**
    * Appends the interrupted task's pending prompt to the reply.
@@ -33,17 +29,9 @@ final class InterruptionHandler {
     if (asksWhichIntent || !interrupts(input.nluResult())) {
       return response;
     }
-    if (before.outcomePending()) {
-      return new Respond(restore(before, response), response.reply());
-    }
-    var restored = restore(before, response);
-    var expired = expired(restored, input);
-    if (expired.isPresent()) {
-      return new Respond(
-          expired.get().conversation(), response.reply().followedBy("", expired.get().reply()));
-    }
-    if (before.confirmation() != null) {
-      return new Respond(restored, withReadBack(response.reply(), before));
+    var restored = before.withFallbackCount(response.conversation().fallbackCount());
+    if (before.confirmation() != null || expired(restored, input).isPresent()) {
+      return remind(restored, input, response.reply());
     }
     var question = question(before);
     return question == null
@@ -54,7 +42,10 @@ final class InterruptionHandler {
 
   /** Follows a reply with the read-back, or with the time left if the user has asked for time. */
   private DialogueReply withReadBack(DialogueReply reply, Conversation conversation) {
-    var confirmation = requireNonNull(conversation.confirmation());
+    var confirmation = conversation.confirmation();
+    if (confirmation == null || confirmation.attempted()) {
+      return reply;
+    }
     return conversation.isPaused()
         ? reply.followedBy("", confirmationPrompt.noHurry(confirmation))
         : reply.followedBy(
@@ -63,9 +54,7 @@ final class InterruptionHandler {
 
   /** Follows a reply with the read-back that waits for a yes, if there is one. */
   Respond remind(Conversation conversation, TurnInput input, DialogueReply reply) {
-    if (conversation.confirmation() == null || conversation.outcomePending()) {
-      return new Respond(conversation, reply);
-    }
+
     return expired(conversation, input)
         .map(over -> new Respond(over.conversation(), reply.followedBy("", over.reply())))
         .orElseGet(() -> new Respond(conversation, withReadBack(reply, conversation)));
@@ -75,7 +64,7 @@ final class InterruptionHandler {
   Optional<Respond> expired(Conversation conversation, TurnInput input) {
     var form = conversation.form();
     boolean offered =
-        conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking
+        conversation.confirmation() instanceof OfBooking booking
             ? !booking.attempted()
             : conversation.hold() != null && form != null && form.asksForCard();
     if (!offered || !input.isHoldOver()) {
@@ -96,14 +85,11 @@ final class InterruptionHandler {
     return Optional.of(new Respond(next, formatter.reply(ReplyId.HOLD_EXPIRED_MEANWHILE)));
   }
 
-  private static Conversation restore(Conversation before, Respond response) {
-    return before.withFallbackCount(response.conversation().fallbackCount());
-  }
-
   private @Nullable DialogueReply question(Conversation before) {
     var form = before.form();
     var slot = before.requestedSlot();
-    if (form == null || slot == null || !isTask(form.intent())) {
+    boolean isTask = before.concernsBooking() || before.concerns(IntentId.CANCEL_BOOKING);
+    if (form == null || slot == null || !isTask) {
       return null;
     }
     boolean event = slot == SlotId.CHOICE && before.concernsBooking() && !form.asksForCard();
@@ -111,40 +97,9 @@ final class InterruptionHandler {
     return formatter.reply(ReplyId.ASK, question).missing(event ? SlotId.EVENT : slot);
   }
 
-  private static boolean isTask(IntentId intent) {
-    return intent == IntentId.BOOK_TICKETS || intent == IntentId.CANCEL_BOOKING;
-  }
-
   private static boolean interrupts(NluResult nluResult) {
-    return isQuestion(nluResult.intent())
-        || nluResult.intent() == IntentId.UNSURE
-        || nluResult.intent() == IntentId.OUT_OF_SCOPE
+    return nluResult.intent().isQuestion()
+        || nluResult.is(IntentId.UNSURE, IntentId.OUT_OF_SCOPE)
         || (nluResult.intent() == IntentId.INFORM && !nluResult.hasValues());
-  }
-
-  /** Whether the assistant only answers, and changes nothing. */
-  static boolean isQuestion(IntentId intent) {
-    return switch (intent) {
-      case FIND_EVENTS,
-          EVENT_INFO,
-          CHECK_AVAILABILITY,
-          ASK_PRICE,
-          MY_BOOKINGS,
-          CANCELLATION_POLICY,
-          CHANGE_BOOKING,
-          TRANSFER_OR_SELL,
-          PAY,
-          PAYMENT_METHODS,
-          PAYMENT_ISSUE,
-          REFUND_POLICY,
-          REFUND_STATUS,
-          DELIVERY,
-          PRIVACY_POLICY,
-          HUMAN_AGENT,
-          HELP,
-          SMALLTALK ->
-          true;
-      default -> false;
-    };
   }
 }

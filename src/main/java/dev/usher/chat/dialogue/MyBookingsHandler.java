@@ -1,10 +1,17 @@
 package dev.usher.chat.dialogue;
 
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.chat.dialogue.DialogueAction.OwnBooking;
-import dev.usher.chat.dialogue.DialogueAction.ReadBookings;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
-import dev.usher.chat.language.IntentId;
+import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.OwnBooking;
+import dev.usher.chat.conversation.DialogueAction.ReadBookings;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.EventFilter;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
@@ -22,19 +29,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lists the user's bookings, and cancels one after a yes. */
-final class MyBookingsHandler {
-  private final ReplyFormatter formatter;
-  private final EventResolver.EventFilter eventFilter;
-  private final ConfirmationPrompt confirmationPrompt;
-
-  MyBookingsHandler(
-      ReplyFormatter formatter,
-      EventResolver.EventFilter eventFilter,
-      ConfirmationPrompt confirmationPrompt) {
-    this.formatter = formatter;
-    this.eventFilter = eventFilter;
-    this.confirmationPrompt = confirmationPrompt;
-  }
+record MyBookingsHandler(
+    ReplyFormatter formatter, EventFilter eventFilter, ConfirmationPrompt confirmationPrompt) {
 
   DialogueAction list(Conversation conversation, TurnInput input) {
     return new ReadBookings(bookings -> list(conversation, bookings, input));
@@ -66,16 +62,10 @@ final class MyBookingsHandler {
   /** Unfinished payments come last: "cancel the first" counts bookings. */
   private DialogueAction list(
       Conversation conversation, List<OwnBooking> bookings, TurnInput input) {
+    var ids = bookings.stream().map(own -> own.booking().getBookingId()).toList();
     var unfinished =
         input.purchases().unfinished().reversed().stream()
-            .filter(
-                attempt ->
-                    bookings.stream()
-                        .noneMatch(
-                            own ->
-                                own.booking()
-                                    .getBookingId()
-                                    .equals(attempt.getOrder().getBookingId())))
+            .filter(attempt -> !ids.contains(attempt.getOrder().getBookingId()))
             .limit(EventResolver.MAX_LINES)
             .toList();
     if (bookings.isEmpty() && unfinished.isEmpty()) {
@@ -94,12 +84,12 @@ final class MyBookingsHandler {
   }
 
   /** Reads back the booking that matches, or asks which. */
-  DialogueAction cancel(Conversation conversation, Form.SlotValues slots) {
+  DialogueAction cancel(Conversation conversation, SlotValues slots) {
     return new ReadBookings(bookings -> cancel(conversation, slots, bookings));
   }
 
   private DialogueAction cancel(
-      Conversation conversation, Form.SlotValues slots, List<OwnBooking> bookings) {
+      Conversation conversation, SlotValues slots, List<OwnBooking> bookings) {
     var live = bookings.stream().filter(MyBookingsHandler::isActive).toList();
     var meant = live.stream().filter(own -> matches(own, slots)).toList();
     var calledOff =
@@ -129,7 +119,7 @@ final class MyBookingsHandler {
         bookings -> {
           var keys =
               bookings.stream().limit(EventResolver.MAX_LINES).map(MyBookingsHandler::key).toList();
-          var listed = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY).withList(keys);
+          var listed = Form.CANCELLATION.withList(keys);
           return cancelChosen(conversation, listed.choice(number));
         });
   }
@@ -142,7 +132,7 @@ final class MyBookingsHandler {
                 .filter(own -> isActive(own) && key(own).equals(bookingName))
                 .findFirst()
                 .<DialogueAction>map(own -> requestConfirmation(conversation, own))
-                .orElseGet(() -> cancel(conversation, Form.SlotValues.EMPTY, bookings)));
+                .orElseGet(() -> cancel(conversation, SlotValues.EMPTY, bookings)));
   }
 
   private DialogueAction askWhich(Conversation conversation, List<OwnBooking> live) {
@@ -154,18 +144,14 @@ final class MyBookingsHandler {
             .missing(SlotId.CHOICE)
             .withSuggestions(formatter.choices(lines));
     var keys = shown.stream().map(MyBookingsHandler::key).toList();
-    var form =
-        Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY).withChoices(keys, reply.text());
+    var form = Form.CANCELLATION.withChoices(keys, reply.text());
     return new Respond(conversation.withoutConfirmation().withForm(form), reply);
   }
 
   private Optional<DialogueReply> eventCancelled(OwnBooking own) {
     return own.event()
         .filter(event -> event.row().hasCancellation())
-        .map(
-            event ->
-                formatter.reply(
-                    ReplyId.EVENT_CANCELLED, event.displayName(), formatter.start(event)));
+        .flatMap(event -> formatter.saleNotice(event, event.startTimeMs()));
   }
 
   /** Says before asking what the log would refuse. The log checks it again. */
@@ -175,7 +161,8 @@ final class MyBookingsHandler {
         eventCancelled(own)
             .or(() -> refusal.isEmpty() ? Optional.empty() : Optional.of(refused(refusal)));
     if (obstacle.isPresent()) {
-      return new Respond(conversation.withoutConfirmation().withForm(null), obstacle.get());
+      return new Respond(
+          conversation.withoutConfirmation().withForm(null), withLink(obstacle.get(), own));
     }
     // No refund can be promised while a dispute is open.
     if (BookingMoney.has(own.booking(), ReversalRecord.State.STATE_DISPUTE_OPEN)) {
@@ -183,16 +170,15 @@ final class MyBookingsHandler {
           conversation.withoutConfirmation().withForm(null),
           formatter.reply(ReplyId.REFUND_DISPUTED));
     }
-    var form = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY);
-    var confirmation = ConfirmationRequest.OfCancellation.of(own, formatter.zoneOf(own.event()));
+
+    var confirmation = OfCancellation.of(own, formatter.zoneOf(own.event()));
     return new Respond(
-        conversation.withConfirmation(form, confirmation),
+        conversation.withConfirmation(Form.CANCELLATION, confirmation),
         confirmationPrompt.promptFor(confirmation));
   }
 
   /** Cancels if the booking has not changed since it was read back. */
-  DialogueAction confirm(
-      Conversation conversation, ConfirmationRequest.OfCancellation confirmation) {
+  DialogueAction confirm(Conversation conversation, OfCancellation confirmation) {
     if (confirmation.attempted()) {
       return executeCancel(conversation, confirmation);
     }
@@ -201,27 +187,20 @@ final class MyBookingsHandler {
           boolean unchanged =
               bookings.stream()
                   .filter(MyBookingsHandler::isActive)
-                  .map(
-                      own ->
-                          ConfirmationRequest.OfCancellation.of(own, formatter.zoneOf(own.event())))
+                  .map(own -> OfCancellation.of(own, formatter.zoneOf(own.event())))
                   .anyMatch(now -> now.token().equals(confirmation.token()));
           return unchanged
               ? executeCancel(conversation, confirmation)
-              : cancel(conversation.withoutConfirmation(), Form.SlotValues.EMPTY, bookings)
-                  .mapResponse(response -> respondBookingChanged(response));
+              : cancel(conversation.withoutConfirmation(), SlotValues.EMPTY, bookings)
+                  .mapResponse(
+                      response -> response.withPrefix(formatter.text(ReplyId.BOOKING_CHANGED)));
         });
   }
 
-  private Respond respondBookingChanged(Respond response) {
-    var reply = response.reply().withPrefix(formatter.text(ReplyId.BOOKING_CHANGED));
-    return new Respond(response.conversation(), reply);
-  }
+  private DialogueAction executeCancel(Conversation conversation, OfCancellation confirmation) {
 
-  private DialogueAction executeCancel(
-      Conversation conversation, ConfirmationRequest.OfCancellation confirmation) {
-    var form = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY);
     return new DialogueAction.Cancel(
-        conversation.withConfirmation(form, confirmation.markAttempted()),
+        conversation.withConfirmation(Form.CANCELLATION, confirmation.markAttempted()),
         conversation.requestId(confirmation),
         confirmation.eventId(),
         confirmation.bookingId(),
@@ -229,9 +208,7 @@ final class MyBookingsHandler {
   }
 
   private DialogueAction handleResult(
-      Conversation conversation,
-      ConfirmationRequest.OfCancellation confirmation,
-      BookingCoordinator.Result result) {
+      Conversation conversation, OfCancellation confirmation, BookingCoordinator.Result result) {
     return switch (result) {
       case BookingCoordinator.Booked booked -> {
         var booking = booked.booking();
@@ -239,9 +216,7 @@ final class MyBookingsHandler {
         var reply =
             formatter.reply(
                 ReplyId.CANCELLED,
-                confirmation.eventName().isEmpty()
-                    ? formatter.text(ReplyId.UNKNOWN_EVENT)
-                    : confirmation.eventName(),
+                confirmationPrompt.eventName(confirmation),
                 formatter.seats(confirmation.eventId(), confirmation.seatIds()),
                 refund(booking, confirmation.refundMinor()));
         yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
@@ -298,16 +273,17 @@ final class MyBookingsHandler {
   }
 
   private Respond respondOutcomePending(
-      Conversation conversation, ConfirmationRequest.OfCancellation confirmation, String reason) {
+      Conversation conversation, OfCancellation confirmation, String reason) {
     var reply = formatter.unavailable(reason);
-    var form = Form.of(IntentId.CANCEL_BOOKING, Form.SlotValues.EMPTY);
-    return new Respond(conversation.withConfirmation(form, confirmation.markAttempted()), reply);
+
+    return new Respond(
+        conversation.withConfirmation(Form.CANCELLATION, confirmation.markAttempted()), reply);
   }
 
-  private boolean matches(OwnBooking own, Form.SlotValues slots) {
+  private boolean matches(OwnBooking own, SlotValues slots) {
     return own.event()
         .map(event -> eventFilter.matches(event, slots))
-        .orElse(slots.equals(Form.SlotValues.EMPTY));
+        .orElse(slots.equals(SlotValues.EMPTY));
   }
 
   private static boolean isActive(OwnBooking own) {
@@ -331,19 +307,13 @@ final class MyBookingsHandler {
             .filter(event -> event.end() > 0)
             .flatMap(event -> event.values().stream())
             .toList();
-    return shownFirst(bookings).stream()
-        .filter(
-            own -> isActive(own) && (named.isEmpty() || named.contains(own.booking().getEventId())))
-        .findFirst();
-  }
-
-  private List<OwnBooking> shownFirst(List<OwnBooking> bookings) {
     String shownEvent = formatter.facts().page().eventId();
     return bookings.stream()
-        .sorted(
+        .filter(
+            own -> isActive(own) && (named.isEmpty() || named.contains(own.booking().getEventId())))
+        .min(
             Comparator.<OwnBooking, Boolean>comparing(own -> !isShown(own))
-                .thenComparing(own -> !own.booking().getEventId().equals(shownEvent)))
-        .toList();
+                .thenComparing(own -> !own.booking().getEventId().equals(shownEvent)));
   }
 
   private boolean isShown(OwnBooking own) {
@@ -354,10 +324,7 @@ final class MyBookingsHandler {
   DialogueReply withLink(DialogueReply reply, OwnBooking own) {
     String name =
         DialogueReply.bookingName(own.booking().getEventId(), own.booking().getBookingId());
-    return formatter.inPage()
-        ? reply.withFirstSuggestion(
-            DialogueReply.SuggestedAction.link(formatter.text(ReplyId.LINK_BOOKING), name))
-        : reply;
+    return formatter.withLink(reply, ReplyId.LINK_BOOKING, name);
   }
 
   String line(OwnBooking own) {

@@ -1,8 +1,12 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.Respond;
-import dev.usher.chat.dialogue.DialogueReply.SuggestedAction;
-import dev.usher.chat.language.IntentId;
+import dev.usher.chat.conversation.ConfirmationRequest.OfBooking;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.HoldStatus;
@@ -18,12 +22,7 @@ import java.util.Optional;
  * Says what has become of a hold and its payment, whether it was paid for in the conversation or at
  * the checkout. States only what the log or the saga says.
  */
-final class OutcomeHandler {
-  private final ReplyFormatter formatter;
-
-  OutcomeHandler(ReplyFormatter formatter) {
-    this.formatter = formatter;
-  }
+record OutcomeHandler(ReplyFormatter formatter) {
 
   /**
    * Empty unless the conversation's hold is booked or being paid for, or its payment has failed.
@@ -89,12 +88,9 @@ final class OutcomeHandler {
     var next = conversation.withActionCompleted(null).withHold(null).withLater(List.of());
     return switch (input.purchases().hold()) {
       case HoldStatus.Ended ended -> new Respond(next, formatter.reply(ReplyId.PAYMENT_STOPPED));
-      case HoldStatus.Booked booked -> {
-        var response = booked(conversation, booked.booking(), input);
-        yield new Respond(
-            response.conversation(),
-            response.reply().withPrefix(formatter.text(ReplyId.BOOKED_MEANWHILE)));
-      }
+      case HoldStatus.Booked booked ->
+          booked(conversation, booked.booking(), input)
+              .withPrefix(formatter.text(ReplyId.BOOKED_MEANWHILE));
       case HoldStatus.Live live ->
           news(conversation, input)
               .orElseGet(() -> new Respond(conversation, formatter.reply(ReplyId.OUTCOME_PENDING)));
@@ -120,19 +116,16 @@ final class OutcomeHandler {
               ReplyId.BOOKING_ENDED;
         };
     var event = input.catalog().event(booking.getEventId());
-    var readBack =
-        conversation.confirmation() instanceof ConfirmationRequest.OfBooking of ? of : null;
+    var readBack = conversation.confirmation() instanceof OfBooking of ? of : null;
     var reply =
         formatter.reply(
             replyId,
             name,
             readBack == null ? formatter.eventName(event) : readBack.eventName(),
-            readBack == null
-                ? event.map(formatter::start).orElse("")
-                : formatter.date(readBack.startTimeMs(), formatter.zoneOf(readBack)),
+            readBack == null ? event.map(formatter::start).orElse("") : formatter.start(readBack),
             formatter.seats(booking.getEventId(), booking.getSeatIdsList()),
             formatter.money(booking.getTotalMinor(), booking.getCurrency()));
-    var done = conversation.withHold(null);
+    var done = conversation.withHold(null).withPromoCode("");
     String key = booking.getEventId() + "/" + booking.getBookingId();
     // A cancellation that waits for its outcome must keep its request id.
     boolean cancelling = conversation.outcomePending() && readBack == null;
@@ -156,11 +149,10 @@ final class OutcomeHandler {
 
   /** Keeps the wishes, but asks for the card again. */
   private static Conversation beginAgain(Conversation conversation) {
-    var form = conversation.form();
-    if (form == null || form.intent() != IntentId.BOOK_TICKETS) {
+    if (!conversation.concernsBooking()) {
       return conversation.withActionCompleted(null);
     }
-    var withoutCard = Form.of(IntentId.BOOK_TICKETS, form.slots().withCard(""));
+    var withoutCard = Form.booking(conversation.slots().withCard(""));
     return conversation.withActionCompleted(withoutCard).withBookingSuggested(withoutCard);
   }
 
@@ -186,18 +178,16 @@ final class OutcomeHandler {
   /** Seats that are held, and how to pay for them without a saved card. */
   DialogueReply atCheckout(HoldRecord hold, TurnInput input) {
     var reply = hold.getTotalMinor() == 0 ? ReplyId.FREE_AT_CHECKOUT : ReplyId.NO_PAYMENT_METHOD;
-    return withCheckoutLink(describeHold(reply, hold, input, ""), hold);
+    return forCheckout(describeHold(reply, hold, input, ""));
   }
 
-  DialogueReply withCheckoutLink(DialogueReply reply, HoldRecord hold) {
-    if (!formatter.inPage()) {
-      return reply;
-    }
-    String name = DialogueReply.holdName(hold.getEventId(), hold.getHoldId());
-    return reply.withSuggestions(
-        List.of(
-            SuggestedAction.link(formatter.text(ReplyId.LINK_CHECKOUT), name),
-            reply.suggestions().getLast()));
+  /**
+   * In a page, the link that {@link DialogueManager} adds takes the place of the first suggestion.
+   */
+  DialogueReply forCheckout(DialogueReply reply) {
+    return formatter.inPage()
+        ? reply.withSuggestions(List.of(reply.suggestions().getLast()))
+        : reply;
   }
 
   DialogueReply describeHold(ReplyId reply, HoldRecord hold, TurnInput input, String lines) {
@@ -215,57 +205,28 @@ final class OutcomeHandler {
         lines);
   }
 
-  /**
-   * A payment that may still go through.
-   *
-   * @param address of the bank's page; empty unless the bank waits for the buyer
-   * @param holdId empty for a payment without a hold
-   */
-  record Unfinished(
-      String eventId,
-      String bookingId,
-      String holdId,
-      long totalMinor,
-      String currency,
-      String address) {}
-
+  /** A payment that may still go through. */
   DialogueReply unfinished(PaymentAttempt attempt, Conversation conversation, TurnInput input) {
     var order = attempt.getOrder();
-    return unfinished(
-        new Unfinished(
-            order.getEventId(),
-            order.getBookingId(),
-            order.getHoldId(),
-            order.getTotalMinor(),
-            order.getCurrency(),
-            attempt.getNextActionUri()),
-        conversation,
-        input);
-  }
-
-  DialogueReply unfinished(Unfinished payment, Conversation conversation, TurnInput input) {
-    boolean authorizing = !payment.address().isEmpty();
-    String booking = DialogueReply.bookingName(payment.eventId(), payment.bookingId());
+    boolean authorizing = !attempt.getNextActionUri().isEmpty();
+    String booking = DialogueReply.bookingName(order.getEventId(), order.getBookingId());
     var hold = conversation.hold();
     var reply =
         formatter
             .reply(
                 authorizing ? ReplyId.PAYMENT_AUTHORIZING : ReplyId.PAYMENT_UNKNOWN,
-                formatter.eventName(input.catalog().event(payment.eventId())),
-                formatter.money(payment.totalMinor(), payment.currency()),
-                payment.address())
+                formatter.eventName(input.catalog().event(order.getEventId())),
+                formatter.money(order.getTotalMinor(), order.getCurrency()),
+                attempt.getNextActionUri())
             .withSuffix(
-                hold != null && hold.holdId().equals(payment.holdId())
+                hold != null && hold.holdId().equals(order.getHoldId())
                     ? formatter.text(ReplyId.PAYMENT_STOP_HINT)
                     : formatter.text(ReplyId.PAYMENT_CANCEL_HINT, booking));
-    if (!formatter.inPage()) {
-      return reply;
-    }
-    return reply.withFirstSuggestion(
-        SuggestedAction.link(
-            formatter.text(authorizing ? ReplyId.LINK_CHECKOUT : ReplyId.LINK_PAYMENT),
-            payment.holdId().isEmpty()
-                ? booking
-                : DialogueReply.holdName(payment.eventId(), payment.holdId())));
+    return formatter.withLink(
+        reply,
+        authorizing ? ReplyId.LINK_CHECKOUT : ReplyId.LINK_PAYMENT,
+        order.getHoldId().isEmpty()
+            ? booking
+            : DialogueReply.holdName(order.getEventId(), order.getHoldId()));
   }
 }

@@ -1,23 +1,21 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
-import java.util.List;
+import dev.usher.chat.language.Tokenizer;
 
 /**
  * Keeps a request to return some tickets from becoming the cancellation of the whole booking, and
  * says where single tickets are returned.
  */
-final class PartialReturnRule {
-  private final ReplyFormatter formatter;
-  private final Lexicon.Cues cues;
-
-  PartialReturnRule(ReplyFormatter formatter, Lexicon.Cues cues) {
-    this.formatter = formatter;
-    this.cues = cues;
-  }
+record PartialReturnRule(ReplyFormatter formatter, Lexicon lexicon) {
 
   /**
    * @param before the conversation before the message
@@ -29,7 +27,7 @@ final class PartialReturnRule {
     if (wanted == 0 || conversation.outcomePending()) {
       return response;
     }
-    if (conversation.confirmation() instanceof ConfirmationRequest.OfCancellation whole) {
+    if (conversation.confirmation() instanceof OfCancellation whole) {
       if (wanted >= whole.seatIds().size()) {
         return response;
       }
@@ -51,26 +49,28 @@ final class PartialReturnRule {
   /** The number in the message, or in the one before "which booking?"; 0 for all tickets. */
   private int ticketsMeant(Conversation before, TurnInput input) {
     var wording = input.wording();
+    var cues = lexicon.cues();
     if (wording.has(cues.bookings())) {
       return 0;
     }
     int quantity = Form.SlotValues.EMPTY.merge(input.nluResult()).quantity();
+    if (wording.has(cues.part()) || wording.has(cues.some())) {
+      // "One of my two tickets"
+      var numbers = Tokenizer.words(input.text()).stream().map(lexicon.quantities()::numberOf);
+      return numbers.filter(number -> number > 0).reduce(Math.max(1, quantity), Math::min);
+    }
     if (quantity > 0) {
       return quantity;
-    }
-    if (wording.has(cues.part()) || wording.has(cues.some())) {
-      return 1;
     }
     var form = before.form();
     return form != null && asksWhichBooking(before) ? form.slots().quantity() : 0;
   }
 
   private static boolean asksWhichBooking(Conversation conversation) {
-    var form = conversation.form();
-    return form != null && form.intent() == IntentId.CANCEL_BOOKING && !form.choices().isEmpty();
+    return conversation.concerns(IntentId.CANCEL_BOOKING) && !conversation.choices().isEmpty();
   }
 
-  private DialogueReply pointTo(ConfirmationRequest.OfCancellation booking) {
+  private DialogueReply pointTo(OfCancellation booking) {
     String name = DialogueReply.bookingName(booking.eventId(), booking.bookingId());
     var reply =
         formatter.reply(
@@ -78,9 +78,6 @@ final class PartialReturnRule {
             name,
             formatter.seats(booking.eventId(), booking.seatIds()),
             String.join(" ", booking.seatIds()));
-    return formatter.inPage()
-        ? reply.withSuggestions(
-            List.of(DialogueReply.SuggestedAction.link(formatter.text(ReplyId.LINK_BOOKING), name)))
-        : reply;
+    return formatter.withLink(reply, ReplyId.LINK_BOOKING, name);
   }
 }

@@ -1,106 +1,99 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.Respond;
-import dev.usher.chat.language.IntentId;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.programme.ProgrammeRules;
-import dev.usher.chat.understanding.UnknownNames;
-import java.util.Optional;
+import dev.usher.chat.rules.AgeGrammar;
+import dev.usher.chat.rules.SubjectRules;
+import dev.usher.chat.rules.TimeWindow;
+import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.seats.SeatGroupView.HoldStatus;
 import java.util.Set;
+import java.util.StringJoiner;
 
 /** Says what the assistant did not understand or cannot meet, before it offers something else. */
-final class RemarkHandler {
-  private static final Set<IntentId> OF_SEATS =
-      Set.of(IntentId.ASK_PRICE, IntentId.CHECK_AVAILABILITY);
-  private static final Set<IntentId> OF_EVENTS = Set.of(IntentId.FIND_EVENTS, IntentId.EVENT_INFO);
+record RemarkHandler(
+    ReplyFormatter formatter,
+    Lexicon lexicon,
+    EventResolver eventResolver,
+    InterruptionHandler interruptions) {
 
-  private final ReplyFormatter formatter;
-  private final Lexicon lexicon;
-  private final ProgrammeRules programme;
-  private final EventResolver eventResolver;
-  private final InterruptionHandler interruptions;
+  private static final Set<ReplyId> LISTS =
+      Set.of(ReplyId.EVENTS_FOUND, ReplyId.ONE_EVENT, ReplyId.WHICH_EVENT);
 
-  RemarkHandler(
-      ReplyFormatter formatter,
-      Lexicon lexicon,
-      ProgrammeRules programme,
-      EventResolver eventResolver,
-      InterruptionHandler interruptions) {
-    this.formatter = formatter;
-    this.lexicon = lexicon;
-    this.programme = programme;
-    this.eventResolver = eventResolver;
-    this.interruptions = interruptions;
+  /** Names a title that is not on sale. No other event takes its place. */
+  DialogueAction aboutUnknownEvent(Conversation conversation, TurnInput input) {
+    var remark = formatter.reply(ReplyId.EVENT_NOT_FOUND, input.names().title().orElseThrow());
+    var form = Form.of(input.nluResult().intent(), Form.SlotValues.EMPTY.merge(input.nluResult()));
+    return conversation.confirmation() != null
+        ? interruptions.remind(conversation, input, remark)
+        : eventResolver.offerAll(conversation, form, input).after(remark);
   }
 
-  /** Empty unless the message asks for an event that is not on sale. No other takes its place. */
-  Optional<DialogueAction> aboutUnknownEvent(
-      Conversation conversation, TurnInput input, UnknownNames names) {
-    var message = input.nluResult();
-    var intent = message.intent();
-    boolean order =
-        intent == IntentId.BOOK_TICKETS
-            || message.has(SlotId.QUANTITY)
-            || (message.has(SlotId.CHOICE) && conversation.concernsBooking());
-    boolean asks = OF_SEATS.contains(intent) || OF_EVENTS.contains(intent);
-    if (conversation.outcomePending()
-        || intent == IntentId.CANCEL_BOOKING
-        || !(order || asks)
-        || input.wording().has(lexicon.cues().thisEvent())) {
-      return Optional.empty();
-    }
-    var task =
-        order ? IntentId.BOOK_TICKETS : OF_SEATS.contains(intent) ? intent : IntentId.FIND_EVENTS;
-    return names
-        .ordered()
-        .or(names::askedAbout)
-        .map(
-            name -> {
-              var remark = formatter.reply(ReplyId.EVENT_NOT_FOUND, name);
-              var next = conversation.nextTurn().withFallbackCount(0);
-              return conversation.confirmation() != null
-                  ? interruptions.remind(next, input, remark)
-                  : eventResolver
-                      .offerAll(next, Form.of(task, Form.SlotValues.EMPTY.merge(message)), input)
-                      .mapResponse(
-                          list ->
-                              new Respond(
-                                  list.conversation(), remark.followedBy("", list.reply())));
-            });
-  }
-
-  /** A list of events says which place or period it has ignored. */
-  Respond aboutUnknownPlace(UnknownNames names, Respond response) {
-    var reply = response.reply();
-    return reply.id() == ReplyId.EVENTS_FOUND && names.placeOrPeriod().isPresent()
-        ? new Respond(
-            response.conversation(),
-            reply.withPrefix(formatter.text(ReplyId.PLACE_NOT_FOUND, names.placeOrPeriod().get())))
-        : response;
-  }
-
-  /** Mentions wishes that seats cannot be chosen by, and a time of day without a performance. */
+  /** Says which words of the message the reply does not follow. */
   Respond aboutUnmetWishes(TurnInput input, Respond response) {
-    var form = response.conversation().form();
-    if (form == null) {
-      return response;
+    var conversation = response.conversation();
+    var wording = input.wording();
+    var cues = lexicon.cues();
+    var events = eventResolver.candidates(conversation.slots(), input.catalog());
+    boolean ofSeats = SubjectRules.isAboutSeats(input.nluResult()) && !events.isEmpty();
+    boolean lists = LISTS.contains(response.reply().id());
+    var remarks = new StringJoiner(" ");
+    input
+        .names()
+        .placeOrPeriod()
+        .filter(name -> lists)
+        .ifPresent(name -> remarks.add(formatter.text(ReplyId.PLACE_NOT_FOUND, name)));
+    TimeWindow.of(input.text(), input.nluResult(), lexicon)
+        .filter(window -> ofSeats && !wording.has(cues.hold()))
+        .filter(window -> window.select(events, eventResolver.eventFilter()::startTime).isEmpty())
+        .ifPresent(window -> remarks.add(formatter.text(ReplyId.NOT_AT_THAT_TIME)));
+    var age = AgeGrammar.youngest(input.text(), lexicon);
+    if (age.isPresent()
+        && ofSeats
+        && EventCatalog.isOneProduction(events)
+        && events.getFirst().row().getMinimumAge() > age.getAsInt()) {
+      var row = events.getFirst().row();
+      remarks.add(
+          formatter.text(
+              ReplyId.VISITOR_AGE, row.getDisplayName(), Integer.toString(row.getMinimumAge())));
+    } else if (age.isPresent() && lists && !ofSeats && !input.nluResult().has(SlotId.EVENT)) {
+      remarks.add(formatter.text(ReplyId.NONE_FOR_AGE));
     }
-    var events =
-        form.slots().eventIds().stream().flatMap(id -> input.catalog().event(id).stream()).toList();
-    var told =
-        programme.misses(input.text(), input.nluResult(), events)
-            ? add(ReplyId.NOT_AT_THAT_TIME, response)
-            : response;
-    return response.conversation().concernsBooking()
-            && input.wording().has(lexicon.cues().unsupported())
-        ? add(ReplyId.WISH_UNSUPPORTED, told)
-        : told;
+    if (conversation.concernsBooking() && ofSeats && wording.has(cues.unsupported())) {
+      remarks.add(formatter.text(ReplyId.WISH_UNSUPPORTED));
+    }
+    if (ofSeats && wording.has(cues.promo())) {
+      remarks.add(formatter.text(ReplyId.CODE_HOW));
+    }
+    if (wording.has(cues.waitlist())
+        && formatter.facts().hasMail()
+        && response.reply().id() != ReplyId.SOLD_OUT) {
+      remarks.add(formatter.text(ReplyId.WAITLIST_HOW));
+    }
+    return response.withPrefix(remarks.toString());
   }
 
-  Respond add(ReplyId remark, Respond response) {
-    return new Respond(
-        response.conversation(), response.reply().withPrefix(formatter.text(remark)));
+  /** Says so if a wish has led to the seats that were held before it. */
+  Respond aboutSameSeats(TurnInput input, Respond response) {
+    // A guest's turn is repeated after its first try has released them.
+    var before =
+        input.purchases().hold() instanceof HoldStatus.Ended(var ended)
+            ? ended
+            : input.liveHold().orElse(null);
+    boolean same =
+        before != null
+            && !input.nluResult().wishes().wishes().isEmpty()
+            && response.conversation().slots().eventIds().contains(before.getEventId())
+            && response
+                .reply()
+                .text()
+                .contains(formatter.seats(before.getEventId(), before.getSeatIdsList()) + ",");
+    return response.withPrefix(same ? formatter.text(ReplyId.SAME_SEATS) : "");
   }
 }

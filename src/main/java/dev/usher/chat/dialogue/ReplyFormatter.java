@@ -1,30 +1,42 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.facts.SeatNames;
-import dev.usher.chat.facts.Sentences;
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
+import dev.usher.chat.language.Language.Placeholders;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.rules.KindWishes;
+import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.error.ErrorReason;
-import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.proto.KindRecord;
+import dev.usher.text.MoneyDecimals;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.util.Currency;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
  * Writes replies in one language. Uses no formatter of the JDK for dates and amounts, because their
  * output changes between versions.
+ *
+ * @param zone for events that have no time zone of their own
+ * @param inPage whether the replies are for the buyers' pages, which have buttons and a checkout
  */
-final class ReplyFormatter implements Sentences {
-  private static final int DIGIT_GROUP = 3;
+record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts facts) {
+  private static final Pattern THOUSANDS = Pattern.compile("(?<=\\d)(?=(\\d{3})+$)");
 
   private static final Set<ErrorReason> WITHOUT_OUTCOME =
       Set.of(
@@ -43,43 +55,41 @@ final class ReplyFormatter implements Sentences {
       Set.of(
           ReplyId.SOLD_OUT, ReplyId.NOT_ENOUGH, ReplyId.SECTION_FULL, ReplyId.ACCESSIBLE_TOO_FEW);
 
-  private final Language language;
-  private final ZoneId zone;
-  private final boolean inPage;
-  private final TurnFacts facts;
-
-  /**
-   * @param zone for events that have no time zone of their own
-   */
-  ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts facts) {
-    this.facts = facts;
-    this.language = language;
-    this.zone = zone;
-    this.inPage = inPage;
-  }
-
-  /** Whether the replies are for the buyers' pages, which have buttons and a checkout. */
-  boolean inPage() {
-    return inPage;
-  }
+  private static final Set<ReplyId> TICKETS_NOT_HERE =
+      Set.of(ReplyId.BOOKINGS_NEED_SESSION, ReplyId.NO_BOOKINGS, ReplyId.NOTHING_TO_CANCEL);
 
   /** A reply of one sentence; {@code values} are those of its variables. */
   DialogueReply reply(ReplyId reply, String... values) {
     var suggestions =
         language.suggestions().getOrDefault(reply, List.of()).stream()
-            .map(
-                text ->
-                    DialogueReply.SuggestedAction.ofText(
-                        Language.Placeholders.fill(text, reply.bind(values))))
+            .map(text -> SuggestedAction.ofText(Placeholders.fill(text, reply.bind(values))))
             .toList();
-    return new DialogueReply(reply, text(reply, values), List.of(), suggestions, "");
+    var plain =
+        new DialogueReply(reply, text(reply, values), List.of(), suggestions, "", List.of());
+    return TICKETS_NOT_HERE.contains(reply) ? withFindTickets(plain) : plain;
   }
 
-  @Override
-  public String text(ReplyId reply, String... values) {
+  DialogueReply withFindTickets(DialogueReply reply) {
+    return facts.hasMail() && inPage && reply.id() != ReplyId.WRONG_ADDRESS
+        ? withLink(
+            reply.withSuffix(text(ReplyId.FIND_TICKETS)), ReplyId.LINK_FIND_TICKETS, "find-tickets")
+        : reply;
+  }
+
+  /** In a page, puts a link first, unless the reply has it. */
+  DialogueReply withLink(DialogueReply reply, ReplyId label, String path) {
+    var link = SuggestedAction.link(text(label), path);
+    return inPage
+            && reply.suggestions().stream()
+                .noneMatch(other -> Objects.equals(other.page(), link.page()))
+        ? reply.withFirstSuggestion(link)
+        : reply;
+  }
+
+  String text(ReplyId reply, String... values) {
     String usual = language.replies().getOrDefault(reply, "");
     String sentence = inPage ? language.pageReplies().getOrDefault(reply, usual) : usual;
-    return Language.Placeholders.fill(sentence, reply.bind(values)).strip();
+    return Placeholders.fill(sentence, reply.bind(values)).strip();
   }
 
   String describe(IntentId intent) {
@@ -103,7 +113,7 @@ final class ReplyFormatter implements Sentences {
   String refusal(String reason, String declineCode) {
     var sentences = language.refusals();
     String other = sentences.getOrDefault(Language.OTHER, "");
-    return Language.Placeholders.fill(
+    return Placeholders.fill(
         sentences.getOrDefault(reason, other),
         Map.of("reason", reason, "decline", decline(declineCode)));
   }
@@ -123,11 +133,12 @@ final class ReplyFormatter implements Sentences {
   }
 
   String money(long minor, String currency) {
-    String figures = groupDigits(BigDecimal.valueOf(minor, digits(currency)).toPlainString());
+    String figures =
+        groupDigits(BigDecimal.valueOf(minor, MoneyDecimals.digits(currency)).toPlainString());
     var form = language.formats().money().get(currency);
     return form == null
         ? figures + " " + currency
-        : Language.Placeholders.fill(form, Map.of("amount", figures));
+        : Placeholders.fill(form, Map.of("amount", figures));
   }
 
   /** "£45.00", or "free". */
@@ -147,51 +158,18 @@ final class ReplyFormatter implements Sentences {
     return minor == 0 ? text(ReplyId.FREE_OF_CHARGE) : text(ReplyId.TOTAL, money(minor, currency));
   }
 
-  /** A few free seats do not make an event free. */
-  private String lowestPrice(SeatGroupView.Event event) {
-    var prices = facts.openPricesMinor(event);
-    var reply = prices.contains(0L) ? ReplyId.PRICE_SOME_FREE : ReplyId.PRICE_FROM;
-    return prices.stream()
-        .filter(minor -> minor > 0)
-        .min(Long::compare)
-        .map(minor -> text(reply, money(minor, event.currency())))
-        .orElseGet(() -> text(ReplyId.FREE_OF_CHARGE));
-  }
-
   /** "1.234,50" for 1234.50, in German. */
   private String groupDigits(String plain) {
-    var formats = language.formats();
-    int point = plain.indexOf('.');
-    int end = point < 0 ? plain.length() : point;
-    var figures = new StringBuilder();
-    for (int i = 0; i < end; i++) {
-      boolean group =
-          i > 0 && (end - i) % DIGIT_GROUP == 0 && Character.isDigit(plain.charAt(i - 1));
-      figures.append(group ? formats.groupMark() : "").append(plain.charAt(i));
-    }
-    return point < 0
-        ? figures.toString()
-        : figures.append(formats.decimalMark()).append(plain, point + 1, plain.length()).toString();
+    var parts = plain.split("\\.", 2);
+    parts[0] = THOUSANDS.matcher(parts[0]).replaceAll(language.formats().groupMark());
+    return String.join(language.formats().decimalMark(), parts);
   }
 
-  /** For example 4500 for 45 pounds. */
-  static long minorUnits(BigDecimal amount, String currency) {
-    return amount.movePointRight(digits(currency)).longValue();
-  }
-
-  private static int digits(String currency) {
-    try {
-      return Math.max(0, Currency.getInstance(currency).getDefaultFractionDigits());
-    } catch (IllegalArgumentException e) {
-      return 2; // an unknown currency
-    }
-  }
-
-  ZoneId zoneOf(SeatGroupView.Event event) {
+  ZoneId zoneOf(Event event) {
     return event.zone(zone);
   }
 
-  ZoneId zoneOf(Optional<SeatGroupView.Event> event) {
+  ZoneId zoneOf(Optional<Event> event) {
     return event.map(found -> found.zone(zone)).orElse(zone);
   }
 
@@ -199,16 +177,30 @@ final class ReplyFormatter implements Sentences {
     return confirmation.zone(zone);
   }
 
-  String start(SeatGroupView.Event event) {
+  /** Empty if the event no longer exists. */
+  String start(ConfirmationRequest readBack) {
+    return readBack.startTimeMs() == 0 ? "" : date(readBack.startTimeMs(), zoneOf(readBack));
+  }
+
+  String start(Event event) {
     return date(event.startTimeMs(), zoneOf(event));
   }
 
   /** "Friday 9 January 2026, 19:30". */
   String date(long timeMs, ZoneId eventZone) {
+    return date(language.formats().date(), timeMs, eventZone);
+  }
+
+  /** Without the year, for buttons and periods. */
+  String shortStart(ReplyId form, Event event) {
+    return date(language.replies().getOrDefault(form, ""), event.startTimeMs(), zoneOf(event));
+  }
+
+  private String date(String form, long timeMs, ZoneId eventZone) {
     var time = Instant.ofEpochMilli(timeMs).atZone(eventZone);
     var formats = language.formats();
-    return Language.Placeholders.fill(
-        formats.date(),
+    return Placeholders.fill(
+        form,
         Map.of(
             "weekday",
             formats.weekdays().get(time.getDayOfWeek().getValue() - 1),
@@ -224,24 +216,15 @@ final class ReplyFormatter implements Sentences {
 
   /** "19:30". */
   String time(long timeMs, ZoneId eventZone) {
-    var time = Instant.ofEpochMilli(timeMs).atZone(eventZone);
-    return Language.Placeholders.fill(
+    String clock = Instant.ofEpochMilli(timeMs).atZone(eventZone).toLocalTime().toString();
+    return Placeholders.fill(
         language.formats().time(),
-        Map.of("hour", twoDigits(time.getHour()), "minute", twoDigits(time.getMinute())));
+        Map.of("hour", clock.substring(0, 2), "minute", clock.substring(3, 5)));
   }
 
-  private static String twoDigits(int number) {
-    return number < 10 ? "0" + number : Integer.toString(number);
-  }
-
-  /** "Visa ending in 4242"; empty for no card. */
-  String card(ConfirmationRequest.SavedCard card) {
-    return card.exists() ? text(ReplyId.CARD, brand(card.brand()), card.last4()) : "";
-  }
-
-  /** The text of a card in a list. */
-  String cardLine(ConfirmationRequest.SavedCard card) {
-    return text(ReplyId.CARD_LINE, brand(card.brand()), card.last4());
+  /** "Visa ending in 4242". */
+  String card(ReplyId form, ConfirmationRequest.SavedCard card) {
+    return text(form, brand(card.brand()), card.last4());
   }
 
   private static String brand(String name) {
@@ -250,36 +233,35 @@ final class ReplyFormatter implements Sentences {
         : name.isEmpty() ? name : Character.toUpperCase(name.charAt(0)) + name.substring(1);
   }
 
-  TurnFacts facts() {
-    return facts;
-  }
-
   /** "Stalls, row A, seats 3 and 4". */
   String seats(String eventId, List<String> seatIds) {
     return new SeatNames(this).of(facts.plan(eventId), seatIds);
   }
 
-  /** Adds how to reach the box office, if the reply sends the user there. */
+  /** Adds how to reach the box office, once, after the first line that sends the user there. */
   DialogueReply withContact(DialogueReply reply) {
-    return reply.withText(
-        facts.contact().addTo(reply.text(), language.lexicon().cues().referrals(), this));
+    String contact = text(ReplyId.BOX_OFFICE_CONTACT, facts.contact());
+    var lines = new ArrayList<>(reply.text().lines().toList());
+    for (int i = 0;
+        i < lines.size() && !facts.contact().isEmpty() && !lines.contains(contact);
+        i++) {
+      if (new PhraseMatcher(lines.get(i), List.of()).has(language.lexicon().cues().referrals())) {
+        lines.add(i + 1, contact);
+      }
+    }
+    return reply.withText(String.join("\n", lines));
   }
 
   /** Adds the event's waiting list, if the reply says that the wanted seats are not free. */
   DialogueReply withWaitlist(DialogueReply reply, String eventId) {
-    if (!facts.hasWaitlists() || !NO_SEATS.contains(reply.id())) {
+    if (!facts.hasMail() || !NO_SEATS.contains(reply.id())) {
       return reply;
     }
     var told = reply.withSuffix(text(ReplyId.WAITLIST, eventId));
-    return inPage
-        ? told.withFirstSuggestion(
-            DialogueReply.SuggestedAction.link(
-                text(ReplyId.LINK_WAITLIST), "events/" + eventId + "/waitlist"))
-        : told;
+    return withLink(told, ReplyId.LINK_WAITLIST, "events/" + eventId + "/waitlist");
   }
 
-  @Override
-  public String join(List<String> items) {
+  String join(List<String> items) {
     if (items.size() < 2) {
       return String.join("", items);
     }
@@ -288,8 +270,8 @@ final class ReplyFormatter implements Sentences {
   }
 
   /** The name of an event that may no longer be listed. */
-  String eventName(Optional<SeatGroupView.Event> event) {
-    return event.map(SeatGroupView.Event::displayName).orElseGet(() -> text(ReplyId.UNKNOWN_EVENT));
+  String eventName(Optional<Event> event) {
+    return event.map(Event::displayName).orElseGet(() -> text(ReplyId.UNKNOWN_EVENT));
   }
 
   String freeSeats(long count) {
@@ -301,7 +283,7 @@ final class ReplyFormatter implements Sentences {
   }
 
   /** Why no seats of the event can be held; empty while its sale is open. */
-  Optional<DialogueReply> saleNotice(SeatGroupView.Event event, long nowMs) {
+  Optional<DialogueReply> saleNotice(Event event, long nowMs) {
     var notice =
         switch (event.saleState(nowMs)) {
           case OPEN -> null;
@@ -314,30 +296,8 @@ final class ReplyFormatter implements Sentences {
         .map(id -> reply(id, event.displayName(), start(event), saleStart(event)));
   }
 
-  private String saleStart(SeatGroupView.Event event) {
+  String saleStart(Event event) {
     return date(event.row().getSaleStartTimeMillis(), zoneOf(event));
-  }
-
-  private String offer(SeatGroupView.Event event, long nowMs) {
-    return switch (event.saleState(nowMs)) {
-      case OPEN -> lowestPrice(event);
-      case NOT_STARTED -> text(ReplyId.LISTED_NOT_STARTED, saleStart(event));
-      case PAUSED -> text(ReplyId.LISTED_PAUSED);
-      case ENDED ->
-          text(event.row().hasCancellation() ? ReplyId.LISTED_CANCELLED : ReplyId.LISTED_ENDED);
-    };
-  }
-
-  /** Name, date, venue, and the lowest price or why there is no sale. */
-  String eventLine(SeatGroupView.Event event, long nowMs) {
-    var line = event.city().isEmpty() ? ReplyId.EVENT_LINE : ReplyId.EVENT_LINE_CITY;
-    return text(
-        line,
-        event.displayName(),
-        start(event),
-        event.venueDisplayName(),
-        offer(event, nowMs),
-        event.city());
   }
 
   String numberedList(List<String> lines) {
@@ -350,12 +310,36 @@ final class ReplyFormatter implements Sentences {
   }
 
   /** Suggestions to choose a line by its number. A page shows the lines in the reply already. */
-  List<DialogueReply.SuggestedAction> choices(List<String> lines) {
+  List<SuggestedAction> choices(List<String> lines) {
     return IntStream.range(0, lines.size())
         .mapToObj(
             i ->
-                DialogueReply.SuggestedAction.ofText(
+                SuggestedAction.ofText(
                     inPage ? Integer.toString(i + 1) : lines.get(i), Integer.toString(i + 1)))
         .toList();
+  }
+
+  /** A line for each kind, with its prices. */
+  String kindLines(Event event) {
+    return KindWishes.of(event).stream()
+        .map(kind -> kindLine(kind, event.currency()))
+        .collect(Collectors.joining("\n"));
+  }
+
+  private String kindLine(KindRecord kind, String currency) {
+    var prices =
+        kind.getPricesList().stream()
+            .map(price -> price.getCategory() + " " + price(price.getPriceMinor(), currency))
+            .collect(Collectors.joining(", "));
+    return text(
+        ReplyId.KIND_LINE,
+        KindWishes.name(kind),
+        kind.getKindId(),
+        prices,
+        kind.getNeedsProof() ? text(ReplyId.KIND_PROOF) : "");
+  }
+
+  DialogueReply soldOut(Event event) {
+    return withWaitlist(reply(ReplyId.SOLD_OUT, event.displayName()), event.eventId());
   }
 }

@@ -1,13 +1,19 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.understanding.PlaceAliases;
+import dev.usher.seats.EventSeatList;
+import dev.usher.seats.PreferredSeatChooser;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.proto.SeatAccess;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds seats by section, price category, row or name. */
@@ -48,7 +54,7 @@ final class SeatMatcher {
   }
 
   /** Replaces a section of another hall, or "standing", with this plan's section of that kind. */
-  static Form.SlotValues withSectionOf(List<Seat> all, Form.SlotValues slots) {
+  static SlotValues withSectionOf(List<Seat> all, SlotValues slots) {
     String mark = slots.section().startsWith("!") ? "!" : "";
     String name = slots.section().substring(mark.length());
     var aliases = PlaceAliases.ofSection(name);
@@ -84,8 +90,7 @@ final class SeatMatcher {
 
   /** Sections, then price categories, in plan order. */
   static List<String> sections(List<Seat> all) {
-    return Stream.concat(
-            all.stream().map(Seat::section).distinct(), all.stream().map(Seat::category).distinct())
+    return Stream.concat(all.stream().map(Seat::section), all.stream().map(Seat::category))
         .filter(name -> !name.isEmpty())
         .distinct()
         .toList();
@@ -104,11 +109,32 @@ final class SeatMatcher {
     return seat.state() == SeatState.FREE;
   }
 
-  static NamedSeats findNamed(List<Seat> all, Form.SlotValues slots) {
+  /** Ordinary seats that continue the own ones in their row; empty if there are too few. */
+  static List<Seat> beside(EventSeatList plan, List<Seat> own, int count) {
+    var layout = new PreferredSeatChooser(plan);
+    var rows = own.stream().map(seat -> List.of(seat.section(), seat.row())).toList();
+    var free = new ArrayList<>(plan);
+    free.removeIf(seat -> !isFree(seat) || isAccessible(seat));
+    free.removeIf(seat -> !rows.contains(List.of(seat.section(), seat.row())));
+    var party = new ArrayList<>(own);
+    Predicate<Seat> adjoins =
+        seat -> party.stream().anyMatch(taken -> layout.areAdjacent(List.of(taken, seat)));
+    while (party.size() < own.size() + count) {
+      var next = free.stream().filter(adjoins).findFirst();
+      if (next.isEmpty()) {
+        return List.of();
+      }
+      free.remove(next.get());
+      party.add(next.get());
+    }
+    return party.stream().skip(own.size()).sorted(Comparator.comparingInt(Seat::position)).toList();
+  }
+
+  static NamedSeats findNamed(List<Seat> all, SlotValues slots) {
     var seats = new ArrayList<Seat>();
     var unknown = new ArrayList<String>();
     var ambiguous = new ArrayList<String>();
-    var sections = new ArrayList<String>();
+    var sections = new LinkedHashSet<String>();
     for (var name : slots.seats()) {
       var fitting = candidates(all, name);
       var narrowed = fitting.size() > 1 ? inSection(fitting, slots.section()) : fitting;
@@ -116,15 +142,12 @@ final class SeatMatcher {
         unknown.add(name);
       } else if (narrowed.size() > 1) {
         ambiguous.add(name);
-        narrowed.stream()
-            .map(Seat::section)
-            .filter(s -> !sections.contains(s))
-            .forEach(sections::add);
+        narrowed.forEach(seat -> sections.add(seat.section()));
       } else if (!seats.contains(narrowed.getFirst())) {
         seats.add(narrowed.getFirst());
       }
     }
-    return new NamedSeats(seats, unknown, ambiguous, sections);
+    return new NamedSeats(seats, unknown, ambiguous, List.copyOf(sections));
   }
 
   private static List<Seat> candidates(List<Seat> all, String name) {

@@ -1,12 +1,15 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.SeatRequest;
+import dev.usher.chat.conversation.DialogueAction.SeatRequest;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.PreferredSeatChooser;
+import dev.usher.seats.PreferredSeatChooser.Place;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.SeatAccess;
@@ -19,15 +22,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Chooses the seats to hold, or the reply when there are none. */
-final class SeatSelector {
+record SeatSelector(ReplyFormatter formatter) {
   /** Maximum number of places tried for a party with a wheelchair. */
   private static final int MAX_WHEELCHAIR_PLACES = 32;
-
-  private final ReplyFormatter formatter;
-
-  SeatSelector(ReplyFormatter formatter) {
-    this.formatter = formatter;
-  }
 
   sealed interface SeatChoice {}
 
@@ -38,13 +35,10 @@ final class SeatSelector {
    */
   record Chosen(SeatRequest request, String remark) implements SeatChoice {}
 
-  sealed interface NoSeats extends SeatChoice {}
+  /** The reply may ask for a slot. */
+  record NoSeats(DialogueReply reply) implements SeatChoice {}
 
-  record AskForSlot(SlotId slot, DialogueReply reply) implements NoSeats {}
-
-  record NothingFree(DialogueReply reply) implements NoSeats {}
-
-  SeatChoice choose(Event event, EventSeatList plan, Form.SlotValues asked) {
+  SeatChoice choose(Event event, EventSeatList plan, SlotValues asked) {
     var slots = SeatMatcher.withSectionOf(plan, asked);
     if (!slots.seats().isEmpty()) {
       return chooseNamed(event, plan, slots);
@@ -63,25 +57,18 @@ final class SeatSelector {
         .orElseGet(() -> chooseByWishes(event, plan, slots));
   }
 
-  private AskForSlot askForSection(Event event, List<Seat> plan, Form.SlotValues slots) {
-    return ask(
-        SlotId.SECTION,
-        formatter.reply(
-            ReplyId.SECTION_UNKNOWN,
-            event.displayName(),
-            slots.section().replace("!", ""),
-            formatter.join(SeatMatcher.sections(plan))));
-  }
-
   /**
    * Chooses seats by limits and preferences. The remark names unmet wishes, so that the user sees
    * them before confirming.
    */
-  private SeatChoice chooseByWishes(Event event, EventSeatList plan, Form.SlotValues slots) {
+  private SeatChoice chooseByWishes(Event event, EventSeatList plan, SlotValues slots) {
     var wishes = slots.wishes();
     var section = SeatMatcher.inSection(plan, slots.section());
     if (section.isEmpty()) {
-      return askForSection(event, plan, slots);
+      String asked = slots.section().replace("!", "");
+      String all = formatter.join(SeatMatcher.sections(plan));
+      var reply = formatter.reply(ReplyId.SECTION_UNKNOWN, event.displayName(), asked, all);
+      return ask(SlotId.SECTION, reply);
     }
     var preferred = new PreferredSeatChooser(plan);
     if (wishes.has(Wish.ACCESSIBLE)) {
@@ -105,25 +92,18 @@ final class SeatSelector {
       Predicate<Seat> allowed = seat -> scope.contains(seat) && seat.priceMinor() <= limit;
       var found = preferred.choose(count, allowed, place, aisle, false);
       if (found.isPresent()) {
-        return chosen(
-            preferred, scope, found.get(), place, aisle && !isAtAisle(preferred, found.get()), "");
+        return chosen(preferred, scope, found.get(), place, aisle);
       }
     }
     Predicate<Seat> affordable = seat -> scope.contains(seat) && seat.priceMinor() <= limitMinor;
     var apart = preferred.choose(count, affordable, place, aisle, true);
     if (apart.isPresent()) {
-      return chosen(
-          preferred,
-          scope,
-          apart.get(),
-          place,
-          aisle && !isAtAisle(preferred, apart.get()),
-          formatter.text(ReplyId.NOT_TOGETHER));
+      var choice = chosen(preferred, scope, apart.get(), place, aisle);
+      return withRemark(formatter.text(ReplyId.NOT_TOGETHER), choice);
     }
     if (limitMinor == Long.MAX_VALUE) {
-      long free = section.stream().filter(SeatMatcher::isFree).count();
-      long eventFree = plan.stream().filter(SeatMatcher::isFree).count();
-      return tooFew(event, slots, (int) free, (int) eventFree);
+      int free = (int) scope.stream().filter(SeatMatcher::isFree).count();
+      return tooFew(event, slots, free, Integer.MAX_VALUE);
     }
     var cheapest = wishes.merge(new SeatPreferences(null, false, Set.of(Wish.CHEAPEST)));
     return withRemark(
@@ -143,49 +123,40 @@ final class SeatSelector {
     if (budget == null) {
       return Long.MAX_VALUE;
     }
-    long minor = ReplyFormatter.minorUnits(budget, event.currency());
+    long minor = SeatPreferences.minorUnits(budget, event.currency());
     return wishes.altogether() ? minor / count : minor;
   }
 
-  private static PreferredSeatChooser.Place place(SeatPreferences wishes) {
+  private static Place place(SeatPreferences wishes) {
     if (wishes.has(Wish.FRONT)) {
-      return PreferredSeatChooser.Place.FRONT;
+      return Place.FRONT;
     }
     if (wishes.has(Wish.MIDDLE) && !wishes.has(Wish.BACK)) {
-      return PreferredSeatChooser.Place.MIDDLE;
+      return Place.MIDDLE;
     }
-    return wishes.has(Wish.BACK)
-        ? PreferredSeatChooser.Place.BACK
-        : PreferredSeatChooser.Place.NEAREST;
-  }
-
-  private static boolean isAtAisle(
-      PreferredSeatChooser preferred, PreferredSeatChooser.Chosen found) {
-    return found.seats().stream().anyMatch(preferred::isAtAisle);
+    return wishes.has(Wish.BACK) ? Place.BACK : Place.NEAREST;
   }
 
   /**
    * @param scope the seats of the section that was asked for
-   * @param noAisle whether an aisle was asked for and not found
    */
   private Chosen chosen(
       PreferredSeatChooser preferred,
       Set<Seat> scope,
       PreferredSeatChooser.Chosen found,
-      PreferredSeatChooser.Place place,
-      boolean noAisle,
-      String remark) {
-    var remarks = new StringJoiner(" ").add(remark);
+      Place place,
+      boolean aisle) {
+    var remarks = new StringJoiner(" ");
     var rows = found.seats().stream().mapToDouble(preferred::depth).summaryStatistics();
-    if (place == PreferredSeatChooser.Place.FRONT
+    if (place == Place.FRONT
         && scope.stream().anyMatch(seat -> preferred.depth(seat) < rows.getMin())) {
       remarks.add(formatter.text(ReplyId.NOT_FURTHER_FORWARD));
     }
-    if (place == PreferredSeatChooser.Place.BACK
+    if (place == Place.BACK
         && scope.stream().anyMatch(seat -> preferred.depth(seat) > rows.getMax())) {
       remarks.add(formatter.text(ReplyId.NOT_FURTHER_BACK));
     }
-    if (noAisle) {
+    if (aisle && found.seats().stream().noneMatch(preferred::isAtAisle)) {
       remarks.add(formatter.text(ReplyId.NO_AISLE_SEAT));
     }
     return new Chosen(
@@ -194,7 +165,7 @@ final class SeatSelector {
 
   /** A place that the plan marks for a wheelchair, and the free seats nearest to it. */
   private SeatChoice chooseAccessible(
-      Event event, PreferredSeatChooser preferred, List<Seat> section, Form.SlotValues slots) {
+      Event event, PreferredSeatChooser preferred, List<Seat> section, SlotValues slots) {
     int count = slots.quantity();
     long limitMinor = limitMinor(event, slots.wishes(), count);
     var free = section.stream().filter(SeatMatcher::isFree).toList();
@@ -207,17 +178,14 @@ final class SeatSelector {
             .map(place -> nearest(free, place, count, spaces))
             .flatMap(
                 party ->
-                    preferred
-                        .choose(
-                            count, party::contains, PreferredSeatChooser.Place.NEAREST, false, true)
-                        .stream())
+                    preferred.choose(count, party::contains, Place.NEAREST, false, true).stream())
             .min(Comparator.comparing(party -> !party.adjacent()));
     if (best.isEmpty()) {
       var reply =
           section.stream().anyMatch(SeatMatcher::isAccessible)
               ? ReplyId.ACCESSIBLE_TOO_FEW
               : ReplyId.ACCESSIBLE_UNKNOWN;
-      return new NothingFree(formatter.reply(reply, event.displayName(), formatter.tickets(count)));
+      return new NoSeats(formatter.reply(reply, event.displayName(), formatter.tickets(count)));
     }
     var seats = best.get().seats();
     var places = seats.stream().filter(SeatSelector::isWheelchairPlace).map(Seat::seatId).toList();
@@ -266,7 +234,7 @@ final class SeatSelector {
         .collect(Collectors.toSet());
   }
 
-  private SeatChoice chooseNamed(Event event, List<Seat> plan, Form.SlotValues slots) {
+  private SeatChoice chooseNamed(Event event, List<Seat> plan, SlotValues slots) {
     var named = SeatMatcher.findNamed(plan, slots);
     if (!named.unknown().isEmpty()) {
       return ask(
@@ -298,11 +266,12 @@ final class SeatSelector {
    * Explains why too few seats are free.
    *
    * @param free number of free seats in the requested section
-   * @param eventFree number of free seats of the event
+   * @param atMost number of free seats of the event, if the log has named a newer one
    */
-  NoSeats tooFew(Event event, Form.SlotValues slots, int free, int eventFree) {
+  NoSeats tooFew(Event event, SlotValues slots, int free, int atMost) {
+    int eventFree = Math.min(atMost, event.availability().seats());
     if (eventFree == 0) {
-      return new NothingFree(formatter.reply(ReplyId.SOLD_OUT, event.displayName()));
+      return new NoSeats(formatter.reply(ReplyId.SOLD_OUT, event.displayName()));
     }
     boolean otherSection =
         !slots.section().startsWith("!")
@@ -318,7 +287,7 @@ final class SeatSelector {
             slots.section()));
   }
 
-  private static AskForSlot ask(SlotId slot, DialogueReply reply) {
-    return new AskForSlot(slot, reply.missing(slot));
+  private static NoSeats ask(SlotId slot, DialogueReply reply) {
+    return new NoSeats(reply.missing(slot));
   }
 }

@@ -1,13 +1,17 @@
 package dev.usher.chat.dialogue;
 
-import dev.usher.chat.dialogue.DialogueAction.ReadBookings;
-import dev.usher.chat.dialogue.DialogueAction.ReadSeats;
-import dev.usher.chat.dialogue.DialogueAction.Respond;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.ReadBookings;
+import dev.usher.chat.conversation.DialogueAction.ReadSeats;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.rules.AgeGrammar;
 import dev.usher.chat.understanding.PhraseMatcher;
-import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.PreferredSeatChooser;
@@ -15,40 +19,24 @@ import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Answers visitors' questions about an event and its venue (length, doors, address, parking,
- * accessibility), and where their seats are. Never guesses facts that are not in the catalog or the
- * seating plan.
+ * Answers visitors' questions about an event and its venue, and where their seats are. Never
+ * guesses facts that are not in the catalog or the seating plan.
  */
-final class VisitorQuestionHandler {
-  private enum Topic {
-    LENGTH,
-    DOORS,
-    ADDRESS,
-    PARKING,
-    ACCESSIBILITY,
-    /** A topic that the catalog does not cover. */
-    OTHER
-  }
+record VisitorQuestionHandler(
+    ReplyFormatter formatter, Lexicon lexicon, Lexicon.VisitorWords words) {
 
-  static final Set<Wish> PLACES = Set.of(Wish.FRONT, Wish.MIDDLE, Wish.BACK, Wish.AISLE);
-
-  private final ReplyFormatter formatter;
-  private final Lexicon lexicon;
-  private final Lexicon.VisitorWords words;
-
-  VisitorQuestionHandler(ReplyFormatter formatter, Lexicon lexicon) {
-    this.formatter = formatter;
-    this.lexicon = lexicon;
-    this.words = lexicon.visitors();
-  }
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.!?])\\s+|\\R+");
+  private static final int MAX_SENTENCES = 4;
 
   /**
    * @param events that the question may be about
@@ -56,140 +44,129 @@ final class VisitorQuestionHandler {
    */
   Optional<DialogueReply> answer(TurnInput input, List<Event> events) {
     var question = input.wording();
-    var topics = topics(question);
+    if (events.isEmpty() || events.getFirst().row().hasCancellation()) {
+      return Optional.empty();
+    }
+    var facts =
+        events.stream()
+            .flatMap(event -> facts(input, question, event).stream())
+            .distinct()
+            .toList();
     boolean listed =
         question.has(words.listed())
-            || Stream.of(SlotId.DATE, SlotId.TIME, SlotId.CITY).anyMatch(input.nluResult()::has);
-    if (topics.isEmpty() && !listed && question.isQuestion(lexicon)) {
-      topics.add(Topic.OTHER);
-    }
-    // The list of events has at least the venue and its city.
-    if (events.stream().allMatch(event -> event.row().getVenue().getAddress().isEmpty())) {
-      topics.remove(Topic.ADDRESS);
-    }
-    if (topics.isEmpty() || events.isEmpty()) {
+            || question.has(words.address())
+            || input.nluResult().has(SlotId.DATE, SlotId.TIME, SlotId.CITY);
+    if (facts.isEmpty() && (listed || !question.isQuestion(lexicon))) {
       return Optional.empty();
     }
-    var answers =
-        events.stream()
+    String known =
+        facts.stream()
+            .filter(fact -> !fact.isEmpty())
             .limit(EventResolver.MAX_LINES)
-            .map(
-                event ->
-                    event.row().hasCancellation()
-                        ? formatter.saleNotice(event, input.nowMs()).orElseThrow().text()
-                        : answer(topics, event))
-            .distinct()
-            .collect(Collectors.toCollection(ArrayList::new));
-    if (answers.size() > 1) {
-      answers.remove(formatter.text(ReplyId.VISITOR_UNKNOWN)); // the others name their event
-    }
-    return Optional.of(formatter.reply(ReplyId.VISITOR_ANSWER, String.join("\n", answers)));
+            .collect(Collectors.joining("\n"));
+    return Optional.of(
+        known.isEmpty()
+            ? formatter.reply(ReplyId.VISITOR_UNKNOWN)
+            : formatter
+                .reply(ReplyId.VISITOR_ANSWER, known)
+                .withSuffix(facts.contains("") ? formatter.text(ReplyId.VISITOR_MORE) : ""));
   }
 
-  private String answer(List<Topic> topics, Event event) {
-    var known = topics.stream().flatMap(topic -> sentence(topic, event).stream()).toList();
-    if (known.isEmpty()) {
-      return formatter.text(ReplyId.VISITOR_UNKNOWN);
-    }
-    String rest = known.size() < topics.size() ? formatter.text(ReplyId.VISITOR_MORE) : "";
-    return (String.join(" ", known) + " " + rest).strip();
-  }
-
-  /** Empty when it is not known. */
-  private Optional<String> sentence(Topic topic, Event event) {
+  /** A sentence for each topic of the question; an empty one where the answer is not known. */
+  private List<String> facts(TurnInput input, PhraseMatcher question, Event event) {
     var row = event.row();
-    return switch (topic) {
-      case LENGTH ->
-          row.getDurationMinutes() == 0
-              ? Optional.empty()
-              : Optional.of(
-                  formatter.text(
-                      ReplyId.VISITOR_LENGTH,
-                      event.displayName(),
-                      Integer.toString(row.getDurationMinutes()),
-                      formatter.time(
-                          event.startTimeMs()
-                              + Duration.ofMinutes(row.getDurationMinutes()).toMillis(),
-                          formatter.zoneOf(event))));
-      case DOORS ->
-          row.getDoorsOpenTimeMillis() == 0
-              ? Optional.empty()
-              : Optional.of(
-                  formatter.text(
-                      ReplyId.VISITOR_DOORS,
-                      event.displayName(),
-                      formatter.time(row.getDoorsOpenTimeMillis(), formatter.zoneOf(event))));
-      case ADDRESS -> ofVenue(ReplyId.VISITOR_ADDRESS, event, row.getVenue().getAddress());
-      case PARKING -> ofVenue(ReplyId.VISITOR_PARKING, event, row.getVenue().getParking());
-      case ACCESSIBILITY ->
-          ofVenue(ReplyId.VISITOR_ACCESS, event, row.getVenue().getAccessibility());
-      case OTHER -> Optional.empty();
-    };
-  }
-
-  private Optional<String> ofVenue(ReplyId reply, Event event, String text) {
-    return text.isEmpty()
-        ? Optional.empty()
-        : Optional.of(formatter.text(reply, event.venueDisplayName(), text));
-  }
-
-  private List<Topic> topics(PhraseMatcher spoken) {
-    var topics = new ArrayList<Topic>();
-    for (var topic : Topic.values()) {
-      if (spoken.has(phrases(topic))) {
-        topics.add(topic);
-      }
+    var venue = row.getVenue();
+    String name = event.displayName();
+    String start = time(event.startTimeMs(), event);
+    var facts = new ArrayList<String>();
+    if (question.has(words.length())) {
+      long endMs = event.startTimeMs() + Duration.ofMinutes(row.getDurationMinutes()).toMillis();
+      String minutes = number(row.getDurationMinutes());
+      facts.add(fact(ReplyId.VISITOR_LENGTH, name, minutes, time(endMs, event), start));
     }
-    return topics;
+    if (question.has(words.doors())) {
+      facts.add(
+          fact(ReplyId.VISITOR_DOORS, name, time(row.getDoorsOpenTimeMillis(), event), start));
+    }
+    if (question.has(words.address()) && !venue.getAddress().isEmpty()) {
+      facts.add(fact(ReplyId.VISITOR_ADDRESS, venue.getDisplayName(), venue.getAddress()));
+    }
+    if (question.has(words.parking())) {
+      facts.add(fact(ReplyId.VISITOR_PARKING, venue.getDisplayName(), venue.getParking()));
+    }
+    if (question.has(words.accessibility())) {
+      facts.add(fact(ReplyId.VISITOR_ACCESS, venue.getDisplayName(), venue.getAccessibility()));
+    }
+    if (question.has(words.age()) || AgeGrammar.youngest(input.text(), lexicon).isPresent()) {
+      facts.add(
+          formatter.text(
+              row.getMinimumAge() == 0 ? ReplyId.VISITOR_NO_AGE : ReplyId.VISITOR_AGE,
+              name,
+              number(row.getMinimumAge())));
+    }
+    if (question.has(words.fee())) {
+      facts.add(formatter.text(ReplyId.VISITOR_FEE));
+    }
+    if (question.has(words.other())) {
+      var terms =
+          words.other().stream()
+              .filter(word -> question.has(Set.of(word)))
+              .collect(Collectors.toCollection(HashSet::new));
+      words.related().stream().filter(question::has).forEach(terms::addAll);
+      Predicate<String> answers = sentence -> new PhraseMatcher(sentence, List.of()).has(terms);
+      String ofEvent = quote(name, row.getDescription(), answers);
+      String advice = venue.getAccessibility() + "\n" + venue.getParking();
+      facts.add(ofEvent.isEmpty() ? quote(venue.getDisplayName(), advice, answers) : ofEvent);
+    }
+    if (question.has(words.about()) && !row.getDescription().isEmpty()) {
+      facts.addFirst(quote(name, row.getDescription(), sentence -> true));
+    }
+    return facts;
   }
 
-  private Set<String> phrases(Topic topic) {
-    return switch (topic) {
-      case LENGTH -> words.length();
-      case DOORS -> words.doors();
-      case ADDRESS -> words.address();
-      case PARKING -> words.parking();
-      case ACCESSIBILITY -> words.accessibility();
-      case OTHER -> words.other();
-    };
+  /** Empty if a value is. */
+  private String fact(ReplyId reply, String... values) {
+    return List.of(values).contains("") ? "" : formatter.text(reply, values);
   }
 
-  /**
-   * Describes the location of the seats that were read back or just booked.
-   *
-   * @param wishes the places that the question names
-   * @return empty when the question is not about that
-   */
-  Optional<DialogueAction> answerAboutSeats(
-      Conversation conversation, PhraseMatcher spoken, SeatPreferences wishes) {
-    boolean where = spoken.has(words.whereWords()) && spoken.has(words.ownSeats());
-    boolean there =
-        spoken.has(words.placeQuestions())
-            && (PLACES.stream().anyMatch(wishes::has) || spoken.has(words.adjacent()));
-    if (!(where || there) || wishes.has(Wish.CHEAPEST) || wishes.has(Wish.BEST)) {
-      return Optional.empty();
+  private String quote(String name, String text, Predicate<String> wanted) {
+    return fact(
+        ReplyId.VISITOR_QUOTE,
+        name,
+        SENTENCE_END
+            .splitAsStream(text)
+            .filter(wanted)
+            .limit(MAX_SENTENCES)
+            .collect(Collectors.joining(" ")));
+  }
+
+  private static String number(int value) {
+    return value == 0 ? "" : Integer.toString(value);
+  }
+
+  private String time(long timeMs, Event event) {
+    return timeMs == 0 ? "" : formatter.time(timeMs, formatter.zoneOf(event));
+  }
+
+  /** Describes the location of the seats that were read back, are held or were booked. */
+  DialogueAction answerAboutSeats(
+      Conversation conversation, TurnInput input, MyBookingsHandler bookings) {
+    boolean aisle = input.nluResult().wishes().has(Wish.AISLE);
+    var readBack = conversation.confirmation();
+    if (readBack != null) {
+      return describe(conversation, readBack.eventId(), readBack.seatIds(), aisle);
     }
-    boolean aisle = wishes.has(Wish.AISLE);
-    var confirmation = conversation.confirmation();
-    if (confirmation != null) {
-      return Optional.of(
-          describe(conversation, confirmation.eventId(), confirmation.seatIds(), aisle));
+    var hold = input.liveHold().orElse(null);
+    if (hold != null) {
+      return describe(conversation, hold.getEventId(), hold.getSeatIdsList(), aisle);
     }
-    String recent = conversation.task().recentBooking();
-    return recent.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new ReadBookings(
-                bookings ->
-                    bookings.stream()
-                        .map(DialogueAction.OwnBooking::booking)
-                        .filter(own -> recent.equals(own.getEventId() + "/" + own.getBookingId()))
-                        .findFirst()
-                        .map(
-                            own ->
-                                describe(
-                                    conversation, own.getEventId(), own.getSeatIdsList(), aisle))
-                        .orElseGet(() -> respondUnknown(conversation))));
+    return new ReadBookings(
+        all ->
+            bookings
+                .meant(all, input)
+                .map(DialogueAction.OwnBooking::booking)
+                .map(own -> describe(conversation, own.getEventId(), own.getSeatIdsList(), aisle))
+                .orElseGet(() -> respondUnknown(conversation)));
   }
 
   private DialogueAction describe(
@@ -198,12 +175,11 @@ final class VisitorQuestionHandler {
         eventId,
         read -> {
           var seats = SeatMatcher.withIds(read.seats(), seatIds);
-          return seats.isEmpty()
-              ? respondUnknown(conversation)
-              : new Respond(
-                  conversation,
-                  formatter.reply(
-                      ReplyId.VISITOR_ANSWER, places(eventId, read.seats(), seats, aisle)));
+          if (seats.isEmpty()) {
+            return respondUnknown(conversation);
+          }
+          String lines = places(eventId, read.seats(), seats, aisle);
+          return new Respond(conversation, formatter.reply(ReplyId.VISITOR_ANSWER, lines));
         });
   }
 

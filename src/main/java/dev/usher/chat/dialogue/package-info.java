@@ -1,9 +1,9 @@
 /**
  * The assistant's response to a message: forms, confirmations, replies. Start with {@link
  * dev.usher.chat.dialogue.DialogueManager}. Everything here is pure: reads, holds and bookings are
- * returned as {@link dev.usher.chat.dialogue.DialogueAction}s, which the conversation's actor
- * executes. Depends on {@code chat.understanding}, {@code chat.language}, {@code chat.model} and
- * the value types of {@code seats} and {@code booking}.
+ * returned as {@link dev.usher.chat.conversation.DialogueAction}s, which the conversation's actor
+ * executes. Depends on the other packages below {@code chat}, and on the value types of {@code
+ * seats} and {@code booking}.
  */
 @NullMarked
 package dev.usher.chat.dialogue;

@@ -2,6 +2,7 @@ package dev.usher.chat.language;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The intents of users. Every language describes each intent, under its name in lower case. The
@@ -45,17 +46,21 @@ public enum IntentId {
   INFORM,
   OUT_OF_SCOPE;
 
+  /** Whether the assistant only answers, and changes nothing. */
+  public boolean isQuestion() {
+    return switch (this) {
+      case BOOK_TICKETS, REQUEST_ALTERNATIVES, INFORM, CANCEL_BOOKING, REFUND_REQUEST -> false;
+      case GREET, THANK, GOODBYE, AFFIRM, DENY, UNSURE, REPEAT, ABORT, OUT_OF_SCOPE -> false;
+      default -> true;
+    };
+  }
+
   /** The name in language files and in the API. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }
 
   public static Optional<IntentId> of(String label) {
-    for (var intent : values()) {
-      if (intent.label().equals(label)) {
-        return Optional.of(intent);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(id -> id.label().equals(label)).findFirst();
   }
 }

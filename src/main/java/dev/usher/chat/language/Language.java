@@ -1,8 +1,5 @@
 package dev.usher.chat.language;
 
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +7,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Everything that the assistant understands and says in one language. Immutable.
@@ -94,7 +90,7 @@ public record Language(
   public Set<String> vocabulary() {
     var words = domainWords();
     words.addAll(lexicon.eventKinds());
-    addWords(templates.stream(), words);
+    words.addAll(Template.words(templates.stream().map(Template::root)));
     return words;
   }
 
@@ -102,26 +98,10 @@ public record Language(
   public Set<String> domainWords() {
     var words = new TreeSet<>(normalizer.words());
     words.addAll(lexicon.words());
-    addWords(
-        templates.stream().filter(template -> template.intent() != IntentId.OUT_OF_SCOPE), words);
+    var inScope = templates.stream().filter(one -> one.intent() != IntentId.OUT_OF_SCOPE);
+    words.addAll(Template.words(inScope.map(Template::root)));
     words.removeAll(lexicon.eventKinds());
     return words;
-  }
-
-  /** Templates share most of their nodes, so each is visited only once. */
-  private static void addWords(Stream<Template> templates, Set<String> words) {
-    var visited = Collections.newSetFromMap(new IdentityHashMap<Template.TemplateNode, Boolean>());
-    var pending = new ArrayDeque<>(templates.map(Template::root).toList());
-    while (!pending.isEmpty()) {
-      var node = pending.remove();
-      if (visited.add(node)) {
-        switch (node) {
-          case Template.TemplateNode.Words leaf -> words.addAll(leaf.items());
-          case Template.TemplateNode.Choice choice -> pending.addAll(choice.options());
-          case Template.TemplateNode.Sequence sequence -> pending.addAll(sequence.parts());
-        }
-      }
-    }
   }
 
   /** Fills {@code {variables}} in sentences. */

@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -33,17 +32,13 @@ public final class LanguageReader {
   public static final class LanguageException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    @SuppressWarnings("serial") // List.copyOf is serializable; the interface doesn't say so
-    private final List<String> errors;
-
     public LanguageException(List<String> errors) {
       super(String.join("\n", errors));
-      this.errors = List.copyOf(errors);
     }
 
     /** One line each: {@code file:line: message}. */
     public List<String> errors() {
-      return errors;
+      return String.valueOf(getMessage()).lines().toList();
     }
   }
 
@@ -238,15 +233,9 @@ public final class LanguageReader {
 
   /** Every sentence of some templates, for messages that are matched word for word. */
   private Set<List<String>> sentences(List<Text> templates) {
-    var sentences = new HashSet<List<String>>();
-    for (var text : templates) {
-      try {
-        sentences.addAll(
-            TemplateReader.TemplateParser.parse(text.value(), Map.of()).allSentences());
-      } catch (IllegalArgumentException e) {
-        errors.add(text.error("template '" + text.value() + "': " + e.getMessage()));
-      }
-    }
-    return Set.copyOf(sentences);
+    return templates.stream()
+        .flatMap(new TemplateReader(errors)::parsed)
+        .flatMap(root -> root.allSentences().stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 }

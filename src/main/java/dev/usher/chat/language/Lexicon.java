@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The words that the grammars of dates, times, seats and quantities are made of. All are spelled as
@@ -92,7 +94,12 @@ public record Lexicon(
       Set<String> choiceEnds,
       Set<String> eventLeads,
       Set<String> ageLeads,
-      Set<String> units) {}
+      Set<String> units) {
+    /** The value of a word or of up to two digits; 0 for none. */
+    public int numberOf(String word) {
+      return word.matches("[0-9]{1,2}") ? Integer.parseInt(word) : numbers.getOrDefault(word, 0);
+    }
+  }
 
   /**
    * People who come along.
@@ -228,7 +235,9 @@ public record Lexicon(
   /**
    * Topics of questions about an event or a venue.
    *
-   * @param other topics that the catalog does not cover
+   * @param about what happens on the stage
+   * @param other topics that only the texts of the event and its venue may cover
+   * @param related words by which those texts may speak of one such topic
    * @param whereWords ask for a place in the hall: "where", "which row"
    * @param ownSeats the seats that are talked about: "these", "we sit"
    * @param placeQuestions before a place these ask whether the seats are there: "is that"
@@ -242,7 +251,11 @@ public record Lexicon(
       Set<String> address,
       Set<String> parking,
       Set<String> accessibility,
+      Set<String> about,
+      Set<String> age,
+      Set<String> fee,
       Set<String> other,
+      List<Set<String>> related,
       Set<String> whereWords,
       Set<String> ownSeats,
       Set<String> placeQuestions,
@@ -271,13 +284,18 @@ public record Lexicon(
    * @param some not all tickets of a booking: "spare"
    * @param bookings a number counts bookings, not tickets: "of my bookings"
    * @param discounts ask for a reduced price: "concession"
-   * @param discounted people who often pay less: "student"
+   * @param kinds each list names people who often pay less, and begins with the same word in every
+   *     language
+   * @param everybody a kind is for all tickets: "we are"
+   * @param price ask what something costs
    * @param fullPrice take back the wish for a reduction, unless one is named too
    * @param noReduction take it back in any case: "no discount"
    * @param referrals in a reply, these send the user to the box office
    * @param thisEvent the event that the page shows: "this show"
    * @param titleQuestions before the name of an event, and before much else: "when is"
    * @param placeLeads before a place or a period: "in"
+   * @param intents phrases that mean an intent, whatever the model says; the first match counts
+   * @param answers the same for replies that need no facts
    */
   public record Cues(
       Set<String> questions,
@@ -301,13 +319,21 @@ public record Lexicon(
       Set<String> some,
       Set<String> bookings,
       Set<String> discounts,
-      Set<String> discounted,
+      List<List<String>> kinds,
+      Set<String> adults,
+      Set<String> everybody,
+      Set<String> price,
+      Set<String> midPrice,
+      Set<String> promo,
+      Set<String> waitlist,
       Set<String> fullPrice,
       Set<String> noReduction,
       Set<String> referrals,
       Set<String> thisEvent,
       Set<String> titleQuestions,
       Set<String> placeLeads,
+      Map<IntentId, Set<String>> intents,
+      Map<ReplyId, Set<String>> answers,
       ProgrammeCues schedule,
       AfterSaleCues afterSale) {}
 
@@ -319,7 +345,13 @@ public record Lexicon(
    * @param greetings name a part of the day, and don't mean it: "good evening"
    * @param negations before a part of the day that does not suit: "not in the"
    * @param searches ask for the programme, whatever follows
-   * @param at before the time of a start
+   * @param anew leave the subject of the conversation: "anything"
+   * @param followUps keep it: "what about"
+   * @param anyDay a weekday stands for each such day: "any", "Fridays"
+   * @param outings beside a date, these ask what is on: "birthday"
+   * @param shifts by the days that they add to a date: "the day after"
+   * @param ages phrases in which "n" is an age
+   * @param genres each has the words that a message or a description may use for it
    */
   public record ProgrammeCues(
       Set<String> performances,
@@ -330,7 +362,18 @@ public record Lexicon(
       Set<String> negations,
       Set<String> greetings,
       Set<String> searches,
-      Set<String> at) {}
+      Set<String> anew,
+      Set<String> followUps,
+      Set<String> otherDates,
+      Set<String> firstDate,
+      Set<String> lastDate,
+      Set<String> outings,
+      Set<String> sameAge,
+      Map<Integer, Set<String>> shifts,
+      Set<String> anyDay,
+      Set<String> ages,
+      Set<String> family,
+      List<Set<String>> genres) {}
 
   /**
    * Requests about a booking that exists.
@@ -344,7 +387,8 @@ public record Lexicon(
       Set<String> number,
       Set<String> receipt,
       Set<String> paying,
-      Set<String> password,
+      Set<String> mail,
+      Set<String> wrongAddress,
       Set<String> beside,
       Set<String> oneMore,
       Set<String> passOn,
@@ -383,7 +427,9 @@ public record Lexicon(
       // A collected word can't name an event by itself, and these must: "Dogs", "Dinner".
       String section = parser.getParsingContext().pathAsPointer().getMatchingProperty();
       return "visitors".equals(section) || "cues".equals(section)
-          ? String.join(" ", Tokenizer.words(parser.getText()))
+          ? Stream.of(parser.getText().split(" \\+ ", -1))
+              .map(part -> String.join(" ", Tokenizer.words(part)))
+              .collect(Collectors.joining("+"))
           : Words.phrase(parser.getText(), context);
     }
   }

@@ -2,6 +2,7 @@ package dev.usher.chat.language;
 
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The kinds of values in a message. Of two equally good readings, the first in this order wins. */
 public enum SlotId {
@@ -29,11 +30,6 @@ public enum SlotId {
   }
 
   public static Optional<SlotId> of(String label) {
-    for (var slot : values()) {
-      if (slot.label().equals(label)) {
-        return Optional.of(slot);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(id -> id.label().equals(label)).findFirst();
   }
 }

@@ -23,7 +23,7 @@ public final class SynonymNormalizer {
     this.longest = phrases.keySet().stream().mapToInt(List::size).max().orElse(1);
   }
 
-  /** Replaces the longest phrase at each place, from left to right, in one pass. */
+  /** Replaces the longest phrase at each place, from left to right, in one pass. Slots stay. */
   public List<String> normalize(List<String> words) {
     var normal = new ArrayList<String>();
     int at = 0;
@@ -39,23 +39,6 @@ public final class SynonymNormalizer {
         at += length;
       }
     }
-    return normal;
-  }
-
-  /** The same for words between slots; the slots stay. */
-  public List<String> normalizeItems(List<String> items) {
-    var normal = new ArrayList<String>();
-    var words = new ArrayList<String>();
-    for (var item : items) {
-      if (item.startsWith("{") || item.equals(Template.TemplateNode.WILDCARD)) {
-        normal.addAll(normalize(words));
-        words.clear();
-        normal.add(item);
-      } else {
-        words.add(item);
-      }
-    }
-    normal.addAll(normalize(words));
     return normal;
   }
 

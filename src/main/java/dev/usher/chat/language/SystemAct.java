@@ -1,7 +1,6 @@
 package dev.usher.chat.language;
 
 import java.util.Locale;
-import java.util.Optional;
 
 /** The assistant's act before a message. The same words can mean different intents after it. */
 public enum SystemAct {
@@ -28,14 +27,5 @@ public enum SystemAct {
   /** The name in language files. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
-  }
-
-  static Optional<SystemAct> of(String label) {
-    for (var act : values()) {
-      if (act.label().equals(label)) {
-        return Optional.of(act);
-      }
-    }
-    return Optional.empty();
   }
 }

@@ -1,9 +1,15 @@
 package dev.usher.chat.language;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
+import com.google.common.math.LongMath;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * A pattern that stands for sentences of one intent.
@@ -27,11 +33,25 @@ public record Template(
     if (root.sentenceCount() <= MAX_SENTENCES) {
       return root.allSentences();
     }
-    var some = new ArrayList<List<String>>(MAX_SENTENCES);
-    for (int i = 0; i < MAX_SENTENCES; i++) {
-      some.add(sentence(random));
+    return Stream.generate(() -> sentence(random)).limit(MAX_SENTENCES).toList();
+  }
+
+  /** Their words and slots. Templates share most of their nodes, so each is visited only once. */
+  static Set<String> words(Stream<TemplateNode> roots) {
+    var words = new TreeSet<String>();
+    var visited = Sets.<TemplateNode>newIdentityHashSet();
+    var pending = new ArrayDeque<>(roots.toList());
+    while (!pending.isEmpty()) {
+      var node = pending.remove();
+      if (visited.add(node)) {
+        switch (node) {
+          case TemplateNode.Words leaf -> words.addAll(leaf.items());
+          case TemplateNode.Choice choice -> pending.addAll(choice.options());
+          case TemplateNode.Sequence sequence -> pending.addAll(sequence.parts());
+        }
+      }
     }
-    return some;
+    return words;
   }
 
   /** A random sentence. */
@@ -85,12 +105,7 @@ public record Template(
 
       @Override
       public long sentenceCount() {
-        long sum = 0;
-        for (var option : options) {
-          long count = option.sentenceCount();
-          sum = sum > Long.MAX_VALUE - count ? Long.MAX_VALUE : sum + count;
-        }
-        return sum;
+        return options.stream().map(TemplateNode::sentenceCount).reduce(0L, LongMath::saturatedAdd);
       }
 
       @Override
@@ -112,13 +127,9 @@ public record Template(
 
       @Override
       public long sentenceCount() {
-        long product = 1;
-        for (var part : parts) {
-          long count = part.sentenceCount();
-          product =
-              count > 0 && product > Long.MAX_VALUE / count ? Long.MAX_VALUE : product * count;
-        }
-        return product;
+        return parts.stream()
+            .map(TemplateNode::sentenceCount)
+            .reduce(1L, LongMath::saturatedMultiply);
       }
 
       @Override
@@ -128,19 +139,10 @@ public record Template(
 
       @Override
       public List<List<String>> allSentences() {
-        List<List<String>> sentences = List.of(List.of());
-        for (var part : parts) {
-          var longer = new ArrayList<List<String>>();
-          for (var begin : sentences) {
-            for (var end : part.allSentences()) {
-              var sentence = new ArrayList<String>(begin);
-              sentence.addAll(end);
-              longer.add(sentence);
-            }
-          }
-          sentences = longer;
-        }
-        return sentences;
+        var choices = parts.stream().map(TemplateNode::allSentences).toList();
+        return Lists.cartesianProduct(choices).stream()
+            .map(chosen -> chosen.stream().flatMap(List::stream).toList())
+            .toList();
       }
     }
   }

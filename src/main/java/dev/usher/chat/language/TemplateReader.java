@@ -2,6 +2,7 @@ package dev.usher.chat.language;
 
 import dev.usher.chat.language.Language.IntentDescription;
 import dev.usher.chat.language.LanguageYamlSchema.Text;
+import dev.usher.chat.language.Template.TemplateNode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -15,7 +16,7 @@ final class TemplateReader {
   private static final int MIN_SENTENCES = 20;
 
   private final List<String> errors;
-  private final Map<String, Template.TemplateNode> phrases = new HashMap<>();
+  private final Map<String, TemplateNode> phrases = new HashMap<>();
   private final List<IntentDescription> descriptions = new ArrayList<>();
   private final List<Template> templates = new ArrayList<>();
   private final Map<IntentId, Map<SystemAct, Integer>> weights = new EnumMap<>(IntentId.class);
@@ -29,8 +30,7 @@ final class TemplateReader {
     section.forEach(
         (name, options) ->
             phrases.put(
-                name,
-                new Template.TemplateNode.Choice(options.stream().flatMap(this::parsed).toList())));
+                name, new TemplateNode.Choice(options.stream().flatMap(this::parsed).toList())));
   }
 
   List<IntentDescription> descriptions() {
@@ -69,18 +69,14 @@ final class TemplateReader {
   private void addTemplates(
       IntentId intent, Set<SystemAct> systemActs, List<Text> texts, List<Template> added) {
     for (var text : texts) {
+      String id = intent.label() + "." + (added.size() + 1);
       parsed(text)
           .filter(root -> isValid(text, root))
-          .map(
-              root -> {
-                String id = intent.label() + "." + (added.size() + 1);
-                return new Template(intent, id, text.location(), systemActs, root);
-              })
-          .forEach(added::add);
+          .forEach(root -> added.add(new Template(intent, id, text.location(), systemActs, root)));
     }
   }
 
-  private Stream<Template.TemplateNode> parsed(Text text) {
+  Stream<TemplateNode> parsed(Text text) {
     try {
       return Stream.of(TemplateParser.parse(text.value(), phrases));
     } catch (IllegalArgumentException e) {
@@ -89,14 +85,13 @@ final class TemplateReader {
     }
   }
 
-  private boolean isValid(Text text, Template.TemplateNode phrase) {
-    var unknown = new ArrayList<String>();
-    slots(phrase, unknown);
-    unknown.removeIf(item -> SlotId.of(item.substring(1, item.length() - 1)).isPresent());
+  private boolean isValid(Text text, TemplateNode phrase) {
+    var unknown = Template.words(Stream.of(phrase));
+    unknown.removeIf(
+        item ->
+            !item.startsWith("{") || SlotId.of(item.substring(1, item.length() - 1)).isPresent());
     String template = "template '" + text.value() + "'";
-    unknown.stream()
-        .distinct()
-        .forEach(item -> errors.add(text.error("unknown slot " + item + " in " + template)));
+    unknown.forEach(item -> errors.add(text.error("unknown slot " + item + " in " + template)));
     boolean empty = canBeEmpty(phrase);
     if (empty) {
       errors.add(text.error(template + " matches an empty message"));
@@ -104,23 +99,12 @@ final class TemplateReader {
     return unknown.isEmpty() && !empty;
   }
 
-  private static void slots(Template.TemplateNode phrase, List<String> found) {
-    switch (phrase) {
-      case Template.TemplateNode.Words words ->
-          words.items().stream().filter(item -> item.startsWith("{")).forEach(found::add);
-      case Template.TemplateNode.Choice choice ->
-          choice.options().forEach(option -> slots(option, found));
-      case Template.TemplateNode.Sequence sequence ->
-          sequence.parts().forEach(part -> slots(part, found));
-    }
-  }
-
-  private static boolean canBeEmpty(Template.TemplateNode phrase) {
+  private static boolean canBeEmpty(TemplateNode phrase) {
     return switch (phrase) {
-      case Template.TemplateNode.Words words -> words.items().isEmpty();
-      case Template.TemplateNode.Choice choice ->
+      case TemplateNode.Words words -> words.items().isEmpty();
+      case TemplateNode.Choice choice ->
           choice.options().stream().anyMatch(TemplateReader::canBeEmpty);
-      case Template.TemplateNode.Sequence sequence ->
+      case TemplateNode.Sequence sequence ->
           sequence.parts().stream().allMatch(TemplateReader::canBeEmpty);
     };
   }
@@ -131,14 +115,14 @@ final class TemplateReader {
    * or two unknown words. Groups may be nested.
    */
   static final class TemplateParser {
-    private static final Template.TemplateNode NOTHING = new Template.TemplateNode.Words(List.of());
+    private static final TemplateNode NOTHING = new TemplateNode.Words(List.of());
     private static final String MARKS = "|()[]{}<>*";
 
     private final String template;
-    private final Map<String, Template.TemplateNode> phrases;
+    private final Map<String, TemplateNode> phrases;
     private int at;
 
-    private TemplateParser(String template, Map<String, Template.TemplateNode> phrases) {
+    private TemplateParser(String template, Map<String, TemplateNode> phrases) {
       this.template = template;
       this.phrases = phrases;
     }
@@ -147,8 +131,7 @@ final class TemplateReader {
      * @param phrases by name
      * @throws IllegalArgumentException when the template is malformed; the message has no location
      */
-    static Template.TemplateNode parse(
-        String template, Map<String, Template.TemplateNode> phrases) {
+    static TemplateNode parse(String template, Map<String, TemplateNode> phrases) {
       var parser = new TemplateParser(template, phrases);
       var phrase = parser.alternatives();
       if (parser.at < template.length()) {
@@ -157,33 +140,33 @@ final class TemplateReader {
       return phrase;
     }
 
-    private Template.TemplateNode alternatives() {
-      var all = new ArrayList<Template.TemplateNode>();
+    private TemplateNode alternatives() {
+      var all = new ArrayList<TemplateNode>();
       all.add(sequence());
       while (at < template.length() && template.charAt(at) == '|') {
         at++;
         all.add(sequence());
       }
-      return all.size() == 1 ? all.getFirst() : new Template.TemplateNode.Choice(all);
+      return all.size() == 1 ? all.getFirst() : new TemplateNode.Choice(all);
     }
 
-    private Template.TemplateNode sequence() {
-      var parts = new ArrayList<Template.TemplateNode>();
+    private TemplateNode sequence() {
+      var parts = new ArrayList<TemplateNode>();
       while (at < template.length() && "|)]".indexOf(template.charAt(at)) < 0) {
         parts.add(part());
       }
-      return parts.size() == 1 ? parts.getFirst() : new Template.TemplateNode.Sequence(parts);
+      return parts.size() == 1 ? parts.getFirst() : new TemplateNode.Sequence(parts);
     }
 
-    private Template.TemplateNode part() {
+    private TemplateNode part() {
       return switch (template.charAt(at)) {
         case '(' -> group(')');
-        case '[' -> new Template.TemplateNode.Choice(List.of(group(']'), NOTHING));
-        case '{' -> new Template.TemplateNode.Words(List.of(enclosed('}')));
+        case '[' -> new TemplateNode.Choice(List.of(group(']'), NOTHING));
+        case '{' -> new TemplateNode.Words(List.of(enclosed('}')));
         case '<' -> named();
         case '*' -> {
           at++;
-          yield new Template.TemplateNode.Words(List.of(Template.TemplateNode.WILDCARD));
+          yield new TemplateNode.Words(List.of(TemplateNode.WILDCARD));
         }
         case '}', '>' ->
             throw new IllegalArgumentException("unexpected '" + template.charAt(at) + "'");
@@ -191,7 +174,7 @@ final class TemplateReader {
       };
     }
 
-    private Template.TemplateNode group(char closing) {
+    private TemplateNode group(char closing) {
       at++;
       var inside = alternatives();
       if (at >= template.length() || template.charAt(at) != closing) {
@@ -201,7 +184,7 @@ final class TemplateReader {
       return inside;
     }
 
-    private Template.TemplateNode named() {
+    private TemplateNode named() {
       String name = enclosed('>');
       var phrase = phrases.get(name.substring(1, name.length() - 1));
       if (phrase == null) {
@@ -220,14 +203,14 @@ final class TemplateReader {
       return item;
     }
 
-    private Template.TemplateNode words() {
+    private TemplateNode words() {
       int end = at;
       while (end < template.length() && MARKS.indexOf(template.charAt(end)) < 0) {
         end++;
       }
       var words = Tokenizer.words(template.substring(at, end));
       at = end;
-      return new Template.TemplateNode.Words(words);
+      return new TemplateNode.Words(words);
     }
   }
 }

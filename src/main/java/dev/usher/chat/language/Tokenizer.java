@@ -1,5 +1,6 @@
 package dev.usher.chat.language;
 
+import com.google.common.base.CharMatcher;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ public final class Tokenizer {
     }
   }
 
-  private static final char DIAERESIS = '\u0308';
+  private static final String DIAERESIS = "\u0308";
 
   private Tokenizer() {}
 
@@ -31,7 +32,7 @@ public final class Tokenizer {
     while (at < message.length()) {
       int end = endOfWord(message, at);
       if (end > at) {
-        tokens.add(new Token(spelling(message.substring(at, end), true), at, end));
+        tokens.add(new Token(spelling(message.substring(at, end)), at, end));
         at = end;
       } else {
         if (isJoiningMark(message, at) || isCurrencySign(message, at)) {
@@ -54,9 +55,7 @@ public final class Tokenizer {
    */
   public static List<List<String>> spellings(String name) {
     var german = words(name);
-    var plain =
-        words(
-            Normalizer.normalize(name, Normalizer.Form.NFD).replace(String.valueOf(DIAERESIS), ""));
+    var plain = words(Normalizer.normalize(name, Normalizer.Form.NFD).replace(DIAERESIS, ""));
     return german.equals(plain) ? List.of(german) : List.of(german, plain);
   }
 
@@ -107,10 +106,7 @@ public final class Tokenizer {
   private static String mark(char c) {
     return switch (c) {
       case '-', '\u2010', '\u2011', '\u2013' -> "-";
-      case '/' -> "/";
-      case ':' -> ":";
-      case '.' -> ".";
-      case ',' -> ",";
+      case '/', ':', '.', ',' -> String.valueOf(c);
       default -> Character.getType(c) == Character.CURRENCY_SYMBOL ? String.valueOf(c) : "";
     };
   }
@@ -123,41 +119,16 @@ public final class Tokenizer {
     return Character.getType(codePoint) == Character.NON_SPACING_MARK;
   }
 
-  /**
-   * @param german whether an umlaut becomes two letters ("fuer") or loses its dots ("fur")
-   */
-  private static String spelling(String word, boolean german) {
-    if (isPlain(word)) {
+  /** A German umlaut becomes two letters ("fuer"); other accents, as in "Zoë", are dropped. */
+  private static String spelling(String word) {
+    if (CharMatcher.ascii().matchesAllOf(word)) {
       return word.toLowerCase(Locale.ROOT);
     }
-    var plain = new StringBuilder(word.length() + 2);
-    String letters = Normalizer.normalize(word, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT);
-    for (int at = 0; at < letters.length(); at += Character.charCount(letters.codePointAt(at))) {
-      int letter = letters.codePointAt(at);
-      if (isApostrophe(letter)) {
-        plain.append('\'');
-      } else if (letter == 'ß') {
-        plain.append("ss");
-      } else if (!isCombining(letter)) {
-        plain.appendCodePoint(letter);
-      } else if (german && letter == DIAERESIS && at > 0 && isVowel(letters.charAt(at - 1))) {
-        plain.append('e');
-      }
-    }
-    return plain.toString();
-  }
-
-  private static boolean isPlain(String word) {
-    for (int i = 0; i < word.length(); i++) {
-      if (word.charAt(i) >= 0x80) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  /** Whether the letter has an umlaut in German; the ë of "Zoë" does not count. */
-  private static boolean isVowel(char letter) {
-    return letter == 'a' || letter == 'o' || letter == 'u';
+    return Normalizer.normalize(word, Normalizer.Form.NFKD)
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("(?<=[aou])" + DIAERESIS, "e")
+        .replaceAll("\\p{Mn}", "")
+        .replaceAll("[\u2019\u02bc]", "'")
+        .replace("ß", "ss");
   }
 }

@@ -2,7 +2,7 @@ package dev.usher.chat.model;
 
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
-import dev.usher.chat.language.Template;
+import dev.usher.chat.language.Template.TemplateNode;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.Set;
  * what the assistant did before. Each is a 64-bit hash, so collisions are negligible.
  */
 public final class Featurizer {
-  public static final String UNKNOWN_WORD = Template.TemplateNode.WILDCARD;
+  public static final String UNKNOWN_WORD = TemplateNode.WILDCARD;
 
   private static final int MIN_NGRAM = 3;
   private static final int MAX_NGRAM = 5;

@@ -1,15 +1,16 @@
 package dev.usher.chat.model;
 
+import com.google.common.io.ByteStreams;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -21,26 +22,30 @@ public final class IntentModel {
   private static final int VERSION = 1;
   private static final int INTENTS = IntentId.values().length;
 
-  private final HashIndex features;
+  private final HashIndex features = new HashIndex();
   private final byte[] weights;
   private final int scaleMillionths;
-  private final HashIndex sentences;
+  private final HashIndex sentences = new HashIndex();
   private final short[] templates;
   private final String hash;
 
-  private IntentModel(
-      long[] features,
-      byte[] weights,
-      int scaleMillionths,
-      long[] sentences,
-      short[] templates,
-      String hash) {
-    this.features = HashIndex.of(features);
-    this.weights = weights;
-    this.scaleMillionths = scaleMillionths;
-    this.sentences = HashIndex.of(sentences);
-    this.templates = templates;
-    this.hash = hash;
+  private IntentModel(byte[] file) {
+    var in = ByteBuffer.wrap(file);
+    if (in.getInt() != MAGIC || in.getInt() != VERSION || in.getInt() != INTENTS) {
+      throw new IllegalArgumentException(
+          "not a model file of this version: run the Maven build again");
+    }
+    scaleMillionths = in.getInt();
+    for (int left = in.getInt(); left > 0; left--) {
+      features.add(in.getLong());
+    }
+    weights = new byte[features.size() * INTENTS];
+    in.get(weights);
+    templates = new short[in.getInt()];
+    for (int i = 0; i < templates.length; i++) {
+      templates[sentences.add(in.getLong())] = in.getShort();
+    }
+    hash = Sha256.ofBytes(file);
   }
 
   /** SHA-256 of the file, in hexadecimal. */
@@ -92,27 +97,23 @@ public final class IntentModel {
   }
 
   static byte[] serialize(
-      long[] features, byte[] weights, int scaleMillionths, long[] sentences, short[] templates) {
-    var bytes = new ByteArrayOutputStream();
-    try (var out = new DataOutputStream(bytes)) {
-      out.writeInt(MAGIC);
-      out.writeInt(VERSION);
-      out.writeInt(INTENTS);
-      out.writeInt(scaleMillionths);
-      out.writeInt(features.length);
-      for (long feature : features) {
-        out.writeLong(feature);
-      }
-      out.write(weights);
-      out.writeInt(sentences.length);
-      for (int i = 0; i < sentences.length; i++) {
-        out.writeLong(sentences[i]);
-        out.writeShort(templates[i]);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      long[] features, byte[] weights, int scaleMillionths, Map<Long, Integer> templates) {
+    var out = ByteStreams.newDataOutput();
+    out.writeInt(MAGIC);
+    out.writeInt(VERSION);
+    out.writeInt(INTENTS);
+    out.writeInt(scaleMillionths);
+    out.writeInt(features.length);
+    for (long feature : features) {
+      out.writeLong(feature);
     }
-    return bytes.toByteArray();
+    out.write(weights);
+    out.writeInt(templates.size());
+    for (var sentence : templates.entrySet()) {
+      out.writeLong(sentence.getKey());
+      out.writeShort(sentence.getValue());
+    }
+    return out.toByteArray();
   }
 
   /**
@@ -122,25 +123,7 @@ public final class IntentModel {
    */
   public static IntentModel read(byte[] file) {
     try {
-      var in = ByteBuffer.wrap(file);
-      if (in.getInt() != MAGIC || in.getInt() != VERSION || in.getInt() != INTENTS) {
-        throw new IllegalArgumentException(
-            "not a model file of this version: run the Maven build again");
-      }
-      int scaleMillionths = in.getInt();
-      long[] features = new long[in.getInt()];
-      in.asLongBuffer().get(features);
-      in.position(in.position() + features.length * Long.BYTES);
-      byte[] weights = new byte[features.length * INTENTS];
-      in.get(weights);
-      long[] sentences = new long[in.getInt()];
-      short[] templates = new short[sentences.length];
-      for (int i = 0; i < sentences.length; i++) {
-        sentences[i] = in.getLong();
-        templates[i] = in.getShort();
-      }
-      return new IntentModel(
-          features, weights, scaleMillionths, sentences, templates, Sha256.ofBytes(file));
+      return new IntentModel(file);
     } catch (BufferUnderflowException e) {
       throw new IllegalArgumentException("the model file is truncated", e);
     }
@@ -167,10 +150,11 @@ public final class IntentModel {
 
   /** Numbers 64-bit hashes from 0 in insertion order. An open-addressing hash table. */
   static final class HashIndex {
-    private static final long EMPTY = 0;
+    private long[] keys = new long[1 << 11];
 
-    private long[] keys = new long[1 << 12];
-    private int[] numbers = new int[1 << 12];
+    /** The number of a key plus one; 0 where there is none. At most half full. */
+    private int[] buckets = new int[2 * keys.length];
+
     private int size;
 
     int size() {
@@ -179,74 +163,39 @@ public final class IntentModel {
 
     /** The number of a key, or -1. */
     int indexOf(long key) {
-      long wanted = key == EMPTY ? 1 : key;
-      int mask = keys.length - 1;
-      int at = bucket(wanted, mask);
-      while (keys[at] != EMPTY) {
-        if (keys[at] == wanted) {
-          return numbers[at];
-        }
-        at = at + 1 & mask;
-      }
-      return -1;
+      return buckets[bucket(key)] - 1;
     }
 
     /** The number of a key; adds the key if it is new. */
     int add(long key) {
-      int known = indexOf(key);
-      if (known >= 0) {
-        return known;
-      }
-      if (size * 2 >= keys.length) {
-        grow();
-      }
-      put(key == EMPTY ? 1 : key, size);
-      return size++;
-    }
-
-    private void put(long key, int number) {
-      int mask = keys.length - 1;
-      int at = bucket(key, mask);
-      while (keys[at] != EMPTY) {
-        at = at + 1 & mask;
-      }
-      keys[at] = key;
-      numbers[at] = number;
-    }
-
-    private void grow() {
-      long[] oldKeys = keys;
-      int[] oldNumbers = numbers;
-      keys = new long[oldKeys.length * 2];
-      numbers = new int[oldKeys.length * 2];
-      for (int i = 0; i < oldKeys.length; i++) {
-        if (oldKeys[i] != EMPTY) {
-          put(oldKeys[i], oldNumbers[i]);
+      if (size == keys.length) {
+        keys = Arrays.copyOf(keys, 2 * size);
+        buckets = new int[2 * keys.length];
+        for (int i = 0; i < size; i++) {
+          buckets[bucket(keys[i])] = i + 1;
         }
       }
+      int at = bucket(key);
+      if (buckets[at] == 0) {
+        keys[size++] = key;
+        buckets[at] = size;
+      }
+      return buckets[at] - 1;
     }
 
     /** The keys in the order of their numbers. */
     long[] keys() {
-      long[] ordered = new long[size];
-      for (int i = 0; i < keys.length; i++) {
-        if (keys[i] != EMPTY) {
-          ordered[numbers[i]] = keys[i];
-        }
-      }
-      return ordered;
+      return Arrays.copyOf(keys, size);
     }
 
-    static HashIndex of(long[] keys) {
-      var index = new HashIndex();
-      for (long key : keys) {
-        index.add(key);
+    /** Where the key is, or belongs. */
+    private int bucket(long key) {
+      int mask = buckets.length - 1;
+      int at = Long.hashCode(key) & mask;
+      while (buckets[at] != 0 && keys[buckets[at] - 1] != key) {
+        at = (at + 1) & mask;
       }
-      return index;
-    }
-
-    private static int bucket(long key, int mask) {
-      return (int) (key ^ key >>> 32) & mask;
+      return at;
     }
   }
 }

@@ -11,6 +11,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Random;
@@ -109,7 +111,7 @@ public final class ModelCompiler {
       var claims = new HashMap<List<String>, List<Template>>();
       for (var template : language.templates()) {
         for (var sentence : template.sentences(new Random(template.id().hashCode()))) {
-          var items = language.normalizer().normalizeItems(sentence);
+          var items = language.normalizer().normalize(sentence);
           var earlier = claims.computeIfAbsent(items, s -> new ArrayList<>(1));
           for (var other : earlier) {
             if (other.intent() != template.intent()
@@ -163,13 +165,9 @@ public final class ModelCompiler {
     private static IntentId intent(
         IntentModel model, TrainingExampleGenerator.TrainingExample example) {
       int[] scores = model.scores(example.items(), example.lastAct(), example.requestedSlots());
-      var best = IntentId.OUT_OF_SCOPE;
-      for (var intent : IntentId.values()) {
-        if (scores[IntentModel.column(intent)] > scores[IntentModel.column(best)]) {
-          best = intent;
-        }
-      }
-      return best;
+      return Collections.max(
+          List.of(IntentId.values()),
+          Comparator.comparingInt(intent -> scores[IntentModel.column(intent)]));
     }
   }
 }

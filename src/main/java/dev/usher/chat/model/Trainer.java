@@ -1,10 +1,15 @@
 package dev.usher.chat.model;
 
+import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Template;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -51,11 +56,7 @@ final class Trainer {
       rows[i] = row.build().toArray();
     }
     int[] seen = new int[all.size()];
-    for (int[] row : rows) {
-      for (int feature : row) {
-        seen[feature]++;
-      }
-    }
+    Arrays.stream(rows).flatMapToInt(Arrays::stream).forEach(feature -> seen[feature]++);
     long[] keys = all.keys();
     for (int i = 0; i < rows.length; i++) {
       rows[i] =
@@ -75,21 +76,12 @@ final class Trainer {
     Arrays.setAll(order, i -> i);
     var random = new Random(7);
     for (int epoch = 0; epoch < EPOCHS; epoch++) {
-      shuffle(order, random);
+      Collections.shuffle(Ints.asList(order), random);
       for (int i : order) {
         learn(rows[i], IntentModel.column(examples.get(i).intent()), weights, squares);
       }
     }
     return quantize(weights);
-  }
-
-  private static void shuffle(int[] order, Random random) {
-    for (int i = order.length - 1; i > 0; i--) {
-      int j = random.nextInt(i + 1);
-      int moved = order[i];
-      order[i] = order[j];
-      order[j] = moved;
-    }
   }
 
   private static void learn(int[] row, int intent, float[] weights, float[] squares) {
@@ -120,10 +112,7 @@ final class Trainer {
   }
 
   private static void softmax(float[] scores) {
-    float top = scores[0];
-    for (float score : scores) {
-      top = Math.max(top, score);
-    }
+    float top = Floats.max(scores);
     float sum = 0;
     for (int c = 0; c < scores.length; c++) {
       scores[c] = (float) StrictMath.exp(scores[c] - top);
@@ -135,58 +124,45 @@ final class Trainer {
   }
 
   private byte[] quantize(float[] weights) {
-    float top = 0;
-    for (float weight : weights) {
-      top = Math.max(top, Math.abs(weight));
-    }
-    float unit = top / MAX_WEIGHT;
+    float unit = Math.max(Floats.max(weights), -Floats.min(weights)) / MAX_WEIGHT;
     long[] keys = features.keys();
     var kept = new IntentModel.HashIndex();
     byte[] bytes = new byte[weights.length];
-    int rowsKept = 0;
+
     for (int feature = 0; feature < keys.length; feature++) {
       boolean says = false;
       for (int c = 0; c < INTENTS; c++) {
         byte weight = (byte) Math.round(weights[feature * INTENTS + c] / unit);
-        bytes[rowsKept * INTENTS + c] = weight;
+        bytes[kept.size() * INTENTS + c] = weight;
         says |= Math.abs(weight) > 1;
       }
       if (says) {
         kept.add(keys[feature]);
-        rowsKept++;
       }
     }
-    var sentences = new IntentModel.HashIndex();
-    short[] templates = sentences(sentences);
     return IntentModel.serialize(
         kept.keys(),
-        Arrays.copyOf(bytes, rowsKept * INTENTS),
+        Arrays.copyOf(bytes, kept.size() * INTENTS),
         Math.round(unit * 1_000_000),
-        sentences.keys(),
-        templates);
+        sentences());
   }
 
-  /** Indexes the sentences of all templates; returns the template of each. */
-  private short[] sentences(IntentModel.HashIndex index) {
-    short[] found = new short[1 << 10];
+  /** The first template of each sentence. */
+  private Map<Long, Integer> sentences() {
+    var found = new LinkedHashMap<Long, Integer>();
     for (int number = 0; number < language.templates().size(); number++) {
       var template = language.templates().get(number);
       for (var sentence : template.sentences(new Random(template.id().hashCode()))) {
         for (long key : keys(template, sentence)) {
-          int before = index.size();
-          int at = index.add(key);
-          if (at == before) {
-            found = at == found.length ? Arrays.copyOf(found, 2 * at) : found;
-            found[at] = (short) number;
-          }
+          found.putIfAbsent(key, number);
         }
       }
     }
-    return Arrays.copyOf(found, index.size());
+    return found;
   }
 
   private long[] keys(Template template, List<String> sentence) {
-    var items = language.normalizer().normalizeItems(sentence);
+    var items = language.normalizer().normalize(sentence);
     if (items.isEmpty() || items.contains(Featurizer.UNKNOWN_WORD)) {
       return new long[0];
     }

@@ -6,12 +6,14 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.language.Template;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Generates the training examples from the templates, deterministically. Some words are made
@@ -62,10 +64,7 @@ final class TrainingExampleGenerator {
     var all = new ArrayList<TrainingExample>();
     COUNTS.forEach(
         (systemAct, count) -> {
-          long sum = 0;
-          for (var intent : IntentId.values()) {
-            sum += weight(intent, systemAct);
-          }
+          int sum = Stream.of(IntentId.values()).mapToInt(id -> weight(id, systemAct)).sum();
           for (var intent : IntentId.values()) {
             long share = (long) count * weight(intent, systemAct) / Math.max(1, sum);
             addExamples(intent, systemAct, share, all);
@@ -86,9 +85,7 @@ final class TrainingExampleGenerator {
       // templates with more sentences are chosen more often, but not in proportion
       long ways = Math.min(template.root().sentenceCount(), 1L << 40);
       int copies = 1 + (Long.SIZE - Long.numberOfLeadingZeros(ways)) / 2;
-      for (int i = 0; meant && i < copies; i++) {
-        fitting.add(template);
-      }
+      fitting.addAll(Collections.nCopies(meant ? copies : 0, template));
     }
     for (long i = 0; i < count && !fitting.isEmpty(); i++) {
       var template = fitting.get(random.nextInt(fitting.size()));
@@ -101,7 +98,7 @@ final class TrainingExampleGenerator {
     boolean outOfScope = template.intent() == IntentId.OUT_OF_SCOPE;
     var items = new ArrayList<String>();
     int unknownPercent = outOfScope ? OUT_OF_SCOPE_UNKNOWN_WORD_PERCENT : UNKNOWN_WORD_PERCENT;
-    for (var item : language.normalizer().normalizeItems(template.sentence(random))) {
+    for (var item : language.normalizer().normalize(template.sentence(random))) {
       if (item.equals(Template.TemplateNode.WILDCARD)) {
         addUnknownWords(1 + random.nextInt(2), items);
       } else if (item.startsWith("{")) {
@@ -125,7 +122,7 @@ final class TrainingExampleGenerator {
 
   /** A sentence with all words known and all values recognized. */
   TrainingExample cleanExample(Template template, SystemAct systemAct) {
-    var items = language.normalizer().normalizeItems(template.sentence(random));
+    var items = language.normalizer().normalize(template.sentence(random));
     return new TrainingExample(
         template.intent(), systemAct, requested(systemAct, items), List.copyOf(items));
   }
@@ -145,9 +142,7 @@ final class TrainingExampleGenerator {
   }
 
   private void addUnknownWords(int count, List<String> items) {
-    for (int i = 0; i < count; i++) {
-      items.add(Featurizer.UNKNOWN_WORD);
-    }
+    items.addAll(Collections.nCopies(count, Featurizer.UNKNOWN_WORD));
   }
 
   private boolean chance(int percent) {

@@ -7,8 +7,11 @@ import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -18,14 +21,17 @@ import java.util.stream.Stream;
 final class DateGrammar {
   private static final int HUNDRED = 100;
 
-  private final CalendarDates calendar;
-  private final RelativeDates relative;
-  private final QualifiedDates qualified;
+  private final CalendarDates calendar = new CalendarDates();
+  private final RelativeDates relative = new RelativeDates();
+  private final QualifiedDates qualified = new QualifiedDates();
+  private final Lexicon lexicon;
+  private final Lexicon.DateWords dates;
+  private final Lexicon.QuantityWords quantities;
 
   DateGrammar(Lexicon lexicon) {
-    this.calendar = new CalendarDates(lexicon);
-    this.relative = new RelativeDates(lexicon);
-    this.qualified = new QualifiedDates(lexicon);
+    this.lexicon = lexicon;
+    this.dates = lexicon.dates();
+    this.quantities = lexicon.quantities();
   }
 
   /**
@@ -71,27 +77,60 @@ final class DateGrammar {
       }
       at = end;
     }
+    boolean inPeriod =
+        found.size() > 1
+            && found.stream().anyMatch(one -> one.value().contains("/") && !isWeekend(words, one));
+    found.replaceAll(one -> asAnyWeekday(words, one, inPeriod));
     return withExceptions(found);
+  }
+
+  /** "A Saturday", "Saturdays" and "a weekend in March" leave out the other weekdays. */
+  private Entity asAnyWeekday(TokenizedMessage words, Entity date, boolean inPeriod) {
+    String word = words.at(date.firstToken());
+    int weekday = date.tokenCount() == 1 ? TokenizedMessage.index(dates.weekdays(), word) : 0;
+    var anyWords = lexicon.cues().schedule().anyDay();
+    boolean any =
+        inPeriod
+            || words.in(date.firstToken() - 1, anyWords)
+            || words.in(date.firstToken(), anyWords);
+    if (!any || (weekday == 0 && !isWeekend(words, date))) {
+      return date;
+    }
+    String others =
+        IntStream.rangeClosed(1, RelativeDates.DAYS_OF_WEEK)
+            .filter(day -> weekday == 0 ? day < RelativeDates.SATURDAY : day != weekday)
+            .mapToObj(Integer::toString)
+            .collect(Collectors.joining(",", "!", ""));
+    return date.withValues(List.of(others));
+  }
+
+  private boolean isWeekend(TokenizedMessage words, Entity date) {
+    return words.in(date.endToken() - 1, dates.weekends());
   }
 
   /** "In January, but not on Fridays" is one period. */
   private static List<Entity> withExceptions(List<Entity> found) {
     var exception = found.stream().filter(one -> one.value().startsWith("!")).findFirst();
     var period = found.stream().filter(one -> one.value().indexOf('/') > 0).findFirst();
-    return exception.isEmpty() || period.isEmpty()
-        ? found
-        : found.stream()
-            .filter(one -> !one.equals(exception.get()))
-            .map(
-                one ->
-                    one.equals(period.get())
-                        ? one.withValue(one.value() + exception.get().value())
-                        : one)
-            .toList();
+    if (exception.isPresent() && period.isPresent() && !period.equals(exception)) {
+      var both = period.get().withValues(List.of(period.get().value() + exception.get().value()));
+      found.set(found.indexOf(period.get()), both);
+      found.remove(exception.get());
+    }
+    return found;
   }
 
   private Optional<ParsedDate> parse(TokenizedMessage words, int at, LocalDate today) {
     return qualified.parse(words, at, today).or(() -> parseDate(words, at, today));
+  }
+
+  /** The next holiday or season of this name. */
+  private static Optional<ParsedDate> yearly(
+      Map<String, Integer> days, TokenizedMessage words, int at, LocalDate today) {
+    int length = words.longestPhrase(at, days.keySet());
+    return Optional.ofNullable(length == 0 ? null : days.get(words.phrase(at, length)))
+        .map(day -> CalendarDates.nextOccurrence(day / HUNDRED, day % HUNDRED, today))
+        .map(day -> ParsedDate.of(day, at + length));
   }
 
   private Optional<ParsedDate> parseDate(TokenizedMessage words, int at, LocalDate today) {
@@ -105,14 +144,6 @@ final class DateGrammar {
     /** The length of a period with no end date. */
     private static final int OPEN_YEARS = 10;
 
-    private final Lexicon lexicon;
-    private final Lexicon.DateWords dates;
-
-    QualifiedDates(Lexicon lexicon) {
-      this.lexicon = lexicon;
-      this.dates = lexicon.dates();
-    }
-
     Optional<ParsedDate> parse(TokenizedMessage words, int at, LocalDate today) {
       return weekOf(words, at, today)
           .or(() -> around(words, at, today))
@@ -122,12 +153,17 @@ final class DateGrammar {
           .or(() -> afterNext(words, at, today));
     }
 
-    /** "The week of 11 January", "the second week of March". */
+    /** "The week of 11 January", "the second week of March", "the last Friday in May". */
     private Optional<ParsedDate> weekOf(TokenizedMessage words, int at, LocalDate today) {
       boolean last = words.in(at, lexicon.quantities().last());
       int ordinal = lexicon.quantities().ordinals().getOrDefault(words.at(at), 0);
       int week = last || ordinal > 0 ? at + 1 : at;
-      if (!words.in(week, dates.weekWords())) {
+      boolean weekend = words.in(week, dates.weekends());
+      int weekday =
+          weekend
+              ? RelativeDates.SATURDAY
+              : TokenizedMessage.index(dates.weekdays(), words.at(week));
+      if ((weekday == 0 || week == at) && !words.in(week, dates.weekWords())) {
         return Optional.empty();
       }
       int of =
@@ -154,7 +190,11 @@ final class DateGrammar {
                     last
                         ? date.last().minusDays(6)
                         : date.first().withDayOfMonth(1).plusWeeks(ordinal - 1L);
-                return ParsedDate.of(first, first.plusDays(6), date.end());
+                var day =
+                    first.plusDays(Math.floorMod(weekday - first.getDayOfWeek().getValue(), 7));
+                return weekday > 0
+                    ? ParsedDate.of(day, day.plusDays(weekend ? 1 : 0), date.end())
+                    : ParsedDate.of(first, first.plusDays(6), date.end());
               });
     }
 
@@ -226,8 +266,10 @@ final class DateGrammar {
       var from = today.minusDays(DAYS_AROUND);
       var day =
           holiday > 0 && holiday >= words.longestPhrase(name, dates.seasons().keySet())
-              ? around > 0 ? calendar.holiday(words, name, from) : Optional.<ParsedDate>empty()
-              : season(words, name, from);
+              ? around > 0
+                  ? yearly(dates.holidays(), words, name, from)
+                  : Optional.<ParsedDate>empty()
+              : yearly(dates.seasons(), words, name, from);
       return day.map(
           found -> {
             var middle = LocalDate.parse(found.value());
@@ -237,22 +279,12 @@ final class DateGrammar {
           });
     }
 
-    private Optional<ParsedDate> season(TokenizedMessage words, int at, LocalDate today) {
-      int length = words.longestPhrase(at, dates.seasons().keySet());
-      return length == 0
-          ? Optional.empty()
-          : Optional.of(
-              ParsedDate.of(
-                  CalendarDates.next(
-                      dates.seasons().getOrDefault(words.phrase(at, length), 0), today),
-                  at + length));
-    }
-
     private Optional<ParsedDate> between(TokenizedMessage words, int at, LocalDate today) {
-      if (!words.in(at, dates.betweenWords())) {
+      boolean led = words.in(at, dates.betweenWords());
+      if (!led && !(words.at(at + 1).equals("-") && words.number(at, 2).isPresent())) {
         return Optional.empty();
       }
-      int day = afterArticles(words, at + 1);
+      int day = led ? afterArticles(words, at + 1) : at;
       if (words.number(day, 2).isPresent() && joinsDays(words, day + 1)) {
         return end(words, day + 2, today)
             .filter(last -> last.value().indexOf('/') < 0)
@@ -285,7 +317,7 @@ final class DateGrammar {
       // "The 10th" is a date only with its article.
       return parseDate(words, at, today)
           .or(() -> parseDate(words, name, today))
-          .or(() -> season(words, name, today))
+          .or(() -> yearly(dates.seasons(), words, name, today))
           .or(() -> bareDay(words, name, today))
           .filter(date -> !date.value().isEmpty());
     }
@@ -321,26 +353,16 @@ final class DateGrammar {
   }
 
   /** "15 March", "March 15th", "the 10th", "2026-03-15", "15/3/2026", "3.12.", "Christmas Eve". */
-  private static final class CalendarDates {
+  private final class CalendarDates {
     private static final int MONTHS = 12;
     private static final int MAX_YEARS_AHEAD = 8; // 29 February, around a year such as 2100
-
-    private final Lexicon lexicon;
-    private final Lexicon.DateWords dates;
-    private final Lexicon.QuantityWords quantities;
-
-    CalendarDates(Lexicon lexicon) {
-      this.lexicon = lexicon;
-      this.dates = lexicon.dates();
-      this.quantities = lexicon.quantities();
-    }
 
     Optional<ParsedDate> parse(TokenizedMessage words, int at, LocalDate today) {
       return numericDate(words, at, today)
           .or(() -> dayAndMonth(words, at, today))
           .or(() -> dayOfThisMonth(words, at, today))
           .or(() -> dayAfterLeadWord(words, at, today))
-          .or(() -> holiday(words, at, today));
+          .or(() -> yearly(dates.holidays(), words, at, today));
     }
 
     private Optional<ParsedDate> numericDate(TokenizedMessage words, int at, LocalDate today) {
@@ -414,8 +436,14 @@ final class DateGrammar {
             ParsedDate.of(day(month.getYear(), month.getMonthValue(), day), next + 2));
       }
       boolean figure = words.at(start).length() > 2 && Character.isDigit(words.at(start).charAt(0));
-      return article && figure
-          ? Optional.of(ParsedDate.of(nextWithDay(day, today), at + 2))
+      // Not "her 30th birthday", nor "2nd", which may be a choice.
+      boolean alone =
+          (at + 1 == words.size()
+                  || !words.gapBefore(at + 1).isBlank()
+                  || words.in(at + 1, quantities.choiceEnds()))
+              && !quantities.ordinals().containsKey(words.at(at));
+      return (article || alone) && figure
+          ? Optional.of(ParsedDate.of(nextWithDay(day, today), start + 1))
           : Optional.empty();
     }
 
@@ -428,32 +456,9 @@ final class DateGrammar {
           : Optional.empty();
     }
 
-    private Optional<ParsedDate> holiday(TokenizedMessage words, int at, LocalDate today) {
-      int length = words.longestPhrase(at, dates.holidays().keySet());
-      if (length == 0) {
-        return Optional.empty();
-      }
-      int monthAndDay = dates.holidays().getOrDefault(words.phrase(at, length), 0);
-      return Optional.of(ParsedDate.of(next(monthAndDay, today), at + length));
-    }
-
-    /**
-     * @param monthAndDay month times 100 plus day
-     */
-    static Optional<LocalDate> next(int monthAndDay, LocalDate today) {
-      return nextOccurrence(monthAndDay / HUNDRED, monthAndDay % HUNDRED, today);
-    }
-
     /** The next day of this number, today included. */
     private static Optional<LocalDate> nextWithDay(int day, LocalDate today) {
-      for (int months = 0; months <= MONTHS; months++) {
-        var month = today.withDayOfMonth(1).plusMonths(months);
-        var date = day(month.getYear(), month.getMonthValue(), day).filter(d -> !d.isBefore(today));
-        if (date.isPresent()) {
-          return date;
-        }
-      }
-      return Optional.empty();
+      return today.datesUntil(today.plusYears(1)).filter(d -> d.getDayOfMonth() == day).findFirst();
     }
 
     /** The next such day, today included. */
@@ -481,10 +486,7 @@ final class DateGrammar {
 
     /** The day of "15", "15th" or "third"; 0 for other words. */
     private int dayOfMonth(String text) {
-      int digits = 0;
-      while (digits < text.length() && Character.isDigit(text.charAt(digits))) {
-        digits++;
-      }
+      int digits = TimeGrammar.leadingDigits(text).length();
       String tail = text.substring(digits);
       if (digits == 0) {
         return quantities.ordinals().getOrDefault(text, 0);
@@ -496,22 +498,12 @@ final class DateGrammar {
   }
 
   /** "tomorrow", "in two weeks", "next Friday", "this weekend", "late in March". */
-  private static final class RelativeDates {
+  private final class RelativeDates {
     private static final int SATURDAY = 6;
     private static final int DAYS_OF_WEEK = 7;
 
     /** First and last day of each of {@code Lexicon.periodParts}, counted from Monday. */
     private static final int[][] WEEK_PARTS = {{0, 1}, {2, 3}, {4, 6}, {0, 3}, {3, 6}};
-
-    private final Lexicon lexicon;
-    private final Lexicon.DateWords dates;
-    private final Lexicon.QuantityWords quantities;
-
-    RelativeDates(Lexicon lexicon) {
-      this.lexicon = lexicon;
-      this.dates = lexicon.dates();
-      this.quantities = lexicon.quantities();
-    }
 
     Optional<ParsedDate> parse(TokenizedMessage words, int at, LocalDate today) {
       return namedDay(words, at, today)
@@ -526,7 +518,7 @@ final class DateGrammar {
     /** "tomorrow", "today in a week". */
     private Optional<ParsedDate> namedDay(TokenizedMessage words, int at, LocalDate today) {
       int length = words.longestPhrase(at, dates.days().keySet());
-      if (length == 0) {
+      if (length == 0 || words.follows(at + 1, lexicon.cues().schedule().greetings())) {
         return Optional.empty();
       }
       int ahead = dates.days().getOrDefault(words.phrase(at, length), 0);
@@ -613,11 +605,17 @@ final class DateGrammar {
           && words.in(at + 1, dates.weekWords());
     }
 
-    /** "this week", "next month"; starts today at the earliest. */
+    /** "this week", "next month", "next two weeks"; starts today at the earliest. */
     private Optional<ParsedDate> weekOrMonth(TokenizedMessage words, int at, LocalDate today) {
       boolean next = isNext(words, at);
       if (!next && !words.in(at, dates.thisWords())) {
         return Optional.empty();
+      }
+      int unit = words.in(at + 2, lexicon.prepositions()) ? at + 3 : at + 2;
+      int days =
+          quantities.numberOf(words.at(at + 1)) * dates.units().getOrDefault(words.at(unit), 0);
+      if (days > 0) {
+        return Optional.of(ParsedDate.of(today, today.plusDays(days), unit + 1));
       }
       if (words.in(at + 1, dates.weekWords())) {
         var first = next ? sunday(today).plusDays(1) : today;
@@ -682,16 +680,18 @@ final class DateGrammar {
       return ParsedDate.of(first.isBefore(today) ? today : first, begin.plusDays(part[1]), end);
     }
 
-    /** "in March". Without a preposition the name is too often another word: "may". */
+    /** "in March". Without a preposition a short name is too often another word: "may". */
     private Optional<ParsedDate> month(TokenizedMessage words, int at, LocalDate today) {
       int month = TokenizedMessage.index(dates.months(), words.at(at));
-      if (month == 0
-          || Stream.of(
+      boolean led =
+          Stream.of(
                   lexicon.prepositions(),
                   dates.beforeWords(),
                   dates.untilWords(),
-                  dates.afterWords())
-              .noneMatch(leads -> words.in(at - 1, leads))) {
+                  dates.afterWords(),
+                  lexicon.cues().schedule().followUps())
+              .anyMatch(leads -> words.follows(at, leads));
+      if (month == 0 || (words.at(at).length() <= 3 && !led && words.size() > 1)) {
         return Optional.empty();
       }
       var said = words.year(at + 1);

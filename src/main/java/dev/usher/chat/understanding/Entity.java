@@ -1,6 +1,7 @@
 package dev.usher.chat.understanding;
 
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.Tokenizer;
 import java.util.List;
 
 /**
@@ -32,13 +33,13 @@ public record Entity(
     return firstToken + tokenCount;
   }
 
-  public Entity withValue(String value) {
-    return new Entity(slot, List.of(value), firstToken, tokenCount, begin, end);
+  Entity withValues(List<String> others) {
+    return new Entity(slot, others, firstToken, tokenCount, begin, end);
   }
 
-  /** An event that was named by its place in a list. */
-  public Entity asEvent(String eventId) {
-    return new Entity(SlotId.EVENT, List.of(eventId), firstToken, tokenCount, begin, end);
+  /** Empty for a value that does not stand in this text. */
+  public List<String> wordsIn(String text) {
+    return end > text.length() ? List.of() : Tokenizer.words(text.substring(begin, end));
   }
 
   Entity withBegin(int offset) {
@@ -58,5 +59,9 @@ public record Entity(
 
   boolean overlaps(Entity other) {
     return firstToken < other.endToken() && other.firstToken < endToken();
+  }
+
+  boolean covers(Tokenizer.Token token) {
+    return begin <= token.begin() && token.begin() < end;
   }
 }

@@ -28,7 +28,7 @@ final class EntityExtractor {
   EntityExtractor(Lexicon lexicon, Set<String> domainWords, Set<String> vocabulary) {
     this.lexicon = lexicon;
     this.matcher = new NameMatcher(domainWords, vocabulary, lexicon.eventKinds());
-    this.quantityGrammar = new QuantityGrammar(lexicon);
+    this.quantityGrammar = new QuantityGrammar(lexicon, lexicon.quantities());
     this.peopleGrammar = new PartySizeGrammar(lexicon);
     this.seatGrammar = new SeatGrammar(lexicon);
     this.dateGrammar = new DateGrammar(lexicon);
@@ -70,7 +70,7 @@ final class EntityExtractor {
         .map(
             one ->
                 one.slot() == SlotId.SECTION && !wanted.contains(one)
-                    ? one.withValue("!" + one.value())
+                    ? one.withValues(List.of("!" + one.value()))
                     : one)
         .toList();
   }
@@ -124,17 +124,11 @@ final class EntityExtractor {
    * digits for cents if there are any. A point or comma before three digits separates thousands,
    * before fewer it begins the cents, so English and German notation both work.
    */
-  private static final class MoneyGrammar {
+  private record MoneyGrammar(Lexicon lexicon) {
     private static final int MAX_DIGITS = 6;
     private static final int GROUP = 3;
     private static final int CENTS = 2;
     private static final int MIN_LIMIT = 15;
-
-    private final Lexicon lexicon;
-
-    MoneyGrammar(Lexicon lexicon) {
-      this.lexicon = lexicon;
-    }
 
     private record Figure(String value, int end) {}
 
@@ -215,16 +209,8 @@ final class EntityExtractor {
   }
 
   /** Finds numbers of tickets, and choices from a list. */
-  private static final class QuantityGrammar {
+  private record QuantityGrammar(Lexicon lexicon, Lexicon.QuantityWords quantities) {
     private static final int MAX_PHRASE_LENGTH = 3;
-
-    private final Lexicon lexicon;
-    private final Lexicon.QuantityWords quantities;
-
-    QuantityGrammar(Lexicon lexicon) {
-      this.lexicon = lexicon;
-      this.quantities = lexicon.quantities();
-    }
 
     /**
      * @param requested whether the assistant asked how many, so that any number is the answer
@@ -293,9 +279,9 @@ final class EntityExtractor {
       }
       var people = lexicon.people();
       boolean age =
-          words.in(first - 1, people.copulas())
-              && words.in(first - 2, people.counts().keySet())
-              && words.in(first - 3, people.leads());
+          (words.in(first - 1, people.copulas()) && words.in(first - 2, people.counts().keySet()))
+              || (words.gapBefore(first).endsWith("(")
+                  && !words.in(last + 1, people.counts().keySet()));
       return !words.in(at + 1, quantities.ticketWords())
           && (age
               || words.follows(first, quantities.ageLeads())
@@ -337,6 +323,7 @@ final class EntityExtractor {
           }
         } else if (number > 0
             && standsAlone(words, at, 1)
+            && !words.in(at - 1, lexicon.dates().leads())
             && !words.in(at + 1, quantities.ticketWords())) {
           // "the Friday one" is not a number
           boolean pronoun = words.in(at, quantities.weakNumbers()) && words.size() > 2;

@@ -1,10 +1,12 @@
 package dev.usher.chat.understanding;
 
-import dev.usher.seats.SeatGroupView;
+import com.google.common.collect.ImmutableListMultimap;
+import dev.usher.seats.SeatGroupView.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The events on sale, as read for one turn.
@@ -12,24 +14,50 @@ import java.util.stream.Collectors;
  * @param events published, and not yet started or still sold, by start time and id. Also those that
  *     are cancelled or whose sale is not open, so that a reply can say so
  * @param sections of each event's seating plan, by event id
+ * @param translations of the house's texts, by original; buyers may use them as names
  */
-public record EventCatalog(List<SeatGroupView.Event> events, Map<String, List<String>> sections) {
+public record EventCatalog(
+    List<Event> events,
+    Map<String, List<String>> sections,
+    ImmutableListMultimap<String, String> translations) {
+  /** The candidates are stored with the conversation. */
+  private static final int MAX_IDS = 200;
+
+  public EventCatalog(List<Event> events, Map<String, List<String>> sections) {
+    this(events, sections, ImmutableListMultimap.of());
+  }
+
   public EventCatalog {
     events = List.copyOf(events);
     sections = Map.copyOf(sections);
   }
 
+  Stream<String> names(String original) {
+    return Stream.concat(Stream.of(original), translations.get(original).stream());
+  }
+
   /** All performances with the title of one of these events. */
-  public List<SeatGroupView.Event> performances(List<String> eventIds) {
+  public List<Event> performances(List<String> eventIds) {
     var titles =
         eventIds.stream()
             .flatMap(id -> event(id).stream())
-            .map(SeatGroupView.Event::displayName)
+            .map(Event::displayName)
             .collect(Collectors.toSet());
     return events.stream().filter(event -> titles.contains(event.displayName())).toList();
   }
 
-  public Optional<SeatGroupView.Event> event(String eventId) {
+  public Optional<Event> event(String eventId) {
     return events.stream().filter(event -> event.eventId().equals(eventId)).findFirst();
+  }
+
+  /** The value of a slot for these events. That for none matches no event. */
+  public static List<String> ids(List<Event> events) {
+    return events.isEmpty()
+        ? List.of("-")
+        : events.stream().map(Event::eventId).limit(MAX_IDS).toList();
+  }
+
+  public static boolean isOneProduction(List<Event> events) {
+    return events.stream().map(Event::displayName).distinct().count() == 1;
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.chat.understanding;
 
+import com.google.common.primitives.Ints;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.model.Featurizer;
 import dev.usher.chat.model.IntentModel;
@@ -37,10 +38,7 @@ final class IntentClassifier {
     }
 
     private void softmax(int[] scores) {
-      int top = scores[0];
-      for (int score : scores) {
-        top = Math.max(top, score);
-      }
+      int top = Ints.max(scores);
       double sum = 0;
       for (int i = 0; i < INTENTS; i++) {
         probabilities[i] = StrictMath.exp((scores[i] - top) * unit);
@@ -85,23 +83,15 @@ final class IntentClassifier {
             }
           });
       var reasons = new ArrayList<String>(MAX_REASONS);
-      int strongest = strongest(weights);
-      while (reasons.size() < MAX_REASONS && weights[strongest] > 0) {
+
+      while (reasons.size() < MAX_REASONS && Ints.max(weights) > 0) {
+        int strongest = Ints.indexOf(weights, Ints.max(weights));
         long tenths = Math.round(weights[strongest] * unit * 10);
         String name = name(strongest / SPAN_LENGTHS, strongest % SPAN_LENGTHS);
         reasons.add(name + " +" + tenths / 10 + "." + tenths % 10);
         weights[strongest] = 0;
-        strongest = strongest(weights);
       }
       return reasons;
-    }
-
-    private static int strongest(int[] weights) {
-      int strongest = 0;
-      for (int i = 1; i < weights.length; i++) {
-        strongest = weights[i] > weights[strongest] ? i : strongest;
-      }
-      return strongest;
     }
 
     private String name(int first, int count) {

@@ -3,13 +3,11 @@ package dev.usher.chat.understanding;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Tokenizer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Detects the language of a message: counts the words that only one language has, and those that
@@ -22,36 +20,17 @@ public final class LanguageDetector {
 
   private record LanguageProfile(String id, Set<String> words, Set<List<String>> requests) {}
 
-  private record CatalogWords(EventCatalog catalog, Set<String> words) {}
-
-  private final List<LanguageProfile> profiles;
-  private volatile @Nullable CatalogWords names;
+  private final List<LanguageProfile> profiles = new ArrayList<>();
 
   public LanguageDetector(List<Language> languages) {
-    var vocabularies = new HashMap<String, Set<String>>();
-    languages.forEach(language -> vocabularies.put(language.id(), language.vocabulary()));
-    this.profiles =
-        languages.stream()
-            .map(
-                language ->
-                    new LanguageProfile(
-                        language.id(),
-                        distinctiveWords(language, vocabularies),
-                        language.detectionHints().languageRequests()))
-            .toList();
-  }
-
-  private static Set<String> distinctiveWords(
-      Language language, Map<String, Set<String>> vocabularies) {
-    var words = new HashSet<>(vocabularies.getOrDefault(language.id(), Set.of()));
-    vocabularies.forEach(
-        (id, others) -> {
-          if (!id.equals(language.id())) {
-            others.forEach(words::remove);
-          }
-        });
-    words.addAll(language.detectionHints().words());
-    return Set.copyOf(words);
+    var vocabularies = languages.stream().map(Language::vocabulary).toList();
+    for (int i = 0; i < languages.size(); i++) {
+      var hints = languages.get(i).detectionHints();
+      var words = new HashSet<>(vocabularies.get(i));
+      words.removeIf(word -> vocabularies.stream().filter(all -> all.contains(word)).count() > 1);
+      words.addAll(hints.words());
+      profiles.add(new LanguageProfile(languages.get(i).id(), words, hints.languageRequests()));
+    }
   }
 
   /** The language that a message asks for; empty when it says anything else. */
@@ -71,7 +50,10 @@ public final class LanguageDetector {
    */
   public Optional<String> detect(String message, EventCatalog catalog, String current) {
     var words = words(message);
-    words.removeAll(names(catalog));
+    catalog.events().stream()
+        .flatMap(event -> Stream.of(event.displayName(), event.venueDisplayName(), event.city()))
+        .distinct()
+        .forEach(name -> words.removeAll(Tokenizer.words(name)));
     int currentCount = 0;
     int bestCount = 0;
     String best = "";
@@ -91,28 +73,8 @@ public final class LanguageDetector {
   }
 
   private static List<String> words(String message) {
-    var words = new ArrayList<String>();
-    for (var token : Tokenizer.tokens(message)) {
-      if (token.text().chars().anyMatch(Character::isLetter)) {
-        words.add(token.text());
-      }
-    }
+    var words = new ArrayList<>(Tokenizer.words(message));
+    words.removeIf(word -> word.chars().noneMatch(Character::isLetter));
     return words;
-  }
-
-  /** Cached for the last catalog, which seldom changes between messages. */
-  private Set<String> names(EventCatalog catalog) {
-    var last = names;
-    if (last == null || !last.catalog().equals(catalog)) {
-      var words = new HashSet<String>();
-      for (var event : catalog.events()) {
-        for (var name : List.of(event.displayName(), event.venueDisplayName(), event.city())) {
-          Tokenizer.tokens(name).stream().map(Tokenizer.Token::text).forEach(words::add);
-        }
-      }
-      last = new CatalogWords(catalog, Set.copyOf(words));
-      names = last;
-    }
-    return last.words();
   }
 }

@@ -18,30 +18,19 @@ import java.util.TreeSet;
  * Finds names of events, venues, cities and sections in a message: whole names with at most one
  * typo, and single words that are in one event's name only. A word of the language counts as a name
  * only when it is written like one or was asked for.
+ *
+ * @param domainWords are not names by themselves
+ * @param vocabulary all words of the language; by themselves they are names only when written like
+ *     names
+ * @param eventKinds words such as "jazz", which may be part of an event's name
  */
-final class NameMatcher {
+record NameMatcher(Set<String> domainWords, Set<String> vocabulary, Set<String> eventKinds) {
   private static final int MIN_PART_LENGTH = 4;
 
   /** In shorter words of a longer name, a typo is more likely another word. */
   private static final int MIN_PART_TYPO_LENGTH = 7;
 
   private static final int TOO_MANY_TYPOS = 2;
-
-  private final Set<String> domainWords;
-  private final Set<String> vocabulary;
-  private final Set<String> eventKinds;
-
-  /**
-   * @param domainWords are not names by themselves
-   * @param vocabulary all words of the language; by themselves they are names only when written
-   *     like names
-   * @param eventKinds words such as "jazz", which may be part of an event's name
-   */
-  NameMatcher(Set<String> domainWords, Set<String> vocabulary, Set<String> eventKinds) {
-    this.domainWords = domainWords;
-    this.vocabulary = vocabulary;
-    this.eventKinds = eventKinds;
-  }
 
   /** The longest names of one slot at one place, with the fewest typos. */
   private static final class BestMatch {
@@ -147,7 +136,7 @@ final class NameMatcher {
   private boolean isTypo(String typed, String meant) {
     return meant.length() >= NameIndex.MIN_TYPO_LENGTH
         && typed.length() >= NameIndex.MIN_TYPO_LENGTH - 1
-        && SpellingCorrector.EditDistance.atMostOne(typed, meant)
+        && SpellingCorrector.areClose(typed, meant)
         && !domainWords.contains(typed);
   }
 
@@ -229,27 +218,26 @@ final class NameMatcher {
     NameIndex(EventCatalog catalog, Set<String> articles) {
       this.articles = articles;
       for (var event : catalog.events()) {
-        add(SlotId.EVENT, event.displayName(), event.eventId());
+        catalog
+            .names(event.displayName())
+            .forEach(name -> add(SlotId.EVENT, name, event.eventId()));
         add(SlotId.VENUE, event.venueDisplayName(), event.venueDisplayName());
         add(SlotId.CITY, event.city(), event.city());
         event.prices().forEach(price -> add(SlotId.SECTION, price.category(), price.category()));
-        catalog
-            .sections()
-            .getOrDefault(event.eventId(), List.of())
-            .forEach(section -> add(SlotId.SECTION, section, section));
+        for (var section : catalog.sections().getOrDefault(event.eventId(), List.of())) {
+          catalog.names(section).forEach(name -> add(SlotId.SECTION, name, section));
+        }
       }
       // After all names, so that a word which is a name itself means that name first.
       for (var event : catalog.events()) {
-        addAliases(SlotId.CITY, event.city(), PlaceAliases.ofCity(event.city()));
+
+        PlaceAliases.ofCity(event.city()).forEach(alias -> add(SlotId.CITY, alias, event.city()));
         for (var section : catalog.sections().getOrDefault(event.eventId(), List.of())) {
-          addAliases(SlotId.SECTION, section, PlaceAliases.ofSection(section));
+
+          PlaceAliases.ofSection(section).forEach(alias -> add(SlotId.SECTION, alias, section));
         }
       }
       names.values().forEach(all -> all.values().forEach(this::index));
-    }
-
-    private void addAliases(SlotId slot, String name, Set<String> aliases) {
-      aliases.forEach(alias -> add(slot, alias, name));
     }
 
     private void add(SlotId slot, String name, String value) {
@@ -305,7 +293,7 @@ final class NameMatcher {
       var keys = new LinkedHashSet<String>();
       keys.add(word);
       for (int i = 0; word.length() >= MIN_TYPO_LENGTH && i < word.length(); i++) {
-        keys.add(word.substring(0, i) + word.substring(i + 1));
+        keys.add(SpellingCorrector.without(word, i));
       }
       return keys;
     }
@@ -336,7 +324,7 @@ final class NameMatcher {
       }
       var found = new LinkedHashSet<Name>(exact);
       for (int i = 0; i < word.length(); i++) {
-        found.addAll(index.getOrDefault(word.substring(0, i) + word.substring(i + 1), List.of()));
+        found.addAll(index.getOrDefault(SpellingCorrector.without(word, i), List.of()));
       }
       return found;
     }

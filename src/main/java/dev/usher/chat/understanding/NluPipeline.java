@@ -9,7 +9,6 @@ import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.model.Featurizer;
 import dev.usher.chat.model.IntentModel;
 import dev.usher.chat.understanding.NluResult.Decision;
-import dev.usher.seats.SeatGroupView;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +33,6 @@ public final class NluPipeline {
 
   /** Above this, a value that was asked for is an accidental match: "set an alarm for 7". */
   private static final double MAX_OUT_OF_SCOPE_OF_ANSWER = 0.8;
-
-  /** The candidates are stored with the conversation. */
-  private static final int MAX_OTHER_EVENTS = 200;
 
   private final Language language;
   private final IntentModel model;
@@ -127,18 +123,10 @@ public final class NluPipeline {
     }
     var others =
         catalog.events().stream()
-            .map(SeatGroupView.Event::eventId)
-            .filter(id -> named.stream().noneMatch(entity -> entity.values().contains(id)))
-            .limit(MAX_OTHER_EVENTS)
+            .filter(
+                event -> named.stream().noneMatch(one -> one.values().contains(event.eventId())))
             .toList();
-    var instead =
-        new Entity(
-            SlotId.EVENT,
-            others.isEmpty() ? List.of("-") : others,
-            first.firstToken(),
-            first.tokenCount(),
-            first.begin(),
-            first.end());
+    var instead = first.withValues(EventCatalog.ids(others));
     return found.stream()
         .filter(entity -> entity.slot() != SlotId.EVENT || entity.equals(first))
         .map(entity -> entity.equals(first) ? instead : entity)
@@ -150,7 +138,7 @@ public final class NluPipeline {
     var words =
         new TokenizedMessage(
             message, spelling.correct(Tokenizer.tokens(message), names(catalog)::contains));
-    return unknownNames.find(words, parsed);
+    return unknownNames.find(words, parsed, catalog);
   }
 
   /** The requests of a message, each parsed by itself; one when it is a single request. */
@@ -228,6 +216,9 @@ public final class NluPipeline {
       topIntent = answer ? IntentId.INFORM : topIntent;
       decision = answer ? Decision.ACCEPT : Decision.FALL_BACK;
     }
+    boolean unsureChoice =
+        Set.of(SystemAct.OFFER, SystemAct.ANSWER).contains(context.lastAct())
+            && prediction.probability(topIntent) < NluResult.MIN_CLEAR;
     var meant = decision == Decision.FALL_BACK ? IntentId.OUT_OF_SCOPE : topIntent;
     return new NluResult(
         meant,
@@ -239,7 +230,7 @@ public final class NluPipeline {
             ? 0
             : thousandths(prediction.probability(meant)),
         thousandths(prediction.probability(IntentId.OUT_OF_SCOPE)),
-        decision == Decision.ACCEPT ? relevantEntities(found, topIntent) : found,
+        decision == Decision.ACCEPT && !unsureChoice ? relevantEntities(found, topIntent) : found,
         prediction.reasons(meant, meant == topIntent ? second : topIntent),
         model.hash(),
         SeatPreferences.NONE);
@@ -303,12 +294,7 @@ public final class NluPipeline {
   }
 
   private boolean joins(TokenizedMessage words, int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (!words.in(i, language.lexicon().joiners())) {
-        return false;
-      }
-    }
-    return true;
+    return IntStream.range(from, to).allMatch(at -> words.in(at, language.lexicon().joiners()));
   }
 
   private void addWords(TokenizedMessage words, int from, int to, List<String> items) {
@@ -332,19 +318,12 @@ public final class NluPipeline {
 
     private static final Pattern FOUR_DIGITS = Pattern.compile("[0-9]{4}");
 
-    /** The provider's name by what users call the brand, in any language. */
-    private static final Map<String, String> BRANDS =
-        Map.ofEntries(
-            Map.entry("visa", "visa"),
-            Map.entry("mastercard", "mastercard"),
-            Map.entry("master card", "mastercard"),
-            Map.entry("amex", "amex"),
-            Map.entry("american express", "amex"),
-            Map.entry("discover", "discover"),
-            Map.entry("diners", "diners"),
-            Map.entry("diners club", "diners"),
-            Map.entry("jcb", "jcb"),
-            Map.entry("unionpay", "unionpay"));
+    /** As the provider names them. */
+    private static final Set<String> BRANDS =
+        Set.of("visa", "mastercard", "amex", "discover", "diners", "jcb", "unionpay");
+
+    private static final Map<String, String> LONG_NAMES =
+        Map.of("master card", "mastercard", "american express", "amex", "diners club", "diners");
 
     /**
      * Finds the card in a message that matches one of the sentences word for word. Four digits in
@@ -353,21 +332,16 @@ public final class NluPipeline {
      * @param sentences see {@link Language#cardSentences}
      */
     static Optional<CardMention> parse(String message, Set<List<String>> sentences) {
-      var words =
-          Tokenizer.tokens(message).stream()
-              .filter(t -> !t.isMark())
-              .map(Tokenizer.Token::text)
-              .toList();
+      var words = Tokenizer.words(message);
       var sentence = new ArrayList<String>();
       String brand = "";
       String last4 = "";
       for (int at = 0; at < words.size(); at++) {
-        String word = words.get(at);
-        String pair = at + 1 < words.size() ? word + " " + words.get(at + 1) : word;
-        boolean two = !pair.equals(word) && BRANDS.containsKey(pair);
-        if (two || BRANDS.containsKey(word)) {
-          brand = BRANDS.getOrDefault(two ? pair : word, "");
-          at += two ? 1 : 0;
+        String pair = String.join(" ", words.subList(at, Math.min(at + 2, words.size())));
+        String word = LONG_NAMES.getOrDefault(pair, words.get(at));
+        if (BRANDS.contains(word)) {
+          brand = word;
+          at += LONG_NAMES.containsKey(pair) ? 1 : 0;
         } else if (FOUR_DIGITS.matcher(word).matches()) {
           last4 = word;
         } else {

@@ -32,6 +32,9 @@ public record NluResult(
     String model,
     SeatPreferences wishes) {
 
+  /** Below this, rules may prefer what the conversation suggests. */
+  static final double MIN_CLEAR = 0.7;
+
   /** How to act on a message. */
   public enum Decision {
     ACCEPT,
@@ -69,7 +72,7 @@ public record NluResult(
         topIntent,
         Decision.ACCEPT,
         templateId,
-        confidence,
+        1,
         outOfScopeProbability,
         entities,
         reasons,
@@ -114,8 +117,28 @@ public record NluResult(
     return entities.stream().filter(entity -> entity.slot() == slot).toList();
   }
 
-  public boolean has(SlotId slot) {
-    return !entitiesOf(slot).isEmpty();
+  /** Whether it has a value of one of these slots. */
+  public boolean has(SlotId... slots) {
+    return entities.stream().map(Entity::slot).anyMatch(List.of(slots)::contains);
+  }
+
+  public boolean is(IntentId... intents) {
+    return List.of(intents).contains(intent);
+  }
+
+  public boolean isClear() {
+    return decision == Decision.ACCEPT
+        && confidence >= MIN_CLEAR
+        && intent != IntentId.OUT_OF_SCOPE;
+  }
+
+  /** This intent, without the message's values. */
+  public NluResult asOnly(IntentId other) {
+    return asRequest(other, List.of(), SeatPreferences.NONE);
+  }
+
+  public NluResult withQuantity(int number) {
+    return with(SlotId.QUANTITY, List.of(Integer.toString(number)));
   }
 
   public NluResult without(SlotId slot) {

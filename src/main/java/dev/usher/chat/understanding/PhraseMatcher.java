@@ -4,6 +4,8 @@ import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.Tokenizer;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -11,6 +13,9 @@ import java.util.stream.Collectors;
  * The words of a message as typed, to look for phrases. Names of events and venues are left out.
  */
 public final class PhraseMatcher {
+  /** Stands for each word of a name, also in the phrases of the lexicon. */
+  private static final String NAME = "xxx";
+
   private final String words;
   private final boolean questionMark;
 
@@ -21,7 +26,7 @@ public final class PhraseMatcher {
     this.words =
         Tokenizer.tokens(text).stream()
             .filter(token -> !token.isMark())
-            .map(token -> isName(token, entities) ? "*" : token.text())
+            .map(token -> isName(token, entities) ? NAME : token.text())
             .collect(Collectors.joining(" ", " ", " "));
     this.questionMark = text.contains("?");
   }
@@ -42,29 +47,44 @@ public final class PhraseMatcher {
 
   /** Whether one of the phrases comes right after one of the leads. */
   public boolean hasAfter(Set<String> leads, Set<String> phrases) {
-    return leads.stream()
-        .anyMatch(
-            lead ->
-                phrases.stream()
-                    .anyMatch(phrase -> words.contains(" " + lead + " " + phrase + " ")));
+    return leads.stream().anyMatch(lead -> phrases.stream().anyMatch(one -> has(lead + " " + one)));
   }
 
   private static boolean isName(Tokenizer.Token token, List<Entity> entities) {
     return entities.stream()
         .filter(entity -> entity.slot() == SlotId.EVENT || entity.slot() == SlotId.VENUE)
-        .anyMatch(name -> name.begin() <= token.begin() && token.begin() < name.end());
+        .anyMatch(name -> name.covers(token));
   }
 
+  /** The parts of a phrase such as "send+again" may stand anywhere. */
   public boolean has(Set<String> phrases) {
-    return phrases.stream().anyMatch(phrase -> words.contains(" " + phrase + " "));
+    return phrases.stream().anyMatch(this::has);
+  }
+
+  private boolean has(String phrase) {
+    int plus = phrase.indexOf('+');
+    return plus < 0
+        ? words.contains(" " + phrase + " ")
+        : has(phrase.substring(0, plus)) && has(phrase.substring(plus + 1));
+  }
+
+  /** The first key of which the message has a phrase. */
+  public <T> Optional<T> find(Map<T, Set<String>> phrases) {
+    return phrases.keySet().stream()
+        .filter(key -> has(phrases.getOrDefault(key, Set.of())))
+        .findFirst();
   }
 
   public boolean beginsWith(Set<String> phrases) {
     return phrases.stream().anyMatch(phrase -> words.startsWith(" " + phrase + " "));
   }
 
+  /** Single words ask only at the beginning; "is there" asks anywhere. */
   public boolean isQuestion(Lexicon lexicon) {
-    return questionMark || beginsWith(lexicon.cues().questions());
+    var leads = lexicon.cues().questions();
+    return questionMark
+        || beginsWith(leads)
+        || leads.stream().anyMatch(lead -> lead.contains(" ") && has(lead));
   }
 
   /** Whether it asks about the visit in words that no other request uses. */
@@ -74,6 +94,9 @@ public final class PhraseMatcher {
         && (has(topics.doors())
             || has(topics.parking())
             || has(topics.accessibility())
+            || has(topics.about())
+            || has(topics.age())
+            || has(topics.fee())
             || has(topics.other()));
   }
 }

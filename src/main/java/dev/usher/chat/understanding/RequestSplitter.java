@@ -138,7 +138,9 @@ public final class RequestSplitter {
       int end = tokens.get(i - 1).end();
       boolean separator = lexicon.separators().contains(token.text());
       boolean sentence = end < text.length() && SENTENCE_ENDS.indexOf(text.charAt(end)) >= 0;
-      if (!separator && !sentence) {
+      // "4. April"
+      boolean inDate = TokenizedMessage.index(lexicon.dates().months(), token.text()) > 0;
+      if (inDate || (!separator && !sentence)) {
         continue;
       }
       int next = separator ? token.end() : token.begin();
@@ -195,7 +197,7 @@ public final class RequestSplitter {
   }
 
   private Kind kind(NluResult message) {
-    boolean quantity = !message.entitiesOf(SlotId.QUANTITY).isEmpty();
+    boolean quantity = message.has(SlotId.QUANTITY);
     boolean clear =
         message.decision() == NluResult.Decision.ACCEPT && message.confidence() >= MIN_CONFIDENCE;
     var kind = clear ? kind(message.intent()) : Kind.OTHER;
@@ -214,10 +216,7 @@ public final class RequestSplitter {
           quantity
                   && (message.has(SlotId.EVENT)
                       || (message.intent() != IntentId.OUT_OF_SCOPE
-                          && (booking
-                              || justBooked
-                              || message.has(SlotId.DATE)
-                              || message.has(SlotId.SECTION))))
+                          && (booking || justBooked || message.has(SlotId.DATE, SlotId.SECTION))))
               ? Kind.BOOKING
               : kind;
     };

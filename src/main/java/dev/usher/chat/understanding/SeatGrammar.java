@@ -64,7 +64,7 @@ final class SeatGrammar {
           seat(words, section + "-" + words.at(name + 2), words.at(name + 4), at, margin + 5));
     } else if (isLetters(words, name) && dash(words, name + 1) && isNumber(words, name + 2)) {
       found.add(seat(words, words.at(name), words.at(name + 2), at, margin + 3));
-    } else if (fused.matches()) {
+    } else if (fused.matches() && !quantities.numbers().containsKey(words.at(at))) {
       found.add(seat(words, fused.group(1), fused.group(2), at, margin + 1));
     }
   }

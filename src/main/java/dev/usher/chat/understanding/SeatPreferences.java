@@ -1,5 +1,6 @@
 package dev.usher.chat.understanding;
 
+import dev.usher.text.MoneyDecimals;
 import java.math.BigDecimal;
 import java.util.EnumSet;
 import java.util.Set;
@@ -37,6 +38,14 @@ public record SeatPreferences(@Nullable BigDecimal budget, boolean altogether, S
     return !equals(NONE);
   }
 
+  public boolean hasPlace() {
+    return has(Wish.AISLE) || PLACES.stream().anyMatch(this::has);
+  }
+
+  public boolean hasPrice() {
+    return budget != null || PRICES.stream().anyMatch(this::has);
+  }
+
   public boolean has(Wish wish) {
     return wishes.contains(wish);
   }
@@ -48,7 +57,7 @@ public record SeatPreferences(@Nullable BigDecimal budget, boolean altogether, S
   public SeatPreferences merge(SeatPreferences newer) {
     var merged = EnumSet.noneOf(Wish.class);
     merged.addAll(wishes);
-    boolean price = newer.budget != null || PRICES.stream().anyMatch(newer::has);
+    boolean price = newer.hasPrice();
     boolean place = PLACES.stream().anyMatch(newer::has);
     if (price || place) {
       merged.removeAll(PRICES);
@@ -60,5 +69,10 @@ public record SeatPreferences(@Nullable BigDecimal budget, boolean altogether, S
     return price
         ? new SeatPreferences(newer.budget, newer.altogether, merged)
         : new SeatPreferences(budget, altogether, merged);
+  }
+
+  /** For example 4500 for 45 pounds. */
+  public static long minorUnits(BigDecimal amount, String currency) {
+    return amount.movePointRight(MoneyDecimals.digits(currency)).longValue();
   }
 }

@@ -1,6 +1,7 @@
 package dev.usher.chat.understanding;
 
-import dev.usher.chat.language.Tokenizer;
+import com.google.common.base.Strings;
+import dev.usher.chat.language.Tokenizer.Token;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -28,16 +29,9 @@ final class SpellingCorrector {
     for (var word : vocabulary.stream().sorted().toList()) {
       if (word.length() >= MIN_TYPO_LENGTH && word.charAt(0) != '{') {
         for (int i = 0; i < word.length(); i++) {
-          add(without(word, i), word);
+          shortened.computeIfAbsent(without(word, i), rest -> new ArrayList<>(1)).add(word);
         }
       }
-    }
-  }
-
-  private void add(String rest, String word) {
-    var words = shortened.computeIfAbsent(rest, r -> new ArrayList<>(1));
-    if (words.isEmpty() || !words.getLast().equals(word)) {
-      words.add(word);
     }
   }
 
@@ -50,8 +44,8 @@ final class SpellingCorrector {
    *
    * @param name identifies words of names on sale, which stay as they are
    */
-  List<Tokenizer.Token> correct(List<Tokenizer.Token> tokens, Predicate<String> name) {
-    var corrected = new ArrayList<Tokenizer.Token>(tokens.size() + 2);
+  List<Token> correct(List<Token> tokens, Predicate<String> name) {
+    var corrected = new ArrayList<Token>(tokens.size() + 2);
     for (var token : tokens) {
       if (token.isMark()
           || isKnown(token.text())
@@ -65,15 +59,15 @@ final class SpellingCorrector {
     return corrected;
   }
 
-  private void correctToken(Tokenizer.Token token, List<Tokenizer.Token> corrected) {
+  private void correctToken(Token token, List<Token> corrected) {
     String word = closestWord(token.text());
     int cut = word.isEmpty() ? splitPosition(token.text()) : 0;
     if (!word.isEmpty()) {
-      corrected.add(new Tokenizer.Token(word, token.begin(), token.end()));
+      corrected.add(new Token(word, token.begin(), token.end()));
     } else if (cut > 0 && token.text().length() == token.end() - token.begin()) {
       int middle = token.begin() + cut;
-      corrected.add(new Tokenizer.Token(token.text().substring(0, cut), token.begin(), middle));
-      corrected.add(new Tokenizer.Token(token.text().substring(cut), middle, token.end()));
+      corrected.add(new Token(token.text().substring(0, cut), token.begin(), middle));
+      corrected.add(new Token(token.text().substring(cut), middle, token.end()));
     } else {
       corrected.add(token);
     }
@@ -106,18 +100,26 @@ final class SpellingCorrector {
     return best;
   }
 
+  /** Whether the words are equal or one typo apart (Damerau–Levenshtein). */
+  static boolean areClose(String typed, String word) {
+    return typed.equals(word) || rank(typed, word) < Integer.MAX_VALUE;
+  }
+
+  /** The kind of typo between two different words, in the order of {@link #closestWord}. */
   private static int rank(String typed, String word) {
-    if (!EditDistance.atMostOne(typed, word)) {
-      return Integer.MAX_VALUE;
+    int at = Strings.commonPrefix(typed, word).length();
+    if (typed.length() < word.length()) {
+      return without(word, at).equals(typed) ? 1 : Integer.MAX_VALUE;
     }
-    if (typed.length() != word.length()) {
-      return typed.length() < word.length() ? 1 : 2;
+    String rest = without(typed, at);
+    if (typed.length() > word.length()) {
+      return rest.equals(word) ? 2 : Integer.MAX_VALUE;
     }
-    int different = 0;
-    for (int i = 0; i < typed.length(); i++) {
-      different += typed.charAt(i) == word.charAt(i) ? 0 : 1;
+    if (rest.equals(without(word, at))) {
+      return 3;
     }
-    return different == 2 ? 0 : 3;
+    boolean swapped = typed.charAt(at) == word.charAt(at + 1) && rest.equals(without(word, at + 1));
+    return swapped ? 0 : Integer.MAX_VALUE;
   }
 
   /** Where to split into two known words; 0 when that isn't possible. */
@@ -137,42 +139,7 @@ final class SpellingCorrector {
     return text.chars().anyMatch(c -> c >= '0' && c <= '9');
   }
 
-  private static String without(String word, int at) {
+  static String without(String word, int at) {
     return word.substring(0, at) + word.substring(at + 1);
-  }
-
-  /** Damerau–Levenshtein distance. */
-  static final class EditDistance {
-    private EditDistance() {}
-
-    /**
-     * Whether the words are equal, or differ by one letter that is changed, missing, added or
-     * swapped with its neighbour.
-     */
-    static boolean atMostOne(String a, String b) {
-      if (a.length() > b.length()) {
-        return atMostOne(b, a);
-      }
-      int same = 0;
-      while (same < a.length() && a.charAt(same) == b.charAt(same)) {
-        same++;
-      }
-      if (b.length() - a.length() > 1) {
-        return false;
-      }
-      if (b.length() > a.length()) {
-        return a.substring(same).equals(b.substring(same + 1));
-      }
-      return same == a.length()
-          || a.substring(same + 1).equals(b.substring(same + 1))
-          || swapped(a, b, same);
-    }
-
-    private static boolean swapped(String a, String b, int at) {
-      return at + 1 < a.length()
-          && a.charAt(at) == b.charAt(at + 1)
-          && a.charAt(at + 1) == b.charAt(at)
-          && a.substring(at + 2).equals(b.substring(at + 2));
-    }
   }
 }

@@ -24,6 +24,9 @@ final class TimeGrammar {
   /** "3 at night" is 03:00, "9 at night" 21:00. */
   private static final int NIGHT_END = 5 * HOUR;
 
+  /** In the order of the lexicon's {@code half_days}, from 1. */
+  private static final List<Half> HALVES = List.of(Half.values());
+
   private enum Half {
     NONE,
     MORNING,
@@ -34,18 +37,14 @@ final class TimeGrammar {
   private final Lexicon lexicon;
   private final Lexicon.TimeWords times;
   private final Lexicon.QuantityWords quantities;
-  private final Set<String> morning;
-  private final Set<String> afternoon;
-  private final Set<String> night;
+
   private final Set<String> halves;
 
   TimeGrammar(Lexicon lexicon) {
     this.lexicon = lexicon;
     this.times = lexicon.times();
     this.quantities = lexicon.quantities();
-    this.morning = Set.copyOf(times.halfDays().get(0));
-    this.afternoon = Set.copyOf(times.halfDays().get(1));
-    this.night = Set.copyOf(times.halfDays().get(2));
+
     this.halves =
         times.halfDays().stream().flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
   }
@@ -88,7 +87,13 @@ final class TimeGrammar {
     int before = words.longestPhrase(at, halves);
     if (before > 0 && !belongsToDate(words, at, before)) {
       var half = half(words.phrase(at, before));
-      return clockTime(words, at + before).map(r -> inHalf(r, half, r.end()));
+      return clockTime(words, at + before)
+          .filter(
+              r ->
+                  r.sure()
+                      || (words.gapBefore(at + before).isBlank()
+                          && !words.in(r.end(), quantities.ticketWords())))
+          .map(r -> inHalf(r, half, r.end()));
     }
     return clockTime(words, at)
         .map(parsed -> withHalf(words, at, parsed))
@@ -108,8 +113,17 @@ final class TimeGrammar {
 
   /** "at 7": the lead word is not part of the time. */
   private Optional<ParsedTime> hourAfterLeadWord(TokenizedMessage words, int at) {
-    boolean plain = !words.in(at + 1, quantities.ticketWords()) && !words.at(at + 1).equals("-");
-    return words.in(at - 1, times.leads()) && plain ? clockTime(words, at) : Optional.empty();
+    boolean plain =
+        !words.in(at + 1, quantities.ticketWords())
+            && !(words.in(at + 1, lexicon.people().adjectives())
+                && words.in(at + 2, quantities.ticketWords()))
+            && !words.at(at + 1).equals("-");
+    return words.in(at - 1, times.leads())
+            && plain
+            && !words.follows(at, quantities.ageLeads())
+            && !words.in(at + 1, quantities.units())
+        ? clockTime(words, at)
+        : Optional.empty();
   }
 
   /** Hours and minutes, without the half of the day. */
@@ -172,8 +186,7 @@ final class TimeGrammar {
   private OptionalInt hour(TokenizedMessage words, int at) {
     var hour = words.number(at, 1, quantities.numbers());
     boolean right =
-        (hour.isPresent() && hour.getAsInt() <= 24 && words.at(at).length() != 1)
-            || (hour.isPresent() && words.number(at, 2).isPresent() && hour.getAsInt() <= 24);
+        hour.orElse(DAY) <= 24 && (words.at(at).length() != 1 || words.number(at, 1).isPresent());
     boolean after = words.isMark(at - 1) && !words.at(at - 1).equals("-");
     return right
             && !after
@@ -205,7 +218,7 @@ final class TimeGrammar {
         : Optional.empty();
   }
 
-  private static String leadingDigits(String text) {
+  static String leadingDigits(String text) {
     int end = 0;
     while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
       end++;
@@ -252,11 +265,6 @@ final class TimeGrammar {
   }
 
   private Half half(String phrase) {
-    if (morning.contains(phrase)) {
-      return Half.MORNING;
-    } else if (afternoon.contains(phrase)) {
-      return Half.AFTERNOON;
-    }
-    return night.contains(phrase) ? Half.NIGHT : Half.NONE;
+    return HALVES.get(TokenizedMessage.index(times.halfDays(), phrase));
   }
 }

@@ -2,7 +2,7 @@ package dev.usher.chat.understanding;
 
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.language.Tokenizer;
+import dev.usher.chat.language.Tokenizer.Token;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -17,12 +17,12 @@ final class TokenizedMessage {
   private static final int MAX_PHRASE_LENGTH = 4;
 
   private final String message;
-  private final List<Tokenizer.Token> tokens;
+  private final List<Token> tokens;
 
   /** Cache of {@link #phrase}, by index and length: all grammars look up the same phrases. */
   private final @Nullable String[] phrases;
 
-  TokenizedMessage(String message, List<Tokenizer.Token> tokens) {
+  TokenizedMessage(String message, List<Token> tokens) {
     this.message = message;
     this.tokens = tokens;
     this.phrases = new String[tokens.size() * MAX_PHRASE_LENGTH];
@@ -32,7 +32,7 @@ final class TokenizedMessage {
     return message;
   }
 
-  List<Tokenizer.Token> tokens() {
+  List<Token> tokens() {
     return tokens;
   }
 

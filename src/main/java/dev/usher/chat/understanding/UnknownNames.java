@@ -1,10 +1,17 @@
 package dev.usher.chat.understanding;
 
+import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.Tokenizer;
+import dev.usher.seats.SeatGroupView.Event;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -13,15 +20,19 @@ import java.util.stream.Stream;
 /**
  * Names in a message that the catalog does not have, as they were typed.
  *
- * @param ordered after "tickets for"
- * @param askedAbout after "when is"
- * @param placeOrPeriod after "in"
+ * @param title after "tickets for" or "when is"
+ * @param placeOrPeriod after "in", or a genre
+ * @param described the events whose descriptions have such words
  */
 public record UnknownNames(
-    Optional<String> ordered, Optional<String> askedAbout, Optional<String> placeOrPeriod) {
+    Optional<String> title, Optional<String> placeOrPeriod, List<String> described) {
+  public static final UnknownNames NONE =
+      new UnknownNames(Optional.empty(), Optional.empty(), List.of());
+
   /** Finds them in one language. */
   static final class Finder {
     private static final int MAX_NAME_LENGTH = 40;
+    private static final int MIN_TERM_LENGTH = 5;
 
     private final Lexicon lexicon;
     private final Set<String> domainWords;
@@ -47,7 +58,9 @@ public record UnknownNames(
                   visit.other(),
                   visit.listed(),
                   cues.discounts(),
-                  cues.discounted(),
+                  cues.waitlist(),
+                  cues.promo(),
+                  times.family(),
                   cues.elsewhere(),
                   cues.thisEvent(),
                   times.performances(),
@@ -60,39 +73,91 @@ public record UnknownNames(
               .collect(Collectors.toSet());
     }
 
-    UnknownNames find(TokenizedMessage words, NluResult parsed) {
+    UnknownNames find(TokenizedMessage words, NluResult parsed, EventCatalog catalog) {
       var cues = lexicon.cues();
       var place = first(words, parsed, at -> words.follows(at, cues.placeLeads()), at -> true);
       if (parsed.has(SlotId.EVENT)) {
-        return new UnknownNames(Optional.empty(), Optional.empty(), place);
+        return new UnknownNames(Optional.empty(), place, List.of());
       }
+      // As typed: "ballet" is one letter from a word that the model knows.
+      var typed = new TokenizedMessage(words.message(), Tokenizer.tokens(words.message()));
+      var described = described(typed, parsed, catalog);
+      if (!described.isEmpty()) {
+        return new UnknownNames(Optional.empty(), Optional.empty(), EventCatalog.ids(described));
+      }
+      var genre =
+          typed.tokens().stream()
+              .filter(token -> !genreOf(token.text()).isEmpty())
+              .map(token -> words.message().substring(token.begin(), token.end()))
+              .findFirst();
+      var numbers = lexicon.quantities().numbers();
+      IntPredicate isNumber =
+          at ->
+              parsed.entitiesOf(SlotId.QUANTITY).stream().anyMatch(one -> one.endToken() == at + 1)
+                  || (parsed.has(SlotId.CHOICE) && words.number(at, 1, numbers).isPresent());
       IntPredicate afterNumber =
           at ->
               words.in(at - 1, lexicon.quantities().eventLeads())
-                  && at > 1
                   && !words.in(at - 2, lexicon.articles())
-                  && parsed.entities().stream()
-                      .anyMatch(
-                          number ->
-                              number.endToken() == at - 1
-                                  && (number.slot() == SlotId.QUANTITY
-                                      || (number.slot() == SlotId.CHOICE
-                                          && number.tokenCount() == 1
-                                          && words
-                                              .number(at - 2, 1, lexicon.quantities().numbers())
-                                              .isPresent())));
-      return new UnknownNames(
-          first(
-              words,
-              parsed,
-              afterNumber.or(at -> words.follows(at, cues.titles())),
-              at -> !spelling.isKnown(words.at(at)) || words.isWrittenAsName(at)),
-          first(
-              words,
-              parsed,
-              at -> words.follows(at, cues.titleQuestions()),
-              words::isWrittenAsName),
-          place);
+                  && isNumber.test(at - 2);
+      var ordered = afterNumber.or(at -> words.follows(at, cues.titles()));
+      IntPredicate unusual = at -> !spelling.isKnown(words.at(at)) || words.isWrittenAsName(at);
+      IntPredicate asked = at -> words.follows(at, cues.titleQuestions());
+      var title =
+          first(words, parsed, ordered, unusual)
+              .or(() -> first(words, parsed, asked, words::isWrittenAsName));
+      return new UnknownNames(title, place.or(() -> genre), List.of());
+    }
+
+    /** The events that match most genres, names and, in a search, other unusual words. */
+    private List<Event> described(TokenizedMessage words, NluResult parsed, EventCatalog catalog) {
+      boolean search =
+          parsed.is(IntentId.FIND_EVENTS)
+              || new PhraseMatcher(words.message(), List.of())
+                  .has(lexicon.cues().schedule().anew());
+      var terms =
+          IntStream.range(0, words.size())
+              .filter(at -> isFree(words, parsed, at) && !words.isRejected(at, lexicon))
+              .mapToObj(at -> terms(words, at, search))
+              .filter(term -> !term.isEmpty())
+              .distinct()
+              .toList();
+      if (terms.isEmpty()) {
+        return List.of();
+      }
+      var hits = new HashMap<String, Long>();
+      var byHits = new TreeMap<Long, List<Event>>();
+      for (var event : catalog.events()) {
+        String text = event.displayName() + " " + event.row().getDescription();
+        long count =
+            hits.computeIfAbsent(
+                text,
+                all ->
+                    terms.stream()
+                        .filter(new PhraseMatcher(all.replaceAll("['’]s\\b", ""), List.of())::has)
+                        .count());
+        byHits.computeIfAbsent(count, none -> new ArrayList<>()).add(event);
+      }
+      return byHits.higherKey(0L) == null ? List.of() : byHits.lastEntry().getValue();
+    }
+
+    private Set<String> terms(TokenizedMessage words, int at, boolean search) {
+      String word = words.plain(at);
+      boolean unusual =
+          word.length() >= MIN_TERM_LENGTH
+              && isForeign(words, at)
+              && (search
+                  || (!spelling.isKnown(word) && words.in(at - 1, lexicon.articles()))
+                  || words.isWrittenAsName(at)
+                  || words.follows(at - 1, lexicon.cues().titles()));
+      return unusual && genreOf(word).isEmpty() ? Set.of(word, word + "s") : genreOf(word);
+    }
+
+    private Set<String> genreOf(String word) {
+      return lexicon.cues().schedule().genres().stream()
+          .filter(genre -> genre.contains(word))
+          .findFirst()
+          .orElse(Set.of());
     }
 
     private Optional<String> first(
@@ -122,6 +187,9 @@ public record UnknownNames(
     private boolean isForeign(TokenizedMessage words, int at) {
       return !domainWords.contains(words.at(at))
           && !cueWords.contains(words.at(at))
+          && lexicon.cues().kinds().stream().noneMatch(kind -> kind.contains(words.at(at)))
+          && lexicon.cues().schedule().ages().stream()
+              .noneMatch(age -> age.startsWith("n ") && words.at(at).endsWith(age.substring(2)))
           && !lexicon.eventKinds().contains(words.at(at));
     }
 
@@ -129,8 +197,7 @@ public record UnknownNames(
     private static boolean isFree(TokenizedMessage words, NluResult parsed, int at) {
       return at < words.size()
           && Character.isLetter(words.at(at).codePointAt(0))
-          && parsed.entities().stream()
-              .noneMatch(value -> value.firstToken() <= at && at < value.endToken());
+          && parsed.entities().stream().noneMatch(value -> value.covers(words.tokens().get(at)));
     }
   }
 }

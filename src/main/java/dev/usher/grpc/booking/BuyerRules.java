@@ -19,6 +19,7 @@ import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.text.PromoCodeKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -109,6 +110,22 @@ public final class BuyerRules {
                           }
                           return CompletableFuture.failedStage(failure);
                         }));
+  }
+
+  /** Counts a code that the assistant will try, or throws if the caller has guessed too often. */
+  public CompletionStage<Void> admitCode(String typed, CallContext call) {
+    if (typed.isEmpty()) {
+      return CompletableFuture.completedStage(null);
+    }
+    var userId = call.caller().map(Principal::userId);
+    require(limits.checkWrongCodes(call.client(), userId), "wrongCodes");
+    return EventCode.findAll(PromoCodeKeys.of(typed), call)
+        .thenAccept(
+            found -> {
+              if (found.isEmpty()) {
+                limits.countWrongCode(call.client(), userId);
+              }
+            });
   }
 
   /** A newsletter's code is tried at every event that its reader looks at. */

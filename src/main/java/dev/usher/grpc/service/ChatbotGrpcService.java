@@ -15,7 +15,8 @@ import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
 import dev.usher.booking.ResourceIds;
 import dev.usher.chat.ChatClient;
-import dev.usher.chat.dialogue.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.understanding.PromoCodeMention;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -25,7 +26,9 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerLimits;
+import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.seats.promo.PromoCodeRules;
 import java.util.HexFormat;
 import java.util.IllformedLocaleException;
 import java.util.Locale;
@@ -52,6 +55,7 @@ final class ChatbotGrpcService {
   private final UnaryOperator<String> conversationIdFactory;
   private final CallLimiter limits;
   private final BuyerLimits buyers;
+  private final BuyerRules rules;
   private final BooleanSupplier acceptsVisitors;
 
   /**
@@ -63,12 +67,14 @@ final class ChatbotGrpcService {
       UnaryOperator<String> conversationIdFactory,
       CallLimiter limits,
       BuyerLimits buyers,
+      BuyerRules rules,
       BooleanSupplier acceptsVisitors) {
     this.acceptsVisitors = acceptsVisitors;
     this.chats = chats;
     this.conversationIdFactory = conversationIdFactory;
     this.limits = limits;
     this.buyers = buyers;
+    this.rules = rules;
   }
 
   void register(RpcRegistry rpcs) {
@@ -108,6 +114,8 @@ final class ChatbotGrpcService {
     if (in.getConfirmed() && token.isEmpty()) {
       call.fields().add("confirmation_token", "is required with confirmed");
     }
+    var given =
+        call.fields().limited("promo_code", in.getPromoCode(), PromoCodeRules.MAX_SPELLING_LENGTH);
     var language = languageCode(in.getLanguageCode(), call.fields());
     call.check();
     if (call.caller().isEmpty()) {
@@ -120,6 +128,7 @@ final class ChatbotGrpcService {
               call.client(),
               call.isGuest() ? call.client().network() : user.userId()));
     }
+    var code = PromoCodeMention.in(text).map(PromoCodeMention::code).orElse(given);
     IntFunction<CompletionStage<ChatClient.Reply>> send =
         guestSeats ->
             chats.send(
@@ -136,9 +145,12 @@ final class ChatbotGrpcService {
                     booking.map(ids -> ids.get(0)).orElse(event),
                     booking.map(ids -> ids.get(1)).orElse(""),
                     in.getEventIsNew(),
+                    code,
                     buyers.bind(call) ? allowance(guestSeats, call) : null),
                 call.timeout());
-    return send.apply(0)
+    return rules
+        .admitCode(code, call)
+        .thenCompose(admitted -> send.apply(0))
         .thenCompose(
             reply ->
                 buyers.bind(call) && seatsWanted(reply) > 0

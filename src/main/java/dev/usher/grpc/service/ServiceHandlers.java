@@ -145,6 +145,7 @@ final class ServiceHandlers {
             deps.chat().conversationIds(),
             limits,
             buyerLimits,
+            buyerRules(),
             () -> ClusterFeature.GUESTS.isOn(directory.replica()))
         .register(rpcs);
     cluster().register(rpcs);
@@ -153,13 +154,16 @@ final class ServiceHandlers {
     return rpcs;
   }
 
+  private BuyerRules buyerRules() {
+    return new BuyerRules(
+        limits, buyerLimits, access, signers, new TurnCheck(deps.seats(), directory));
+  }
+
   private void registerBookings(RpcRegistry rpcs, SeatWatch.WatchSettings watchSettings) {
-    var buyers =
-        new BuyerRules(
-            limits, buyerLimits, access, signers, new TurnCheck(deps.seats(), directory));
+
     var pdfs = new PdfRpcHandler(deps.mail().papers(), deps.mail().printer(), environment);
     new BookingGrpcService(ticketCodes, watchSettings, admission::isRush, drainControl)
-        .register(rpcs, deps.bookings(), buyers, links, pdfs, environment);
+        .register(rpcs, deps.bookings(), buyerRules(), links, pdfs, environment);
   }
 
   private ReportSources reportSources() {

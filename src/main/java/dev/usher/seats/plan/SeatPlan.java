@@ -6,8 +6,10 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.upgrade.Version4SeatOrder;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,15 +60,16 @@ public final class SeatPlan {
             .mapToObj(position -> definition.getSeats(position).getCategory())
             .collect(Collectors.toUnmodifiableSet());
     this.rowsBySection =
-        Map.copyOf(
+        Collections.unmodifiableMap(
             definition.getSeatsList().stream()
                 .collect(
                     Collectors.groupingBy(
                         PlanSeat::getSection,
+                        LinkedHashMap::new,
                         Collectors.mapping(PlanSeat::getRow, Collectors.toUnmodifiableSet()))));
   }
 
-  /** The names of the rows, by the name of their section. In no particular order. */
+  /** The names of the rows, by the name of their section. The sections are in plan order. */
   public Map<String, Set<String>> rowsBySection() {
     return rowsBySection;
   }

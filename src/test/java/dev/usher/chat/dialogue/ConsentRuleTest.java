@@ -2,7 +2,9 @@ package dev.usher.chat.dialogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.model.IntentModel;

@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.usher.chat.facts.TurnFacts;
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Purchases;
+import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.LanguageReader;
 import dev.usher.chat.language.ReplyId;
@@ -12,6 +18,7 @@ import dev.usher.chat.model.IntentModel;
 import dev.usher.chat.understanding.EventCatalogFixture;
 import dev.usher.chat.understanding.NluPipeline;
 import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.UnknownNames;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.HoldRecord;
 import java.io.IOException;
@@ -109,6 +116,8 @@ class ConsentTableTest {
           new TurnInput(
               message,
               parse(message, conversation),
+              parse(message, conversation),
+              UnknownNames.NONE,
               EventCatalogFixture.CATALOG,
               purchases,
               List.of(),

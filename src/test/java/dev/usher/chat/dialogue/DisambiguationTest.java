@@ -2,6 +2,7 @@ package dev.usher.chat.dialogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.Entity;

@@ -17,11 +17,15 @@ import dev.usher.api.booking.v1.FindPromoCodeRequest;
 import dev.usher.api.booking.v1.FindPromoCodeResponse;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
+import dev.usher.api.chatbot.v1.ChatbotService;
+import dev.usher.api.chatbot.v1.SendMessageRequest;
+import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +108,26 @@ class CheckPromoCodeTest {
       client.call(method, right, PromoCodeOffer.getDefaultInstance(), BOB);
       assertThat(refusal.apply(find("guess"), "")).isEqualTo("PROMO_CODE_UNKNOWN");
       assertThat(refusal.apply(right, BOB)).isEqualTo("RATE_LIMITED");
+    }
+  }
+
+  @Test
+  void codesThatAreGivenToTheAssistantCountAsGuesses() {
+    var limits =
+        ConfigFactory.parseString(
+                "trusted-networks = [], wrong-codes-per-account = { per-minute = 1, burst = 2 }")
+            .withFallback(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
+    var send = ChatbotService.name + "/SendMessage";
+    var hello = SendMessageRequest.newBuilder().setText("hello").build();
+    var right = hello.toBuilder().setText("I have the code GROSSENACHT").build();
+    var typed = hello.toBuilder().setText("I have the code GUESS").build();
+    var given = hello.toBuilder().setPromoCode("guess").build();
+    try (var client = new GrpcTestClient(plays.edge.bind(LimitSettings.from(limits)).address())) {
+      for (var message : List.of(right, right, right, typed, given, hello)) {
+        client.call(send, message, SendMessageResponse.getDefaultInstance(), ALICE);
+      }
+
+      assertThat(client.callExpectingError(send, right, ALICE).reason()).isEqualTo("RATE_LIMITED");
     }
   }
 

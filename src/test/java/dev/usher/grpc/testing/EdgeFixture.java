@@ -18,7 +18,7 @@ import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.chat.ActionExecutor;
 import dev.usher.chat.ChatClient;
-import dev.usher.chat.dialogue.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;

@@ -1,4 +1,4 @@
-package dev.usher.chat.programme;
+package dev.usher.chat.rules;
 
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.SlotId;
@@ -7,15 +7,17 @@ import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PhraseMatcher;
 import java.time.LocalTime;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
  * The times of day at which a performance should start, in minutes since midnight, both inclusive.
  */
-record TimeWindow(int first, int last) {
+public record TimeWindow(int first, int last) {
   private static final int HOUR = 60;
   private static final int NOON = 12 * HOUR;
   private static final int EVENING = 17 * HOUR;
@@ -28,10 +30,14 @@ record TimeWindow(int first, int last) {
   private static final int EARLIEST_START = 10 * HOUR;
 
   /** "Before 5 pm", "between 2 and 4 pm", "at 8", "a matinee", "in the evening". */
-  static Optional<TimeWindow> of(String text, NluResult message, Lexicon lexicon) {
+  public static Optional<TimeWindow> of(String text, NluResult message, Lexicon lexicon) {
     var times =
         message.entitiesOf(SlotId.TIME).stream()
             .filter(time -> time.end() <= text.length())
+            // "Eine Nachmittagsvorstellung" is not one at 1 pm.
+            .filter(
+                time ->
+                    Collections.disjoint(time.wordsIn(text), lexicon.quantities().weakNumbers()))
             .toList();
     var wording = new PhraseMatcher(text, message.entities());
     if (times.isEmpty()) {
@@ -57,9 +63,7 @@ record TimeWindow(int first, int last) {
     if (endsWith(lead, dates.afterWords())) {
       return Optional.of(new TimeWindow(minutes + 1, DAY));
     }
-    return endsWith(lead, lexicon.cues().schedule().at())
-        ? Optional.of(new TimeWindow(minutes - TOLERANCE, minutes + TOLERANCE))
-        : Optional.empty();
+    return Optional.of(new TimeWindow(minutes - TOLERANCE, minutes + TOLERANCE));
   }
 
   private static Optional<TimeWindow> ofDayPart(PhraseMatcher wording, Lexicon.ProgrammeCues cues) {
@@ -89,7 +93,7 @@ record TimeWindow(int first, int last) {
 
   private static int minutes(String text, Entity time, Lexicon lexicon) {
     int minutes = LocalTime.parse(time.value()).toSecondOfDay() / 60;
-    String typed = String.join(" ", Tokenizer.words(text.substring(time.begin(), time.end())));
+    String typed = String.join(" ", time.wordsIn(text));
     boolean morning = lexicon.times().halfDays().getFirst().stream().anyMatch(typed::contains);
     return minutes < EARLIEST_START && !morning ? minutes + NOON : minutes;
   }
@@ -98,7 +102,18 @@ record TimeWindow(int first, int last) {
     return phrases.stream().anyMatch(phrase -> words.endsWith(" " + phrase));
   }
 
-  boolean contains(LocalTime start) {
+  /** Those that start in this window. "At 8" finds 19:30 only if nothing starts at 20:00. */
+  public <T> List<T> select(List<T> events, Function<T, LocalTime> start) {
+    var exact =
+        last - first == 2 * TOLERANCE
+            ? new TimeWindow(first + TOLERANCE, last - TOLERANCE).select(events, start)
+            : List.<T>of();
+    return exact.isEmpty()
+        ? events.stream().filter(event -> contains(start.apply(event))).toList()
+        : exact;
+  }
+
+  private boolean contains(LocalTime start) {
     int minutes = start.toSecondOfDay() / 60;
     return first <= minutes && minutes <= last;
   }

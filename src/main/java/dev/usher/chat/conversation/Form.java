@@ -1,13 +1,16 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.conversation;
 
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param requestedSlot what the assistant asked for last
  * @param question the text of that question, to repeat it after an interruption; empty after a
  *     change of the language
- * @param choices the numbered options of the last list: event ids, {@code eventId/bookingId} or
- *     {@code paymentMethods/id}
+ * @param choices the numbered options of the last list: event ids with commas between those of one
+ *     production, {@code eventId/bookingId} or {@code paymentMethods/id}
  */
 public record Form(
     IntentId intent,
@@ -28,15 +31,21 @@ public record Form(
     List<String> choices) {
   private static final String CARDS = "paymentMethods/";
 
+  public static final Form CANCELLATION = of(IntentId.CANCEL_BOOKING, SlotValues.EMPTY);
+
   public Form {
     choices = List.copyOf(choices);
   }
 
-  static Form of(IntentId intent, SlotValues slots) {
+  public static Form of(IntentId intent, SlotValues slots) {
     return new Form(intent, slots, null, "", List.of());
   }
 
-  Form withRequestedSlot(SlotId slot, String words) {
+  public static Form booking(SlotValues slots) {
+    return of(IntentId.BOOK_TICKETS, slots);
+  }
+
+  public Form withRequestedSlot(SlotId slot, String words) {
     return new Form(intent, slots, slot, words, List.of());
   }
 
@@ -44,21 +53,21 @@ public record Form(
     return new Form(intent, slots, requestedSlot, "", choices);
   }
 
-  Form withCardChoices(List<ConfirmationRequest.SavedCard> cards, String words) {
+  public Form withCardChoices(List<ConfirmationRequest.SavedCard> cards, String words) {
     return withChoices(cards.stream().map(card -> CARDS + card.paymentMethodId()).toList(), words);
   }
 
   /** Whether the assistant asked which card to pay with. The seats stay held until the answer. */
-  boolean asksForCard() {
+  public boolean asksForCard() {
     return !choices.isEmpty() && choices.getFirst().startsWith(CARDS);
   }
 
-  static SlotValues withChosenCard(SlotValues slots, String choice) {
+  public static SlotValues withChosenCard(SlotValues slots, String choice) {
     return slots.withCard(choice.substring(CARDS.length()));
   }
 
   /** A list that the user may choose from, although the assistant did not ask for a choice. */
-  Form withList(List<String> listed) {
+  public Form withList(List<String> listed) {
     return new Form(intent, slots, requestedSlot, question, listed);
   }
 
@@ -66,12 +75,22 @@ public record Form(
    * @param number of an option, or {@code last}
    * @return empty when there is no such option
    */
-  String choice(String number) {
+  public String choice(String number) {
     int place = number.equals("last") ? choices.size() : Integer.parseInt(number);
     return place >= 1 && place <= choices.size() ? choices.get(place - 1) : "";
   }
 
-  Form withChoices(List<String> offered, String words) {
+  /** The option that a message chooses by its number, or empty. "The jazz one" is not a number. */
+  public String chosenBy(NluResult message) {
+    var numbers = message.entitiesOf(SlotId.CHOICE);
+    return numbers.isEmpty() || message.has(SlotId.EVENT) ? "" : choice(numbers.getFirst().value());
+  }
+
+  public static List<String> eventIds(String choice) {
+    return List.of(choice.split(",", -1));
+  }
+
+  public Form withChoices(List<String> offered, String words) {
     return new Form(intent, slots, SlotId.CHOICE, words, offered);
   }
 
@@ -85,6 +104,7 @@ public record Form(
    * @param paymentMethodId the card that the user chose
    * @param wishes about the seats
    * @param reduction whether the user asked for tickets of another kind than the full price
+   * @param kinds the tickets of each kind, as {@code KindWishes} counts them
    */
   public record SlotValues(
       List<String> eventIds,
@@ -96,46 +116,37 @@ public record Form(
       String venue,
       String paymentMethodId,
       SeatPreferences wishes,
-      boolean reduction) {
-    static final SlotValues EMPTY =
-        new SlotValues(List.of(), 0, List.of(), "", "", "", "", "", SeatPreferences.NONE, false);
+      boolean reduction,
+      Map<String, Integer> kinds) {
+    public static final SlotValues EMPTY =
+        new SlotValues(
+            List.of(), 0, List.of(), "", "", "", "", "", SeatPreferences.NONE, false, Map.of());
 
-    /** Older nodes store no {@code wishes}. */
+    /** Older nodes store neither {@code wishes} nor {@code kinds}. */
     public SlotValues {
       eventIds = List.copyOf(eventIds);
       seats = List.copyOf(seats);
+      kinds = Collections.unmodifiableMap(new TreeMap<>(kinds == null ? Map.of() : kinds));
       wishes = Objects.requireNonNullElse(wishes, SeatPreferences.NONE);
     }
 
     /** A mutable copy. */
-    private static final class Draft {
-      private List<String> eventIds;
-      private int quantity;
-      private List<String> seats;
-      private String section;
-      private String date;
-      private String city;
-      private String venue;
-      private String paymentMethodId;
-      private SeatPreferences wishes;
-      private boolean reduction;
-
-      Draft(SlotValues values) {
-        eventIds = values.eventIds;
-        quantity = values.quantity;
-        seats = values.seats;
-        section = values.section;
-        date = values.date;
-        city = values.city;
-        venue = values.venue;
-        paymentMethodId = values.paymentMethodId;
-        wishes = values.wishes;
-        reduction = values.reduction;
-      }
+    private final class Draft {
+      List<String> eventIds = eventIds();
+      int quantity = quantity();
+      List<String> seats = seats();
+      String section = section();
+      String date = date();
+      String city = city();
+      String venue = venue();
+      String paymentMethodId = paymentMethodId();
+      SeatPreferences wishes = wishes();
+      Map<String, Integer> kinds = kinds();
+      boolean reduction = reduction();
     }
 
     private SlotValues with(Consumer<Draft> change) {
-      var draft = new Draft(this);
+      var draft = new Draft();
       change.accept(draft);
       return new SlotValues(
           draft.eventIds,
@@ -147,11 +158,12 @@ public record Form(
           draft.venue,
           draft.paymentMethodId,
           draft.wishes,
-          draft.reduction);
+          draft.reduction,
+          draft.kinds);
     }
 
     /** Newer values replace older ones, and drop those that depended on them. */
-    SlotValues merge(NluResult nluResult) {
+    public SlotValues merge(NluResult nluResult) {
       var slots = this;
       if (!nluResult.entitiesOf(SlotId.EVENT).isEmpty()) {
         slots = slots.withEvents(nluResult.entitiesOf(SlotId.EVENT).getFirst().values());
@@ -169,85 +181,68 @@ public record Form(
     private SlotValues merge(Entity entity) {
       return switch (entity.slot()) {
         case QUANTITY -> withQuantity(Integer.parseInt(entity.value()));
-        case SECTION -> with(draft -> draft.section = entity.value());
-        case DATE -> with(draft -> draft.date = entity.value());
+        case SECTION -> withSection(entity.value());
+        case DATE -> withDate(entity.value());
         case CITY -> with(draft -> draft.city = entity.value());
         case VENUE -> with(draft -> draft.venue = entity.value());
         case EVENT, SEAT, CHOICE, TIME, MONEY -> this;
       };
     }
 
-    SlotValues withEvents(List<String> events) {
-      return events.equals(eventIds)
-          ? this
-          : with(
-              draft -> {
-                draft.eventIds = events;
-                draft.seats = List.of();
-                draft.date = "";
-                draft.city = "";
-                draft.venue = "";
-              });
+    public SlotValues withEvents(List<String> events) {
+      return events.equals(eventIds) ? this : withoutEvent().withAnyOf(events);
     }
 
     /** Drops the named seats when their number differs. */
-    SlotValues withQuantity(int number) {
-      return with(
-          draft -> {
-            draft.quantity = number;
-            draft.seats = number == seats.size() ? seats : List.of();
-          });
+    public SlotValues withQuantity(int number) {
+      return (number == seats.size() ? this : withoutSeats())
+          .with(draft -> draft.quantity = number);
     }
 
-    SlotValues withSeats(List<String> named) {
-      return with(
-          draft -> {
-            draft.quantity = named.size();
-            draft.seats = named;
-          });
+    public SlotValues withSeats(List<String> named) {
+      return withQuantity(named.size()).with(draft -> draft.seats = named);
     }
 
     /** Seats that were named earlier no longer count. */
     private SlotValues withWishes(SeatPreferences newer) {
-      return with(
-          draft -> {
-            draft.wishes = wishes.merge(newer);
-            draft.seats = List.of();
-          });
+      return withoutSeats().withWishesInstead(wishes.merge(newer));
     }
 
-    SlotValues withSection(String name) {
+    public SlotValues withDate(String days) {
+      return with(draft -> draft.date = days);
+    }
+
+    public SlotValues withSection(String name) {
       return with(draft -> draft.section = name);
     }
 
-    SlotValues withReduction(boolean wanted) {
-      return with(draft -> draft.reduction = wanted);
+    public SlotValues withKinds(Map<String, Integer> wanted) {
+      return with(
+          draft -> {
+            draft.kinds = wanted;
+            draft.reduction = !wanted.isEmpty();
+          });
     }
 
-    SlotValues withWishesInstead(SeatPreferences others) {
+    public SlotValues withWishesInstead(SeatPreferences others) {
       return with(draft -> draft.wishes = others);
     }
 
     /** Resolves an ambiguous event; unlike {@link #withEvents} it keeps the other values. */
-    SlotValues withEvent(String eventId) {
+    public SlotValues withEvent(String eventId) {
       return withAnyOf(List.of(eventId));
     }
 
-    SlotValues withAnyOf(List<String> events) {
+    public SlotValues withAnyOf(List<String> events) {
       return with(draft -> draft.eventIds = events);
     }
 
     /** Keeps only the seat requirements. */
-    SlotValues withoutEvent() {
-      return withoutPlaceAndDate()
-          .with(
-              draft -> {
-                draft.eventIds = List.of();
-                draft.seats = List.of();
-              });
+    public SlotValues withoutEvent() {
+      return withoutPlaceAndDate().withoutSeats().withAnyOf(List.of());
     }
 
-    SlotValues withoutPlaceAndDate() {
+    public SlotValues withoutPlaceAndDate() {
       return with(
           draft -> {
             draft.date = "";
@@ -256,51 +251,30 @@ public record Form(
           });
     }
 
-    /** Keeps the event, the quantity, the section and the wishes, but not the seats. */
-    SlotValues withAnySeats() {
-      return with(
-          draft -> {
-            draft.seats = List.of();
-            draft.city = "";
-            draft.venue = "";
-          });
-    }
-
-    SlotValues withoutSeats() {
+    public SlotValues withoutSeats() {
       return with(draft -> draft.seats = List.of());
     }
 
     /** With an empty id, the user is asked again. */
-    SlotValues withCard(String id) {
+    public SlotValues withCard(String id) {
       return with(draft -> draft.paymentMethodId = id);
     }
 
     /** The known values, in the order of {@link SlotId}. */
-    List<SlotValue> known() {
-      var all = new ArrayList<SlotValue>();
-      if (!eventIds.isEmpty()) {
-        all.add(new SlotValue(SlotId.EVENT, eventNames(eventIds)));
-      }
-      addText(all, SlotId.SECTION, section);
-      addText(all, SlotId.VENUE, venue);
-      addText(all, SlotId.CITY, city);
-      addText(all, SlotId.DATE, date);
-      addText(all, SlotId.SEAT, String.join(",", seats));
-      addText(all, SlotId.QUANTITY, quantity == 0 ? "" : Integer.toString(quantity));
+    public Map<SlotId, String> known() {
+      var all =
+          new EnumMap<>(Map.of(SlotId.SECTION, section, SlotId.VENUE, venue, SlotId.CITY, city));
+      all.put(SlotId.EVENT, eventNames(eventIds));
+      all.put(SlotId.DATE, date);
+      all.put(SlotId.SEAT, String.join(",", seats));
+      all.put(SlotId.QUANTITY, quantity == 0 ? "" : Integer.toString(quantity));
+      all.values().removeIf(String::isEmpty);
       return all;
-    }
-
-    private static void addText(List<SlotValue> all, SlotId slot, String value) {
-      if (!value.isEmpty()) {
-        all.add(new SlotValue(slot, value));
-      }
     }
 
     /** Resource names, separated by commas. */
     public static String eventNames(List<String> eventIds) {
       return String.join(",", eventIds.stream().map(id -> "events/" + id).toList());
     }
-
-    public record SlotValue(SlotId slot, String value) {}
   }
 }

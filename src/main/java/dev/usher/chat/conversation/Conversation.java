@@ -1,5 +1,6 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.conversation;
 
+import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
@@ -11,9 +12,11 @@ import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +49,8 @@ public record Conversation(
    * @param recentBooking {@code eventId/bookingId} of the last booking made here: the referent of
    *     "it"; empty when there is none
    * @param later further requests of an earlier message, handled after the current one
+   * @param promoCode for the next holds, until one is booked or refuses it; or empty
+   * @param age of the child that was last mentioned, or 0
    */
   public record Task(
       int completedActions,
@@ -54,30 +59,33 @@ public record Conversation(
       @Nullable HeldSeats hold,
       boolean bookingSuggested,
       String recentBooking,
-      List<Request> later) {
-    static final Task NONE = new Task(0, null, null, null, false, "", List.of());
+      List<Request> later,
+      String promoCode,
+      int age) {
+    static final Task NONE = new Task(0, null, null, null, false, "", List.of(), "", 0);
 
-    /** Older nodes store neither {@code recentBooking} nor {@code later}. */
+    /** Older nodes store none of the last four. */
     public Task {
       recentBooking = Objects.requireNonNullElse(recentBooking, "");
+      promoCode = Objects.requireNonNullElse(promoCode, "");
       later = later == null ? List.of() : List.copyOf(later);
     }
   }
 
   /** A request from a message, without its text. */
-  record Request(IntentId intent, List<Entity> entities, SeatPreferences wishes) {
-    Request {
+  public record Request(IntentId intent, List<Entity> entities, SeatPreferences wishes) {
+    public Request {
       entities = List.copyOf(entities);
     }
 
-    static Request of(NluResult message) {
+    public static Request of(NluResult message) {
       return new Request(message.intent(), message.entities(), message.wishes());
     }
 
     /**
      * @param latest the message in whose turn this request is done
      */
-    NluResult toMessage(NluResult latest) {
+    public NluResult toMessage(NluResult latest) {
       return latest.asRequest(intent, entities, wishes);
     }
   }
@@ -87,7 +95,7 @@ public record Conversation(
    *     subject must not release it
    */
   public record HeldSeats(String eventId, String holdId, boolean atCheckout) {
-    boolean isFor(@Nullable ConfirmationRequest confirmation) {
+    public boolean isFor(@Nullable ConfirmationRequest confirmation) {
       return confirmation instanceof ConfirmationRequest.OfBooking booking
           && booking.holdId().equals(holdId);
     }
@@ -117,11 +125,11 @@ public record Conversation(
         id, startTimeMs, 0, Task.NONE, 0, null, SystemAct.OPENING, LanguageChoice.UNKNOWN);
   }
 
-  @Nullable Form form() {
+  public @Nullable Form form() {
     return task.form();
   }
 
-  @Nullable ConfirmationRequest confirmation() {
+  public @Nullable ConfirmationRequest confirmation() {
     return task.confirmation();
   }
 
@@ -129,7 +137,28 @@ public record Conversation(
     return task.hold();
   }
 
-  boolean bookingSuggested() {
+  /** The slots of the current form; those of a cancellation say nothing about a new task. */
+  public SlotValues slots() {
+    var form = form();
+    return form == null || form.intent() == IntentId.CANCEL_BOOKING
+        ? SlotValues.EMPTY
+        : form.slots();
+  }
+
+  /** The ids of the events of the last list. */
+  public List<String> listedEvents() {
+    return concerns(IntentId.CANCEL_BOOKING) || asksForCard()
+        ? List.of()
+        : choices().stream().flatMap(choice -> Form.eventIds(choice).stream()).toList();
+  }
+
+  /** The id of the event that was last booked here, or none. */
+  public List<String> recentEvent() {
+    String booking = task.recentBooking();
+    return booking.isEmpty() ? List.of() : List.of(booking.substring(0, booking.indexOf('/')));
+  }
+
+  public boolean bookingSuggested() {
     return task.bookingSuggested();
   }
 
@@ -144,11 +173,11 @@ public record Conversation(
   }
 
   /** Whether a read-back is open, but the user has asked for time and no question is pending. */
-  boolean isPaused() {
+  public boolean isPaused() {
     return confirmation() != null && !outcomePending() && lastAct == SystemAct.ANSWER;
   }
 
-  Conversation pause() {
+  public Conversation pause() {
     return withLastAct(SystemAct.ANSWER);
   }
 
@@ -157,12 +186,12 @@ public record Conversation(
         id, startTimeMs, turnCount, task, fallbackCount, disambiguation, act, languageChoice);
   }
 
-  Conversation withHoldAtCheckout(boolean atCheckout) {
+  public Conversation withHoldAtCheckout(boolean atCheckout) {
     var hold = hold();
     return hold == null ? this : withHold(new HeldSeats(hold.eventId(), hold.holdId(), atCheckout));
   }
 
-  boolean isAtCheckout() {
+  public boolean isAtCheckout() {
     var hold = hold();
     return hold != null && hold.atCheckout();
   }
@@ -175,7 +204,7 @@ public record Conversation(
   }
 
   /** The slot that the assistant asked for last. */
-  @Nullable SlotId requestedSlot() {
+  public @Nullable SlotId requestedSlot() {
     var form = form();
     return form == null ? null : form.requestedSlot();
   }
@@ -192,7 +221,7 @@ public record Conversation(
   }
 
   /** The idempotency key of a confirmed action: the same until its outcome is known. */
-  String requestId(ConfirmationRequest confirmed) {
+  public String requestId(ConfirmationRequest confirmed) {
     return "chat-"
         + Sha256.ofTexts(
             id,
@@ -202,7 +231,7 @@ public record Conversation(
   }
 
   /** The same id when a turn is repeated after a crash, and a different id for different seats. */
-  String holdId(String eventId, String seats) {
+  public String holdId(String eventId, String seats) {
     return "chat-"
         + Sha256.ofTexts(
             id, Long.toString(startTimeMs), Integer.toString(turnCount), eventId, seats);
@@ -215,132 +244,145 @@ public record Conversation(
   }
 
   /** Whether it is about particular events, or waits for an answer. */
-  boolean hasSubject() {
-    var form = form();
-    return confirmation() != null
-        || requestedSlot() != null
-        || (form != null && !form.slots().eventIds().isEmpty());
+  public boolean hasSubject() {
+    return confirmation() != null || requestedSlot() != null || !slots().eventIds().isEmpty();
   }
 
   /**
    * The user has opened the page of an event. That ends the talk of others, but not a read-back.
    */
   public Conversation afterOpening(String eventId) {
-    var form = form();
     boolean stays =
         eventId.isEmpty()
             || confirmation() != null
-            || form == null
-            || form.asksForCard()
-            || form.slots().eventIds().equals(List.of(eventId));
+            || asksForCard()
+            || slots().eventIds().equals(List.of(eventId));
     return stays ? this : withForm(null);
   }
 
-  boolean concernsBooking() {
-    var form = form();
-    return form != null && form.intent() == IntentId.BOOK_TICKETS;
+  public boolean concernsBooking() {
+    return concerns(IntentId.BOOK_TICKETS);
+  }
+
+  public boolean concerns(IntentId intent) {
+    return form() instanceof Form form && form.intent() == intent;
+  }
+
+  public boolean asksForCard() {
+    return form() instanceof Form form && form.asksForCard();
+  }
+
+  /** The options of the last list. */
+  public List<String> choices() {
+    return form() instanceof Form form ? form.choices() : List.of();
   }
 
   /** Whether the next message may name a card: the assistant asked for one, or read one back. */
   public boolean acceptsCard() {
-    var form = form();
     return confirmation() instanceof ConfirmationRequest.OfBooking booking
         ? !booking.attempted() && booking.totalMinor() > 0
-        : confirmation() == null && form != null && form.asksForCard();
+        : confirmation() == null && asksForCard();
   }
 
-  Conversation nextTurn() {
+  public Conversation nextTurn() {
     return new Conversation(
         id, startTimeMs, turnCount + 1, task, fallbackCount, null, lastAct, languageChoice);
   }
 
-  private Conversation withTask(Task next) {
+  /** A mutable copy of the task. */
+  private final class Draft {
+    int completedActions = task.completedActions();
+    public @Nullable Form form = task.form();
+    public @Nullable ConfirmationRequest confirmation = task.confirmation();
+    @Nullable HeldSeats hold = task.hold();
+    public boolean bookingSuggested = task.bookingSuggested();
+    String recentBooking = task.recentBooking();
+    List<Request> later = task.later();
+    String promoCode = task.promoCode();
+    int age = task.age();
+
+    Task toTask() {
+      return new Task(
+          completedActions,
+          form,
+          confirmation,
+          hold,
+          bookingSuggested,
+          recentBooking,
+          later,
+          promoCode,
+          age);
+    }
+  }
+
+  private Conversation with(Consumer<Draft> change) {
+    var draft = new Draft();
+    change.accept(draft);
+    var next = draft.toTask();
     return new Conversation(
         id, startTimeMs, turnCount, next, fallbackCount, disambiguation, lastAct, languageChoice);
   }
 
-  private Conversation withTask(
-      @Nullable Form form, @Nullable ConfirmationRequest confirmation, boolean bookingSuggested) {
-    return withTask(
-        new Task(
-            task.completedActions(),
-            form,
-            confirmation,
-            hold(),
-            bookingSuggested,
-            task.recentBooking(),
-            task.later()));
-  }
-
-  Conversation withForm(@Nullable Form form) {
-    return withTask(form, confirmation(), false);
+  public Conversation withForm(@Nullable Form form) {
+    return with(draft -> draft.form = form).with(draft -> draft.bookingSuggested = false);
   }
 
   /** Events that were listed; "the second one" is one of them, unless something else was asked. */
-  Conversation withList(List<String> eventIds) {
+  public Conversation withList(List<String> eventIds) {
     var form = form();
     return form == null || form.requestedSlot() != null || confirmation() != null
         ? this
         : withForm(form.withList(eventIds));
   }
 
-  Conversation withBookingSuggested(Form form) {
-    return withTask(form, null, true);
+  public Conversation withBookingSuggested(Form form) {
+    return withConfirmation(form, null).with(draft -> draft.bookingSuggested = true);
   }
 
-  Conversation withConfirmation(@Nullable Form form, ConfirmationRequest confirmation) {
-    return withTask(form, confirmation, false);
+  public Conversation withConfirmation(
+      @Nullable Form form, @Nullable ConfirmationRequest confirmation) {
+    return withForm(form).with(draft -> draft.confirmation = confirmation);
   }
 
-  Conversation withoutConfirmation() {
-    return withTask(form(), null, false);
+  public Conversation withoutConfirmation() {
+    return withConfirmation(form(), null);
   }
 
-  Conversation withHold(@Nullable HeldSeats hold) {
-    return withTask(
-        new Task(
-            task.completedActions(),
-            form(),
-            confirmation(),
-            hold,
-            bookingSuggested(),
-            task.recentBooking(),
-            task.later()));
+  public Conversation withHold(@Nullable HeldSeats hold) {
+    return with(draft -> draft.hold = hold);
   }
 
   /** Withdraws the read-back, so that a later yes can't confirm it by mistake. */
-  Conversation changeSubject() {
+  public Conversation changeSubject() {
     return outcomePending() ? this : withoutConfirmation();
   }
 
   /** The outcome of the confirmed action is known. */
-  Conversation withActionCompleted(@Nullable Form next) {
-    return withActionCompleted(next, task.recentBooking());
+  public Conversation withActionCompleted(@Nullable Form next) {
+    return withConfirmation(next, null).with(draft -> draft.completedActions++);
   }
 
   /**
    * @param recentBooking the booking that was made; empty after its cancellation
    */
-  Conversation withActionCompleted(@Nullable Form next, String recentBooking) {
-    return withTask(
-        new Task(
-            task.completedActions() + 1, next, null, hold(), false, recentBooking, task.later()));
+  public Conversation withActionCompleted(@Nullable Form next, String recentBooking) {
+    return withActionCompleted(next).with(draft -> draft.recentBooking = recentBooking);
   }
 
-  Conversation withLater(List<Request> requests) {
-    return withTask(
-        new Task(
-            task.completedActions(),
-            form(),
-            confirmation(),
-            hold(),
-            bookingSuggested(),
-            task.recentBooking(),
-            requests));
+  public Conversation withLater(List<Request> requests) {
+    return with(draft -> draft.later = requests);
+  }
+
+  public Conversation withPromoCode(String code) {
+    return with(draft -> draft.promoCode = code);
+  }
+
+  public Conversation withAge(int years) {
+    return with(draft -> draft.age = years);
   }
 
   /** Whether no question is pending, so that a new task can start. */
-  boolean isIdle() {
+  public boolean isIdle() {
     return confirmation() == null
         && requestedSlot() == null
         && disambiguation == null
@@ -356,13 +398,18 @@ public record Conversation(
             && requestedSlot() != SlotId.CHOICE);
   }
 
-  /** Merges a message into slots. A section replaces named seats, unless it was asked for. */
-  Form.SlotValues merge(Form.SlotValues slots, NluResult message) {
+  /**
+   * Merges a message into slots. A section replaces named seats, unless it was asked for. Asking
+   * for cheaper seats than the held ones gives up their section.
+   */
+  public SlotValues merge(SlotValues slots, NluResult message) {
     boolean elsewhere = message.has(SlotId.SECTION) && requestedSlot() != SlotId.SECTION;
-    return (elsewhere ? slots.withoutSeats() : slots).merge(message);
+    boolean cheaper = hold() != null && message.wishes().has(SeatPreferences.Wish.CHEAPEST);
+    return (elsewhere ? slots.withoutSeats() : cheaper ? slots.withSection("") : slots)
+        .merge(message);
   }
 
-  Conversation withDisambiguation(Disambiguation next) {
+  public Conversation withDisambiguation(Disambiguation next) {
     return new Conversation(
         id, startTimeMs, turnCount, task, fallbackCount, next, lastAct, languageChoice);
   }
@@ -373,18 +420,18 @@ public record Conversation(
     var translated =
         form == null || next.language().equals(languageChoice.language())
             ? this
-            : withTask(form.withoutQuestion(), confirmation(), bookingSuggested());
+            : with(draft -> draft.form = form.withoutQuestion());
     return new Conversation(
         id, startTimeMs, turnCount, translated.task, fallbackCount, disambiguation, lastAct, next);
   }
 
-  Conversation withFallbackCount(int count) {
+  public Conversation withFallbackCount(int count) {
     return new Conversation(
         id, startTimeMs, turnCount, task, count, disambiguation, lastAct, languageChoice);
   }
 
   /** Records what the assistant did with this reply. */
-  Conversation afterReply(ReplyId reply) {
+  public Conversation afterReply(ReplyId reply) {
     return withLastAct(SystemActs.after(this, reply));
   }
 
@@ -392,36 +439,26 @@ public record Conversation(
    * A message with two likely intents. The user was asked which is meant.
    *
    * @param entities of the message
-   * @param wishes of the message; null when an older node has stored the conversation
+   * @param wishes of the message; older nodes store none
    */
-  record Disambiguation(
-      IntentId first, IntentId second, List<Entity> entities, @Nullable SeatPreferences wishes) {
-    Disambiguation {
+  public record Disambiguation(
+      IntentId first, IntentId second, List<Entity> entities, SeatPreferences wishes) {
+    public Disambiguation {
+      wishes = Objects.requireNonNullElse(wishes, SeatPreferences.NONE);
       entities = List.copyOf(entities);
     }
 
-    static Disambiguation of(NluResult message) {
+    public static Disambiguation of(NluResult message) {
       return new Disambiguation(
           message.topIntent(), message.secondIntent(), message.entities(), message.wishes());
     }
 
     /** The message with the chosen intent; empty when the answer is not a choice. */
-    Optional<NluResult> resolve(NluResult answer) {
+    public Optional<NluResult> resolve(NluResult answer) {
       return answer.entitiesOf(SlotId.CHOICE).stream()
           .findFirst()
-          .flatMap(choice -> chosenIntent(choice.value()))
-          .map(
-              intent ->
-                  answer.asRequest(
-                      intent, entities, wishes == null ? SeatPreferences.NONE : wishes));
-    }
-
-    private Optional<IntentId> chosenIntent(String number) {
-      return switch (number) {
-        case "1" -> Optional.of(first);
-        case "2", "last" -> Optional.of(second);
-        default -> Optional.empty();
-      };
+          .map(choice -> Map.of("1", first, "2", second, "last", second).get(choice.value()))
+          .map(intent -> answer.asRequest(intent, entities, wishes));
     }
   }
 

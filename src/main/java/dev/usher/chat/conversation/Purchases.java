@@ -1,9 +1,11 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.conversation;
 
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,19 +24,31 @@ public record Purchases(
     unfinished = List.copyOf(unfinished);
   }
 
+  /** Only the group of the hold's event knows the hold and the refusal. */
+  public static Purchases ofGroups(List<Purchases> groups) {
+    var unfinished = new ArrayList<PaymentAttempt>();
+    var own = groups.getFirst();
+    for (var group : groups) {
+      unfinished.addAll(group.unfinished);
+      own = group.hold == null && group.refusal == null ? own : group;
+    }
+    unfinished.sort(Comparator.comparingLong(PaymentAttempt::getCreateTimeMillis));
+    return new Purchases(unfinished, own.hold, own.refusal);
+  }
+
   /** The conversation's hold, unless it has ended. */
-  Optional<HoldRecord> liveHold(long nowMs) {
+  public Optional<HoldRecord> liveHold(long nowMs) {
     return hold instanceof HoldStatus.Live live && nowMs < live.hold().getExpireTimeMillis()
         ? Optional.of(live.hold())
         : Optional.empty();
   }
 
   /** The unfinished payment of the conversation's hold. */
-  Optional<PaymentAttempt> paying() {
+  public Optional<PaymentAttempt> paying() {
     return hold instanceof HoldStatus.Live live ? live.attempt() : Optional.empty();
   }
 
-  Optional<PaymentAttempt> unfinishedFor(String eventId) {
+  public Optional<PaymentAttempt> unfinishedFor(String eventId) {
     return unfinished.reversed().stream()
         .filter(attempt -> attempt.getOrder().getEventId().equals(eventId))
         .findFirst();

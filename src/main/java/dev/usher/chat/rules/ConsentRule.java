@@ -1,10 +1,13 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.rules;
 
+import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.EventFilter;
 import dev.usher.chat.language.ConsentPhrases;
 import dev.usher.chat.language.ConsentPhrases.Kind;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.understanding.Entity;
+import dev.usher.chat.understanding.SeatPreferences;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -22,7 +25,7 @@ import java.util.regex.Pattern;
  * <p>Words are compared as they were typed, because a corrected or dropped word would not be
  * accounted for.
  */
-final class ConsentRule {
+public record ConsentRule(ConsentPhrases phrases, EventFilter eventFilter) {
   /** Characters allowed between words. Anything else, such as "?" or "…", signals doubt. */
   private static final Pattern PUNCTUATION = Pattern.compile("[\\s,;!'\"()-]*+\\.?[\\s,;!'\"()-]*");
 
@@ -44,19 +47,11 @@ final class ConsentRule {
   /** "Yes, thanks" and "yeah, ok" only acknowledge that there is no hurry. */
   private static final Set<Kind> AFTER_A_PAUSE = Set.of(Kind.YES, Kind.FILLER, Kind.VALUE);
 
-  private final ConsentPhrases phrases;
-  private final EventResolver.EventFilter eventFilter;
-
-  ConsentRule(ConsentPhrases phrases, EventResolver.EventFilter eventFilter) {
-    this.phrases = phrases;
-    this.eventFilter = eventFilter;
-  }
-
   /**
    * @param entities the slot values of the message
    * @param paused whether the user has asked for time, so that no question is pending
    */
-  boolean isConsent(
+  public boolean isConsent(
       String message, List<Entity> entities, ConfirmationRequest confirmation, boolean paused) {
     var items = new ArrayList<String>();
     int at = 0;
@@ -205,7 +200,7 @@ final class ConsentRule {
           !entity.value().contains("!") && eventFilter.isOnDay(confirmation, entity.value());
       case MONEY ->
           confirmation instanceof ConfirmationRequest.OfBooking booking
-              && ReplyFormatter.minorUnits(new BigDecimal(entity.value()), booking.currency())
+              && SeatPreferences.minorUnits(new BigDecimal(entity.value()), booking.currency())
                   == booking.totalMinor();
       case SECTION, VENUE, CITY, TIME, SEAT, CHOICE -> false;
     };

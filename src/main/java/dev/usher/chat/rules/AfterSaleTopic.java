@@ -1,7 +1,8 @@
-package dev.usher.chat.aftersale;
+package dev.usher.chat.rules;
 
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
+import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PhraseMatcher;
@@ -12,8 +13,10 @@ import java.util.Optional;
  * intents.
  */
 public enum AfterSaleTopic {
-  PASSWORD,
+  /** Has the same answer for everybody. */
+  GENERAL,
   RECEIPT,
+  ADDRESS,
   PASS_ON,
   NUMBER,
   TICKETS,
@@ -36,8 +39,11 @@ public enum AfterSaleTopic {
     if (acts || wording.has(lexicon.cues().elsewhere())) {
       return Optional.empty();
     }
-    if (wording.has(cues.password())) {
-      return Optional.of(PASSWORD);
+    if (wording.has(cues.wrongAddress())) {
+      return Optional.of(ADDRESS);
+    }
+    if (generalAnswer(message, wording, lexicon).isPresent()) {
+      return Optional.of(GENERAL);
     }
     if (wording.has(cues.receipt())
         && !(message.intent() == IntentId.PAYMENT_METHODS && wording.has(cues.paying()))) {
@@ -45,13 +51,23 @@ public enum AfterSaleTopic {
     }
     if (wording.has(cues.passOn())
         && wording.has(cues.recipients())
-        && message.intent() != IntentId.BOOK_TICKETS) {
+        && !(message.is(IntentId.BOOK_TICKETS) && message.has(SlotId.EVENT, SlotId.DATE))) {
       return Optional.of(PASS_ON);
     }
     if (wording.has(cues.number()) && !message.has(SlotId.CHOICE)) {
       return Optional.of(NUMBER);
     }
-    return wording.has(lexicon.cues().codes()) ? Optional.of(TICKETS) : Optional.empty();
+    return wording.has(lexicon.cues().codes()) || wording.has(cues.mail())
+        ? Optional.of(TICKETS)
+        : Optional.empty();
+  }
+
+  public static Optional<ReplyId> generalAnswer(
+      NluResult message, PhraseMatcher wording, Lexicon lexicon) {
+    boolean code = wording.has(lexicon.cues().promo()) && !message.has(SlotId.QUANTITY);
+    return wording
+        .find(lexicon.cues().answers())
+        .or(() -> Optional.of(ReplyId.CODE_HOW).filter(reply -> code));
   }
 
   /** The intent under which the dialogue handles it. */
@@ -59,7 +75,7 @@ public enum AfterSaleTopic {
     return switch (this) {
       case SEATS_BESIDE -> IntentId.BOOK_TICKETS;
       case PASS_ON -> IntentId.TRANSFER_OR_SELL;
-      case PASSWORD, RECEIPT, NUMBER, TICKETS -> IntentId.DELIVERY;
+      case GENERAL, RECEIPT, ADDRESS, NUMBER, TICKETS -> IntentId.DELIVERY;
     };
   }
 }

@@ -1,10 +1,11 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.conversation;
 
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param id of the last sentence
  * @param missing slots that the assistant asks for
  * @param bookingName of the booking made or cancelled, or empty
+ * @param rules that applied to the message
  */
 public record DialogueReply(
     ReplyId id,
     String text,
     List<SlotId> missing,
     List<SuggestedAction> suggestions,
-    String bookingName) {
+    String bookingName,
+    List<String> rules) {
   /**
    * A possible next step.
    *
@@ -40,26 +43,26 @@ public record DialogueReply(
       arguments = Map.copyOf(arguments);
     }
 
-    static SuggestedAction ofText(String text) {
+    public static SuggestedAction ofText(String text) {
       return ofText(text, text);
     }
 
-    static SuggestedAction ofText(String label, String text) {
+    public static SuggestedAction ofText(String label, String text) {
       return new SuggestedAction(label, text, "", Map.of(), false, null);
     }
 
-    static SuggestedAction button(String label, String text) {
+    public static SuggestedAction button(String label, String text) {
       return new SuggestedAction(label, text, "", Map.of(), true, null);
     }
 
     /**
      * @param resourceName of a hold or a booking, which is also the path of its page
      */
-    static SuggestedAction link(String label, String resourceName) {
+    public static SuggestedAction link(String label, String resourceName) {
       return new SuggestedAction(label, "", "", Map.of(), false, "/" + resourceName);
     }
 
-    SuggestedAction withRpc(String method, Map<String, String> fields) {
+    public SuggestedAction withRpc(String method, Map<String, String> fields) {
       return new SuggestedAction(label, text, method, fields, confirms, page);
     }
   }
@@ -69,60 +72,61 @@ public record DialogueReply(
     suggestions = List.copyOf(suggestions);
   }
 
-  static String bookingName(String eventId, String bookingId) {
+  public static String bookingName(String eventId, String bookingId) {
     return "events/" + eventId + "/bookings/" + bookingId;
   }
 
-  static String holdName(String eventId, String holdId) {
+  public static String holdName(String eventId, String holdId) {
     return "events/" + eventId + "/holds/" + holdId;
   }
 
-  DialogueReply withText(String other) {
-    return new DialogueReply(id, other, missing, suggestions, bookingName);
+  public DialogueReply withText(String other) {
+    return new DialogueReply(id, other, missing, suggestions, bookingName, rules);
   }
 
-  DialogueReply withSuffix(String sentence) {
-    return sentence.isEmpty()
-        ? this
-        : new DialogueReply(id, text + " " + sentence, missing, suggestions, bookingName);
+  public DialogueReply withSuffix(String sentence) {
+    return sentence.isEmpty() ? this : withText(text + " " + sentence);
   }
 
-  DialogueReply withFirstSuggestion(SuggestedAction first) {
+  public DialogueReply withFirstSuggestion(SuggestedAction first) {
     var all = new ArrayList<>(suggestions);
     all.addFirst(first);
     return withSuggestions(all);
   }
 
-  DialogueReply withPrefix(String sentence) {
-    return sentence.isEmpty()
-        ? this
-        : new DialogueReply(id, sentence + " " + text, missing, suggestions, bookingName);
+  public DialogueReply withPrefix(String sentence) {
+    return sentence.isEmpty() ? this : withText(sentence + " " + text);
   }
 
   /**
-   * Appends a reply that asks how to continue; its id, slots and suggestions count.
+   * Appends a reply that asks how to continue; its id, slots and suggestions count. Links stay.
    *
    * @param link a sentence between the two, or empty
    */
-  DialogueReply followedBy(String link, DialogueReply next) {
+  public DialogueReply followedBy(String link, DialogueReply next) {
     return new DialogueReply(
         next.id,
         text + "\n" + (link + " " + next.text).strip(),
         next.missing,
-        next.suggestions,
-        bookingName);
+        Stream.concat(
+                next.suggestions.stream(),
+                suggestions.stream().filter(action -> action.page() != null))
+            .distinct()
+            .toList(),
+        bookingName,
+        Stream.concat(rules.stream(), next.rules.stream()).toList());
   }
 
-  DialogueReply missing(SlotId slot) {
-    return new DialogueReply(id, text, List.of(slot), suggestions, bookingName);
+  public DialogueReply missing(SlotId slot) {
+    return new DialogueReply(id, text, List.of(slot), suggestions, bookingName, rules);
   }
 
-  DialogueReply withSuggestions(List<SuggestedAction> actions) {
-    return new DialogueReply(id, text, missing, actions, bookingName);
+  public DialogueReply withSuggestions(List<SuggestedAction> actions) {
+    return new DialogueReply(id, text, missing, actions, bookingName, rules);
   }
 
   /** Adds the call that does the same as the first suggestion. */
-  DialogueReply withRpc(String rpc, Map<String, String> arguments) {
+  public DialogueReply withRpc(String rpc, Map<String, String> arguments) {
     if (suggestions.isEmpty()) {
       return this;
     }
@@ -131,7 +135,11 @@ public record DialogueReply(
     return withSuggestions(all);
   }
 
-  DialogueReply withBookingName(String name) {
-    return new DialogueReply(id, text, missing, suggestions, name);
+  public DialogueReply withBookingName(String name) {
+    return new DialogueReply(id, text, missing, suggestions, name, rules);
+  }
+
+  public DialogueReply withRules(List<String> names) {
+    return new DialogueReply(id, text, missing, suggestions, bookingName, names);
   }
 }

@@ -1,8 +1,8 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.conversation;
 
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.seats.EventSeatList;
-import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
@@ -15,7 +15,11 @@ import java.util.function.Supplier;
 /** The next action of a turn. {@code then} computes the following action from its result. */
 public sealed interface DialogueAction {
   /** Ends the turn with a reply and the new state of the conversation. */
-  record Respond(Conversation conversation, DialogueReply reply) implements DialogueAction {}
+  record Respond(Conversation conversation, DialogueReply reply) implements DialogueAction {
+    public Respond withPrefix(String sentence) {
+      return new Respond(conversation, reply.withPrefix(sentence));
+    }
+  }
 
   /** Reads an event and all its seats, at one revision. */
   record ReadSeats(String eventId, Function<EventSeats, DialogueAction> then)
@@ -34,10 +38,15 @@ public sealed interface DialogueAction {
 
   /** Holds seats for the user. */
   record Hold(
-      String holdId, String eventId, SeatRequest seats, Function<HoldResult, DialogueAction> then)
+      String holdId,
+      String eventId,
+      SeatRequest seats,
+      List<String> kindIds,
+      String promoCode,
+      Function<HoldResult, DialogueAction> then)
       implements DialogueAction {
     public Hold withThen(Function<HoldResult, DialogueAction> next) {
-      return new Hold(holdId, eventId, seats, next);
+      return new Hold(holdId, eventId, seats, kindIds, promoCode, next);
     }
   }
 
@@ -88,6 +97,7 @@ public sealed interface DialogueAction {
       case ReadBookings read -> new ReadBookings(own -> read.then.apply(own).mapResponse(last));
       case ReadPurchases read ->
           new ReadPurchases(read.conversation, now -> read.then.apply(now).mapResponse(last));
+
       case ReadCards read -> new ReadCards(cards -> read.then.apply(cards).mapResponse(last));
       case Hold hold -> hold.withThen(held -> hold.then.apply(held).mapResponse(last));
       case Release release -> new Release(release.held, () -> release.then.get().mapResponse(last));
@@ -100,6 +110,16 @@ public sealed interface DialogueAction {
               cancel.bookingId,
               result -> cancel.then.apply(result).mapResponse(last));
     };
+  }
+
+  /** The same action, whose reply follows another. */
+  default DialogueAction after(DialogueReply first) {
+    return after(first, "");
+  }
+
+  default DialogueAction after(DialogueReply first, String link) {
+    return mapResponse(
+        last -> new Respond(last.conversation(), first.followedBy(link, last.reply())));
   }
 
   sealed interface HoldResult {}
@@ -125,10 +145,9 @@ public sealed interface DialogueAction {
    *
    * @param event empty when it is not on sale
    */
-  record EventSeats(Optional<SeatGroupView.Event> event, EventSeatList seats) {}
+  record EventSeats(Optional<Event> event, EventSeatList seats) {}
 
-  record OwnBooking(
-      BookingRecord booking, Optional<SeatGroupView.Event> event, CancellationTerms terms) {}
+  record OwnBooking(BookingRecord booking, Optional<Event> event, CancellationTerms terms) {}
 
   /**
    * What a cancellation by the buyer would do now.

@@ -1,4 +1,4 @@
-package dev.usher.chat.dialogue;
+package dev.usher.chat.conversation;
 
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A booking or cancellation that was read back and waits for a yes. The {@link ConfirmationPrompt}
- * is built from this alone, so two requests with the same token had the same text.
+ * A booking or cancellation that was read back and waits for a yes. The read-back is built from
+ * this alone, so two requests with the same token had the same text.
  */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "kind")
 @JsonSubTypes({
@@ -30,7 +30,7 @@ public sealed interface ConfirmationRequest {
   record SavedCard(String paymentMethodId, String brand, String last4) {
     public static final SavedCard NONE = new SavedCard("", "", "");
 
-    boolean exists() {
+    public boolean exists() {
       return !paymentMethodId.isEmpty();
     }
   }
@@ -85,7 +85,7 @@ public sealed interface ConfirmationRequest {
       pricesMinor = List.copyOf(pricesMinor);
     }
 
-    static OfBooking of(
+    public static OfBooking of(
         SeatGroupView.Event event,
         ZoneId zone,
         List<SeatGroupView.Seat> seats,
@@ -129,7 +129,7 @@ public sealed interface ConfirmationRequest {
           Long.toString(holdExpireTimeMs));
     }
 
-    OfBooking withCard(SavedCard other) {
+    public OfBooking withCard(SavedCard other) {
       return with(other, attempted);
     }
 
@@ -177,7 +177,7 @@ public sealed interface ConfirmationRequest {
       seatIds = List.copyOf(seatIds);
     }
 
-    static OfCancellation of(DialogueAction.OwnBooking own, ZoneId zone) {
+    public static OfCancellation of(DialogueAction.OwnBooking own, ZoneId zone) {
       var booking = own.booking();
       var event = own.event();
       return new OfCancellation(

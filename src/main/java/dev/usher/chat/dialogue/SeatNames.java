@@ -1,4 +1,4 @@
-package dev.usher.chat.facts;
+package dev.usher.chat.dialogue;
 
 import dev.usher.chat.language.ReplyId;
 import dev.usher.seats.plan.SeatPlan;
@@ -10,15 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names seats as their tickets do: "Stalls, row A, seats 3 and 4", "Yard, standing". */
-public final class SeatNames {
-  private final Sentences sentences;
-
-  public SeatNames(Sentences sentences) {
-    this.sentences = sentences;
-  }
+record SeatNames(ReplyFormatter formatter) {
 
   /** Row by row, in the order of the ids. */
-  public String of(SeatPlan plan, List<String> seatIds) {
+  String of(SeatPlan plan, List<String> seatIds) {
     return seatIds.stream()
         .map(id -> seat(plan, id))
         .collect(
@@ -47,20 +42,20 @@ public final class SeatNames {
 
   private String row(PlanSeat seat) {
     return seat.getRowLabel().isEmpty() && !seat.getRow().isEmpty()
-        ? sentences.text(ReplyId.ROW_NAME, seat.getRow())
+        ? formatter.text(ReplyId.ROW_NAME, seat.getRow())
         : seat.getRowLabel();
   }
 
   private String places(List<PlanSeat> seats) {
     if (isStanding(seats.getFirst())) {
-      return sentences.text(
+      return formatter.text(
           seats.size() == 1 ? ReplyId.STANDING_NAME : ReplyId.STANDING_NAMES,
           Integer.toString(seats.size()));
     }
     if (seats.stream().allMatch(seat -> seat.getSeatLabel().isEmpty())) {
       return numbered(seats);
     }
-    return sentences.join(
+    return formatter.join(
         seats.stream()
             .map(
                 seat ->
@@ -69,9 +64,9 @@ public final class SeatNames {
   }
 
   private String numbered(List<PlanSeat> seats) {
-    return sentences.text(
+    return formatter.text(
         seats.size() == 1 ? ReplyId.SEAT_NAME : ReplyId.SEAT_NAMES,
-        sentences.join(seats.stream().map(PlanSeat::getNumber).toList()));
+        formatter.join(seats.stream().map(PlanSeat::getNumber).toList()));
   }
 
   private static boolean isStanding(PlanSeat seat) {

@@ -1,0 +1,39 @@
+package dev.usher.chat.conversation;
+
+import dev.usher.seats.plan.SeatPlan;
+import java.util.Map;
+
+/**
+ * What one turn knows besides the conversation and the catalog.
+ *
+ * @param plans by event id
+ * @param contact how buyers reach the box office; empty if the house has not said
+ */
+public record TurnFacts(
+    Caller caller, ShownPage page, Map<String, SeatPlan> plans, String contact, boolean hasMail) {
+  public static final TurnFacts NONE =
+      new TurnFacts(Caller.ACCOUNT, ShownPage.NONE, Map.of(), "", false);
+
+  /** Who sends a message. */
+  public enum Caller {
+    /** Has no session: can ask, but neither hold seats nor see bookings. */
+    VISITOR,
+    /** Can hold seats, and pays for them at the checkout. */
+    GUEST,
+    ACCOUNT
+  }
+
+  /** What the caller is looking at. An id is empty if the page shows no such thing. */
+  public record ShownPage(String eventId, String bookingId) {
+    public static final ShownPage NONE = new ShownPage("", "");
+
+    public boolean shows(String event, String booking) {
+      return eventId.equals(event) && bookingId.equals(booking);
+    }
+  }
+
+  /** Empty if the event no longer exists. */
+  public SeatPlan plan(String eventId) {
+    return plans.getOrDefault(eventId, SeatPlan.EMPTY);
+  }
+}

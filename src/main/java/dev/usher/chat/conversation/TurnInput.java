@@ -1,0 +1,97 @@
+package dev.usher.chat.conversation;
+
+import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
+import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.PhraseMatcher;
+import dev.usher.chat.understanding.RequestSplitter;
+import dev.usher.chat.understanding.UnknownNames;
+import dev.usher.seats.proto.HoldRecord;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A message and the context of its turn.
+ *
+ * @param text of the message
+ * @param lastClause of the text, parsed by itself
+ * @param paymentMethodIds to pay with, in order of preference; those that are not the user's are
+ *     ignored
+ * @param confirmationToken identifies the action that a yes confirms; empty for the last read-back
+ * @param lastReplyText the last reply, or empty
+ */
+public record TurnInput(
+    String text,
+    NluResult nluResult,
+    NluResult lastClause,
+    UnknownNames names,
+    EventCatalog catalog,
+    Purchases purchases,
+    List<String> paymentMethodIds,
+    String confirmationToken,
+    String lastReplyText,
+    long nowMs) {
+  public TurnInput {
+    paymentMethodIds = paymentMethodIds.stream().filter(id -> !id.isEmpty()).toList();
+  }
+
+  /** The first card named in the request, else the only one, else the one chosen before. */
+  public SavedCard chooseCard(Form.SlotValues slots, List<SavedCard> cards) {
+    return Stream.concat(paymentMethodIds.stream(), Stream.of(slots.paymentMethodId()))
+        .flatMap(id -> cards.stream().filter(card -> card.paymentMethodId().equals(id)))
+        .findFirst()
+        .orElse(cards.size() == 1 ? cards.getFirst() : SavedCard.NONE);
+  }
+
+  /** Pays with this card only. */
+  public TurnInput withCard(SavedCard card) {
+    return with(text, nluResult, purchases, List.of(card.paymentMethodId()));
+  }
+
+  /** Pays with this card, unless the request names another one of the user's. */
+  public TurnInput withDefaultCard(SavedCard card) {
+    var ids = Stream.concat(paymentMethodIds.stream(), Stream.of(card.paymentMethodId()));
+    return with(text, nluResult, purchases, ids.toList());
+  }
+
+  private TurnInput with(String part, NluResult message, Purchases now, List<String> cardIds) {
+    boolean whole = part.equals(text);
+    return new TurnInput(
+        part,
+        message,
+        whole ? lastClause : message,
+        whole ? names : UnknownNames.NONE,
+        catalog,
+        now,
+        cardIds,
+        confirmationToken,
+        lastReplyText,
+        nowMs);
+  }
+
+  public TurnInput withNluResult(NluResult other) {
+    return with(text, other, purchases, paymentMethodIds);
+  }
+
+  public TurnInput withPurchases(Purchases newer) {
+    return with(text, nluResult, newer, paymentMethodIds);
+  }
+
+  /** Whether the hold with which the conversation began this turn has ended. */
+  public boolean isHoldOver() {
+    return liveHold().isEmpty();
+  }
+
+  public Optional<HoldRecord> liveHold() {
+    return purchases.liveHold(nowMs);
+  }
+
+  public TurnInput withPart(RequestSplitter.Part part) {
+    return with(part.text(), part.message(), purchases, paymentMethodIds);
+  }
+
+  public PhraseMatcher wording() {
+    return new PhraseMatcher(text, nluResult.entities());
+  }
+}

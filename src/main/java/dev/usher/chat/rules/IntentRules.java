@@ -1,0 +1,433 @@
+package dev.usher.chat.rules;
+
+import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
+import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.SystemAct;
+import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.NluResult.Decision;
+import dev.usher.chat.understanding.SeatPreferences.Wish;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The rules of {@link MessageInterpreter} that decide what a message asks for. */
+record IntentRules(RuleContext turn) {
+  static final Set<IntentId> EVENT_QUESTIONS =
+      Set.of(IntentId.EVENT_INFO, IntentId.ASK_PRICE, IntentId.CHECK_AVAILABILITY);
+  static final Set<IntentId> BROWSING = EnumSet.range(IntentId.FIND_EVENTS, IntentId.BOOK_TICKETS);
+  private static final Set<IntentId> COURTESY = EnumSet.range(IntentId.GREET, IntentId.GOODBYE);
+  private static final double HARDLY_OUT_OF_SCOPE = 0.3;
+  private static final double SURELY_OUT_OF_SCOPE = 0.95;
+  private static final double SURE = 0.9;
+  private static final Set<IntentId> VAGUE =
+      Set.of(
+          IntentId.OUT_OF_SCOPE,
+          IntentId.FIND_EVENTS,
+          IntentId.EVENT_INFO,
+          IntentId.INFORM,
+          IntentId.AFFIRM,
+          IntentId.SMALLTALK);
+
+  private static final Set<IntentId> SALES =
+      Set.of(
+          IntentId.BOOK_TICKETS,
+          IntentId.ASK_PRICE,
+          IntentId.CHECK_AVAILABILITY,
+          IntentId.DELIVERY,
+          IntentId.TRANSFER_OR_SELL);
+  private static final Set<IntentId> SERVICE =
+      Set.of(
+          IntentId.PAY,
+          IntentId.PAYMENT_METHODS,
+          IntentId.DELIVERY,
+          IntentId.REFUND_POLICY,
+          IntentId.CANCELLATION_POLICY,
+          IntentId.TRANSFER_OR_SELL);
+
+  /** The port counts guesses, and knows a code only after the word "code". */
+  Optional<NluResult> codeAlone(NluResult message) {
+    String advice = turn.language().replies().getOrDefault(ReplyId.CODE_HOW, "");
+    boolean word = turn.input().text().matches("\\p{L}[\\p{L}\\d-]{2,11}") && !message.isClear();
+    return Optional.of(message)
+        .filter(any -> word && turn.input().lastReplyText().contains(advice));
+  }
+
+  /** "Let me ask my wife" at a read-back. */
+  boolean asksForTime(NluResult message) {
+    var readBack = turn.conversation().confirmation();
+    var rest =
+        turn.says(turn.lexicon().dates().untilWords()) ? message.without(SlotId.DATE) : message;
+    return readBack != null
+        && !readBack.attempted()
+        && !message.wishes().exist()
+        && new QuantityRules(turn).changedNumber(message).isEmpty()
+        && new ConsentRule(turn.language().consent(), turn.filter())
+            .asksForTime(turn.input().text(), rest.entities(), readBack);
+  }
+
+  /** "Where are these seats?" and "are they on the aisle?" wish for no other seats. */
+  Optional<NluResult> seatLocation(NluResult message) {
+    var words = turn.lexicon().visitors();
+    var wishes = message.wishes();
+    boolean where = turn.says(words.whereWords()) && turn.says(words.ownSeats());
+    boolean there =
+        turn.says(words.placeQuestions()) && (wishes.hasPlace() || turn.says(words.adjacent()));
+    boolean hasSeats =
+        turn.conversation().confirmation() != null
+            || !turn.input().isHoldOver()
+            || !turn.conversation().recentEvent().isEmpty()
+            || (where && turn.conversation().form() == null && !message.hasValues());
+    return (where || there) && hasSeats && !wishes.hasPrice() && afterSale(message).isEmpty()
+        ? Optional.of(message.withIntent(IntentId.EVENT_INFO))
+        : Optional.empty();
+  }
+
+  /** In "It's her birthday. What's on?" the story misleads the model, and the last clause asks. */
+  NluResult mainClause(NluResult message) {
+    var last = turn.input().lastClause();
+    boolean asks =
+        last.isClear()
+            && (last.intent().isQuestion() || last.is(IntentId.BOOK_TICKETS))
+            && !last.is(IntentId.SMALLTALK, IntentId.HELP, message.intent());
+    boolean doubtful =
+        !message.isClear()
+            || message.is(IntentId.GREET, IntentId.THANK, IntentId.SMALLTALK)
+            || (message.is(IntentId.CANCEL_BOOKING) && turn.isQuestion());
+    return asks && doubtful ? message.withIntent(last.intent()) : message;
+  }
+
+  /** "Has the payment worked?", but not "I have paid and want to cancel". */
+  Optional<NluResult> paymentOutcome(NluResult message) {
+    boolean otherRequest =
+        switch (message.intent()) {
+          case CANCEL_BOOKING, REFUND_REQUEST, CHANGE_BOOKING, TRANSFER_OR_SELL, HUMAN_AGENT ->
+              true;
+          case BOOK_TICKETS -> message.has(SlotId.QUANTITY);
+          default -> false;
+        };
+    boolean asks = !otherRequest || !message.isClear() || turn.isQuestion();
+    return asks && turn.says(turn.cues().outcome()) && !turn.says(turn.cues().afterSale().mail())
+        ? Optional.of(message.asOnly(IntentId.PAYMENT_ISSUE))
+        : Optional.empty();
+  }
+
+  Optional<NluResult> afterSale(NluResult message) {
+    return AfterSaleTopic.of(message, turn.wording(), turn.lexicon())
+        .filter(
+            topic ->
+                topic != AfterSaleTopic.SEATS_BESIDE || turn.conversation().confirmation() == null)
+        .map(topic -> message.withIntent(topic.intent()));
+  }
+
+  /** "Give two tickets back" is no order, whatever the model makes of it. */
+  Optional<NluResult> returnsTickets(NluResult message) {
+    var cues = turn.cues();
+    boolean mayCancel =
+        message.decision() == Decision.DISAMBIGUATE
+            && Stream.of(message.topIntent(), message.secondIntent())
+                .anyMatch(Set.of(IntentId.CANCEL_BOOKING, IntentId.REFUND_REQUEST)::contains);
+    boolean some =
+        turn.says(cues.part())
+            || turn.says(cues.some())
+            || message.has(SlotId.SEAT, SlotId.QUANTITY);
+    if (turn.conversation().hold() == null && some && (mayCancel || turn.says(cues.returns()))) {
+      return Optional.of(message.withIntent(IntentId.CANCEL_BOOKING));
+    }
+    boolean ofEvent =
+        message.is(IntentId.REFUND_REQUEST) && !turn.conversation().slots().eventIds().isEmpty();
+    return (ofEvent || turn.says(cues.returns()))
+            && turn.isQuestion()
+            && (ofEvent || message.decision() != Decision.DISAMBIGUATE)
+            && !message.is(IntentId.CANCEL_BOOKING)
+        ? Optional.of(message.withIntent(IntentId.CANCELLATION_POLICY))
+        : Optional.empty();
+  }
+
+  /** "Oh no, wrong day, cancel that" right after a booking, whatever else the message says. */
+  Optional<NluResult> undoesBooking(NluResult message) {
+    return turn.conversation().lastAct() == SystemAct.DONE
+            && !turn.conversation().recentEvent().isEmpty()
+            && turn.says(turn.lexicon().undoPhrases())
+            && !turn.says(turn.cues().keep())
+        ? Optional.of(message.withIntent(IntentId.ABORT))
+        : Optional.empty();
+  }
+
+  /** Neither "how long" nor "until tonight" is about the event. The offer has the answer. */
+  NluResult timeOfHold(NluResult message) {
+    if (!turn.says(turn.cues().hold())) {
+      return message;
+    }
+    var rest =
+        turn.says(turn.lexicon().dates().untilWords()) ? message.without(SlotId.DATE) : message;
+    return turn.conversation().hold() != null
+            && !rest.hasValues()
+            && turn.says(turn.lexicon().visitors().length())
+        ? rest.withIntent(IntentId.AFFIRM)
+        : rest;
+  }
+
+  /**
+   * Complaints and questions about the visit have too many subjects for the templates, and the
+   * nearest intent would answer something that was not asked.
+   */
+  NluResult complaintOrVisit(NluResult message) {
+    var intent = message.intent();
+    boolean sure = message.confidence() >= SURE;
+    boolean order =
+        message.has(SlotId.QUANTITY)
+            && (intent == IntentId.BOOK_TICKETS || message.has(SlotId.EVENT));
+    if (order || (sure && intent == IntentId.CANCEL_BOOKING)) {
+      return intent == IntentId.OUT_OF_SCOPE ? message.withIntent(IntentId.BOOK_TICKETS) : message;
+    }
+    boolean question = turn.isQuestion();
+    boolean visit = turn.wording().asksAboutVisit(turn.lexicon());
+    boolean trade = turn.says(turn.cues().trade());
+    if (turn.says(turn.cues().staff()) || (!question && !trade && turn.says(turn.cues().past()))) {
+      return message.withIntent(IntentId.HUMAN_AGENT);
+    }
+    if (sure && trade && SERVICE.contains(intent)) {
+      return message;
+    }
+    if (VAGUE.contains(intent)
+        && !trade
+        && !message.has(SlotId.EVENT)
+        && turn.says(turn.cues().elsewhere())
+        && !visit) {
+      return message.asOnly(IntentId.OUT_OF_SCOPE);
+    }
+    var visitors = turn.lexicon().visitors();
+    boolean vague = VAGUE.contains(intent) || !sure;
+    boolean aboutEvent = message.has(SlotId.EVENT, SlotId.VENUE) || turn.says(visitors.subjects());
+    boolean lengthOrPlace =
+        vague
+            && !turn.says(turn.cues().hold())
+            && aboutEvent
+            && question
+            && !message.has(SlotId.DATE)
+            && (turn.says(visitors.length()) || turn.says(visitors.address()));
+    boolean search = sure && intent == IntentId.FIND_EVENTS && turn.says(turn.cues().programme());
+    boolean guessed =
+        question
+            && !sure
+            && !trade
+            && SALES.contains(intent)
+            && !message.without(SlotId.EVENT).hasValues();
+    if (!message.wishes().exist() && !search && (guessed || lengthOrPlace || visit)) {
+      return message.withIntent(IntentId.EVENT_INFO);
+    }
+    if (intent == IntentId.FIND_EVENTS
+        && !sure
+        && !message.hasValues()
+        && !turn.says(turn.cues().programme())) {
+      return message.withIntent(IntentId.OUT_OF_SCOPE);
+    }
+    return message;
+  }
+
+  /** A question about a named event, a pause at a read-back, or an answer to "how many?". */
+  NluResult unclearMessage(NluResult message) {
+    var conversation = turn.conversation();
+    if (message.is(IntentId.OUT_OF_SCOPE) && message.has(SlotId.EVENT)) {
+      return message.withIntent(turn.isQuestion() ? IntentId.EVENT_INFO : IntentId.INFORM);
+    }
+    if (!message.isClear()
+        && message.has(SlotId.SECTION)
+        && turn.isQuestion()
+        && !conversation.concernsBooking()
+        && !message.has(SlotId.QUANTITY)) {
+      return message.withIntent(IntentId.CHECK_AVAILABILITY);
+    }
+    if (message.is(IntentId.OUT_OF_SCOPE)
+        && conversation.confirmation() != null
+        && !message.hasValues()
+        && turn.says(turn.cues().pause())) {
+      return message.withIntent(IntentId.UNSURE);
+    }
+    return conversation.requestedSlot() == SlotId.QUANTITY
+            && !turn.isQuestion()
+            && message.decision() == Decision.DISAMBIGUATE
+        ? message.withIntent(IntentId.BOOK_TICKETS)
+        : message;
+  }
+
+  /** Phrases that leave no doubt, such as "waiting list". An order or a cancellation stays one. */
+  NluResult knownPhrase(NluResult message) {
+    boolean acts =
+        message.is(IntentId.BOOK_TICKETS, IntentId.CANCEL_BOOKING)
+            && message.has(SlotId.QUANTITY)
+            && !turn.isQuestion();
+    return turn.wording()
+        .find(turn.cues().intents())
+        .filter(intent -> !acts && !turn.says(turn.cues().elsewhere()))
+        .map(message::withIntent)
+        .orElse(
+            turn.says(turn.cues().waitlist())
+                ? message.withIntent(IntentId.CHECK_AVAILABILITY)
+                : message);
+  }
+
+  /**
+   * Where an answer does no harm, the likeliest intent is better than none, or than asking back.
+   */
+  NluResult likeliest(NluResult message) {
+    var top = message.topIntent();
+    boolean ofShop =
+        turn.says(turn.cues().trade()) || turn.says(turn.cues().schedule().performances());
+    boolean likely =
+        message.decision() == Decision.DISAMBIGUATE
+            ? Stream.of(BROWSING, COURTESY)
+                .anyMatch(alike -> alike.containsAll(List.of(top, message.secondIntent())))
+            : ofShop && top.isQuestion() && message.outOfScopeProbability() < HARDLY_OUT_OF_SCOPE;
+    return likely
+            && message.decision() != Decision.ACCEPT
+            && turn.conversation().confirmation() == null
+        ? message.withIntent(top)
+        : message;
+  }
+
+  /** A wish about seats refers to the seats being booked. */
+  NluResult seatWish(NluResult message) {
+    var conversation = turn.conversation();
+    boolean question = turn.isQuestion();
+    boolean wish =
+        message.wishes().exist()
+            || (message.has(SlotId.SECTION) && (!question || conversation.isAtCheckout()))
+            || (conversation.hold() != null
+                && changesBooking(message)
+                && turn.says(turn.cues().unsupported()));
+    if ((conversation.concernsBooking() || conversation.bookingSuggested())
+        && !(question && message.is(IntentId.ASK_PRICE) && conversation.hold() == null)
+        && wish
+        && mayBeWish(message, question)) {
+      return message.withIntent(IntentId.BOOK_TICKETS);
+    }
+    if ((message.is(IntentId.OUT_OF_SCOPE)
+            || (message.is(IntentId.CHECK_AVAILABILITY) && !question))
+        && message.wishes().has(Wish.ACCESSIBLE)) {
+      return message.withIntent(
+          message.has(SlotId.QUANTITY) ? IntentId.BOOK_TICKETS : IntentId.EVENT_INFO);
+    }
+    return message;
+  }
+
+  /**
+   * "Too expensive" is a wish; "how much is one ticket in front" is a question without a question
+   * mark.
+   */
+  private boolean mayBeWish(NluResult message, boolean question) {
+    return switch (message.intent()) {
+      case ASK_PRICE ->
+          !message.has(SlotId.QUANTITY) && (!question || message.wishes().has(Wish.CHEAPEST));
+      // "what is the best pizza in town?"
+      case OUT_OF_SCOPE ->
+          !question
+              || message.outOfScopeProbability() < SURELY_OUT_OF_SCOPE
+              || !message.wishes().has(Wish.BEST);
+      case HUMAN_AGENT, CANCEL_BOOKING -> false;
+      // "Too expensive, forget it" gives up; naming a place does not.
+      case ABORT -> message.wishes().hasPlace();
+      case GOODBYE, THANK -> message.has(SlotId.MONEY);
+      case CHANGE_BOOKING -> true;
+      case EVENT_INFO -> !question || !turn.input().nluResult().isClear();
+      default -> !question || changesBooking(message);
+    };
+  }
+
+  /**
+   * A question stays a question even if it contains words of agreement, and no message leads to a
+   * choice between two intents: the read-back is repeated instead.
+   */
+  NluResult atReadBack(NluResult message) {
+    var readBack = turn.conversation().confirmation();
+    boolean question = turn.isQuestion();
+    if (readBack == null && !turn.conversation().isAtCheckout()) {
+      return message;
+    }
+    boolean cancels = readBack instanceof OfCancellation;
+    if (cancels && !message.has(SlotId.EVENT)) {
+      if (message.is(IntentId.REQUEST_ALTERNATIVES) && !question) {
+        return message.withIntent(IntentId.CANCEL_BOOKING);
+      }
+      if (message.has(SlotId.QUANTITY)) {
+        return message.asOnly(IntentId.AFFIRM);
+      }
+      if (question && message.is(IntentId.ASK_PRICE, IntentId.AFFIRM)) {
+        return message.withIntent(IntentId.CANCELLATION_POLICY);
+      }
+    }
+    if (readBack == null
+        && message.is(IntentId.ASK_PRICE)
+        && !message.hasValues()
+        && !new KindWishes(turn.lexicon()).areAskedFor(turn.input())) {
+      return message.withIntent(IntentId.PAY);
+    }
+    // Nothing is paid yet, so this can only be a question about the refund policy.
+    if (message.is(IntentId.REFUND_REQUEST) && !cancels) {
+      return message.withIntent(IntentId.REFUND_POLICY);
+    }
+    if (question
+        && message.is(IntentId.AFFIRM)
+        && !turn.says(turn.cues().hold())
+        && message.secondIntent().isQuestion()) {
+      return message.withIntent(message.secondIntent());
+    }
+    if (message.decision() != Decision.DISAMBIGUATE) {
+      return message;
+    }
+    boolean answerable = message.topIntent().isQuestion();
+    return message.withIntent(answerable ? message.topIntent() : IntentId.AFFIRM);
+  }
+
+  /** Where kinds are sold, "one is a child" changes the order, and a question asks for prices. */
+  NluResult kinds(NluResult message) {
+    var conversation = turn.conversation();
+    boolean open =
+        changesBooking(message)
+            || EVENT_QUESTIONS.contains(message.intent())
+            || message.is(IntentId.CHANGE_BOOKING, IntentId.PAY, IntentId.SMALLTALK)
+            || !message.isClear();
+    if (!open
+        || (message.isClear() && message.is(IntentId.UNSURE) && conversation.confirmation() != null)
+        || conversation.confirmation() instanceof OfCancellation
+        || turn.eventsAfter(message).stream().allMatch(event -> KindWishes.of(event).isEmpty())) {
+      return message;
+    }
+    var kinds = new KindWishes(turn.lexicon());
+    boolean asked = kinds.areAskedFor(turn.input());
+    if (turn.isQuestion() && !message.is(IntentId.BOOK_TICKETS)) {
+      return asked
+              && ((turn.input().nluResult().is(IntentId.ASK_PRICE)
+                      && !message.is(IntentId.FIND_EVENTS))
+                  || turn.says(turn.cues().price())
+                  || turn.says(turn.cues().discounts()))
+          ? message.withIntent(IntentId.ASK_PRICE)
+          : message;
+    }
+    var before = conversation.slots();
+    boolean ofEvent =
+        conversation.concernsBooking() || (conversation.hasSubject() && !message.isClear());
+    if (!ofEvent || !(asked || (before.reduction() && kinds.areDeclined(turn.input())))) {
+      return message;
+    }
+    // "One child ticket" names some of the tickets that were asked for.
+    boolean some =
+        before.merge(message).quantity() < before.quantity()
+            && !message.has(SlotId.EVENT)
+            && kinds.counts(turn.input()).size() < 2;
+    return (some ? message.without(SlotId.QUANTITY) : message).withIntent(IntentId.BOOK_TICKETS);
+  }
+
+  /** Whether the message can be about the seats of a booking in progress. */
+  static boolean changesBooking(NluResult message) {
+    return switch (message.intent()) {
+      case AFFIRM, DENY, UNSURE, INFORM, OUT_OF_SCOPE -> true;
+      case REQUEST_ALTERNATIVES, CHECK_AVAILABILITY, FIND_EVENTS, BOOK_TICKETS -> true;
+      default -> false;
+    };
+  }
+}
