@@ -8,7 +8,7 @@ import { api } from '../staff/api.js';
 import { Form, SelectField, useValues } from '../staff/fields.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
-import { translate } from '../staff/server-faults.js';
+import { faultsOf } from '../staff/server-faults.js';
 import { instantsOf } from '../staff/typed.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { houseZone, s, when } from '../staff/words.js';
@@ -128,9 +128,10 @@ async function createRun(event, localStartTimes, zone, run) {
   const { results = [] } = await api(CATALOG, 'CreateRun', { runId, event, localStartTimes }, RUN_LIMITS);
   const failed = results.filter(({ errorReason }) => errorReason);
   if (failed.length > 0) {
-    const list = failed.map(
-      ({ startTime, errorMessage = '' }) => `${when(startTime, zone)} (${translate(errorMessage).text})`,
-    );
+    const faults = faultsOf({
+      fields: failed.map((result) => ({ code: result.violationCode, description: result.errorMessage })),
+    });
+    const list = failed.map(({ startTime }, i) => `${when(startTime, zone)} (${faults[i].text})`);
     throw new Error(t.partly(results.length - failed.length, list.join('; ')));
   }
   return `/office/runs/${runId}`;

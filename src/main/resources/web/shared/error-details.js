@@ -7,7 +7,7 @@
 
 /**
  * @param {{ type: string, value?: string }[]} details
- * @returns {{ reason: string, metadata: Record<string, string>, fields: { field: string, description: string }[],
+ * @returns {{ reason: string, metadata: Record<string, string>, fields: Record<'field' | 'description' | 'code', string>[],
  *   retryMs: number }}
  */
 export function readDetails(details) {
@@ -21,6 +21,7 @@ export function readDetails(details) {
     fields: messages(detail('google.rpc.BadRequest'), 1).map((violation) => ({
       field: text(violation, 1),
       description: text(violation, 2),
+      code: text(violation, 3),
     })),
     retryMs: delay ? number(delay, 1) * 1e3 + number(delay, 2) / 1e6 : 0,
   };

@@ -56,7 +56,7 @@ export class CallError extends Error {
   code: string;
   reason: string;
   metadata: Record<string, string>;
-  fields: { field?: string; description?: string }[];
+  fields: { field?: string; description?: string; code?: string }[];
   retryMs: number;
 }
 

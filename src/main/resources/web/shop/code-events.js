@@ -39,4 +39,3 @@ export function WhereCodeWorks({ isElsewhere }) {
       ${error && html`<${Refusal} error=${error} />`}
     </div>`;
 }
-

@@ -1,13 +1,13 @@
 /** Discount and presale codes: the one that this tab has got from a link or a field, and what it does at an event. */
 import { useAction } from '../shared/action.js';
 import { ownWords } from '../shared/own-words.js';
+import { Lazy } from '../shared/page-loader.js';
 import { announce, Refusal } from '../shared/parts.js';
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, money, number, w } from '../shared/words.js';
 import { eventsOfCode, promoCode, setPromoCode } from './kept-code.js';
-import { Lazy } from '../shared/page-loader.js';
 
 /** @import { PromoCodeOfferJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */

@@ -9,6 +9,8 @@ import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.RefusalCodes;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.GroupUnavailableException;
@@ -213,15 +215,17 @@ public final class ApiErrors {
     return of(ErrorReason.RESOURCE_NOT_FOUND, name + " does not exist.", Map.of("name", name));
   }
 
-  static CallException violations(List<FieldViolation> violations) {
-    return badRequest(ErrorReason.FIELD_INVALID, violations);
-  }
-
   /** An error about one field. */
   public static CallException invalidField(ErrorReason reason, String field, String description) {
-    return badRequest(
-        reason,
-        List.of(FieldViolation.newBuilder().setField(field).setDescription(description).build()));
+    return invalidField(reason, field, description, ViolationCode.INVALID);
+  }
+
+  /** With a code and its limits, as in {@link Violations}. */
+  public static CallException invalidField(
+      ErrorReason reason, String field, String description, ViolationCode code, long... limits) {
+    var violations = new Violations();
+    violations.add(field, description, code, limits);
+    return violations.toError(reason);
   }
 
   /** An unexpected failure. Details go to the log only; the client gets a reference to them. */
@@ -241,13 +245,20 @@ public final class ApiErrors {
     }
     return switch (reason.get()) {
       case PASSWORD_WEAK -> invalidField(ErrorReason.PASSWORD_WEAK, "password", message);
-      case EMAIL_MALFORMED -> invalidField(ErrorReason.EMAIL_MALFORMED, "user.email", message);
+      case EMAIL_MALFORMED ->
+          invalidField(ErrorReason.EMAIL_MALFORMED, "user.email", message, ViolationCode.NOT_EMAIL);
       case REQUEST_ID_REUSED -> invalidField(ErrorReason.REQUEST_ID_REUSED, "request_id", message);
+      case FIELD_INVALID -> {
+        var coded = new LinkedHashMap<>(metadata);
+        coded.put("violation", RefusalCodes.of(message).name());
+        yield build(ErrorReason.FIELD_INVALID, message, coded, retryAfter);
+      }
       default -> build(reason.get(), message, metadata, retryAfter);
     };
   }
 
-  private static CallException badRequest(ErrorReason reason, List<FieldViolation> violations) {
+  static CallException badRequest(
+      ErrorReason reason, List<FieldViolation> violations, Map<String, String> limits) {
     var first = violations.get(0);
     var message =
         (first.getField().isEmpty() ? "" : first.getField() + ": ")
@@ -257,9 +268,10 @@ public final class ApiErrors {
     return new CallException(
         reason,
         status(reason, message)
-            .addDetails(Any.pack(info(reason, Map.of())))
+            .addDetails(Any.pack(info(reason, limits)))
             .addDetails(Any.pack(badRequest))
-            .build());
+            .build(),
+        first.getReason());
   }
 
   private static CallException build(
@@ -270,7 +282,7 @@ public final class ApiErrors {
       var delay = retryAfter.isZero() ? RETRY_DELAY : retryAfter;
       status.addDetails(Any.pack(retryInfo(delay)));
     }
-    return new CallException(reason, status.build());
+    return new CallException(reason, status.build(), metadata.getOrDefault("violation", ""));
   }
 
   private static Status.Builder status(ErrorReason reason, String message) {
@@ -300,11 +312,18 @@ public final class ApiErrors {
 
     private final ErrorReason reason;
     private final transient Status status;
+    private final String violationCode;
 
-    CallException(ErrorReason reason, Status status) {
+    CallException(ErrorReason reason, Status status, String violationCode) {
       super(status.getMessage(), null, false, false);
       this.reason = reason;
       this.status = status;
+      this.violationCode = violationCode;
+    }
+
+    /** Of the first invalid field; empty if the error is not about a field. */
+    public String violationCode() {
+      return violationCode;
     }
 
     public ErrorReason reason() {

@@ -1,6 +1,7 @@
 package dev.usher.grpc;
 
 import com.google.type.Money;
+import dev.usher.error.ViolationCode;
 import java.util.Currency;
 import java.util.Optional;
 
@@ -34,7 +35,7 @@ public final class MoneyCodec {
       return Optional.empty();
     }
     if (money.getUnits() < 0 || money.getNanos() < 0) {
-      violations.add(field, "must not be negative");
+      violations.add(field, "must not be negative", ViolationCode.NEGATIVE);
       return Optional.empty();
     }
     long nanosPerMinor = pow10(NANO_DIGITS - digits.get());
@@ -55,7 +56,7 @@ public final class MoneyCodec {
           new Amount(
               Math.addExact(minor, money.getNanos() / nanosPerMinor), money.getCurrencyCode()));
     } catch (ArithmeticException e) {
-      violations.add(field + ".units", "is too large");
+      violations.add(field + ".units", "is too large", ViolationCode.AMOUNT_TOO_HIGH);
       return Optional.empty();
     }
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.error.ViolationCode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
@@ -33,7 +34,7 @@ public record Paginator(String scope, int defaultSize, int maxSize) {
 
   public Window window(int pageSize, String pageToken, Violations violations) {
     if (pageSize < 0) {
-      violations.add("page_size", "must not be negative");
+      violations.add("page_size", "must not be negative", ViolationCode.NEGATIVE);
     }
     int size = pageSize == 0 ? defaultSize : Math.min(pageSize, maxSize);
     return new Window(pageToken.isEmpty() ? "" : decodeToken(pageToken, violations), size);

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import dev.usher.error.ViolationCode;
 import dev.usher.ticket.BookingName;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -119,7 +120,7 @@ public final class ResourceNames {
   public static String parse(String name, String collection, String field, Violations violations) {
     var ids = match(name, collection);
     if (ids.isEmpty()) {
-      violations.add(field, expected(name, collection + "/{" + singular(collection) + "}"));
+      refuse(name, collection + "/{" + singular(collection) + "}", field, violations);
       return "";
     }
     return ids.get().get(0);
@@ -130,9 +131,11 @@ public final class ResourceNames {
       String name, String collection, String field, Violations violations) {
     var ids = match(name, "events", collection);
     if (ids.isEmpty()) {
-      violations.add(
+      refuse(
+          name,
+          "events/{event}/" + collection + "/{" + singular(collection) + "}",
           field,
-          expected(name, "events/{event}/" + collection + "/{" + singular(collection) + "}"));
+          violations);
       return new EventResource("", "");
     }
     return new EventResource(ids.get().get(0), ids.get().get(1));
@@ -142,7 +145,7 @@ public final class ResourceNames {
   public static TicketResource parseTicket(String name, String field, Violations violations) {
     var ids = match(name, "events", "bookings", "tickets");
     if (ids.isEmpty()) {
-      violations.add(field, expected(name, ticket("{event}", "{booking}", "{ticket}")));
+      refuse(name, ticket("{event}", "{booking}", "{ticket}"), field, violations);
       return new TicketResource("", "", "");
     }
     return new TicketResource(ids.get().get(0), ids.get().get(1), ids.get().get(2));
@@ -152,7 +155,8 @@ public final class ResourceNames {
   public static List<String> parseSeats(
       List<String> names, String eventId, String field, Violations violations) {
     if (names.isEmpty() || names.size() > MAX_SEATS) {
-      violations.add(field, "must be 1 to " + MAX_SEATS + " seats");
+      violations.add(
+          field, "must be 1 to " + MAX_SEATS + " seats", ViolationCode.OUT_OF_RANGE, 1, MAX_SEATS);
       return List.of();
     }
     var ids = new LinkedHashSet<String>();
@@ -162,7 +166,7 @@ public final class ResourceNames {
       if (!seat.eventId().isEmpty() && !seat.eventId().equals(eventId)) {
         violations.add(item, "must be a seat of " + event(eventId));
       } else if (!seat.id().isEmpty() && !ids.add(seat.id())) {
-        violations.add(item, "is a duplicate");
+        violations.add(item, "is a duplicate", ViolationCode.DUPLICATE);
       }
     }
     return List.copyOf(ids);
@@ -192,13 +196,18 @@ public final class ResourceNames {
       violations.add(
           field,
           "must be 1 to 63 of a-z, 0-9 and '-', start with a letter and not end with '-', but is "
-              + quoted(id));
+              + quoted(id),
+          ViolationCode.NOT_ID);
     }
     return id;
   }
 
-  private static String expected(String name, String form) {
-    return name.isEmpty() ? "is required: " + form : "must be " + form + ", but is " + quoted(name);
+  private static void refuse(String name, String form, String field, Violations violations) {
+    if (name.isEmpty()) {
+      violations.add(field, "is required: " + form, ViolationCode.REQUIRED);
+    } else {
+      violations.add(field, "must be " + form + ", but is " + quoted(name));
+    }
   }
 
   private static String singular(String collection) {

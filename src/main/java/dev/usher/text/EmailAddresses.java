@@ -1,6 +1,7 @@
 package dev.usher.text;
 
 import com.ibm.icu.text.IDNA;
+import dev.usher.error.ViolationCode;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer.Form;
@@ -39,7 +40,9 @@ public final class EmailAddresses {
   public static String read(String text) {
     return find(text)
         .orElseThrow(
-            () -> new InvalidTextException("must be one address such as name@example.org"));
+            () ->
+                new InvalidTextException(
+                    "must be one address such as name@example.org", ViolationCode.NOT_EMAIL));
   }
 
   /** Like {@link #read}, but empty instead of an exception. */

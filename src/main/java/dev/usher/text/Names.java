@@ -2,6 +2,7 @@ package dev.usher.text;
 
 import static java.util.Map.entry;
 
+import dev.usher.error.ViolationCode;
 import java.text.Normalizer.Form;
 import java.util.Collection;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class Names {
   public static String read(String text) {
     var name = readOptional(text);
     if (name.isEmpty()) {
-      throw new InvalidTextException("must not be empty");
+      throw new InvalidTextException("must not be empty", ViolationCode.REQUIRED);
     }
     return name;
   }
@@ -71,15 +72,18 @@ public final class Names {
 
   private static void check(int c) {
     if (c == '\n' || c == '\r') {
-      throw new InvalidTextException("must be one line; remove the line break");
+      throw new InvalidTextException(
+          "must be one line; remove the line break", ViolationCode.LINE_BREAK);
     }
     if (Characters.isControl(c)) {
       throw new InvalidTextException(
-          "must not contain the control character U+%04X; remove it".formatted(c));
+          "must not contain the control character U+%04X; remove it".formatted(c),
+          ViolationCode.CONTROL_CHARACTER);
     }
     if (c == 0xFFFD || Character.getType(c) == Character.SURROGATE) {
       throw new InvalidTextException(
-          "has a character that was lost in a change of encoding; type it again, in UTF-8");
+          "has a character that was lost in a change of encoding; type it again, in UTF-8",
+          ViolationCode.BROKEN_CHARACTER);
     }
   }
 

@@ -3,7 +3,7 @@
  * Start with {@link dev.usher.text.Names}. Input with one meaning is accepted; anything else throws
  * {@link dev.usher.text.InvalidTextException}.
  *
- * <p>Depends on no other package, and may be used by all. Results depend on the JDK's Unicode and
+ * <p>Depends only on {@code error}, and may be used by all. Results depend on the JDK's Unicode and
  * zone tables, so a state machine must not call it while it applies an entry.
  */
 @NullMarked

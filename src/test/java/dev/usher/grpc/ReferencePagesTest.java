@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.Role;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.policy.MethodPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,8 +29,10 @@ class ReferencePagesTest {
     assertThat(rows.stream().map(row -> row.heading() + ": " + row.name()))
         .as("the rows of docs/errors.md, as CODE: REASON")
         .containsExactlyInAnyOrderElementsOf(
-            Arrays.stream(ErrorReason.values())
-                .map(reason -> reason.code() + ": " + reason)
+            Stream.concat(
+                    Arrays.stream(ErrorReason.values())
+                        .map(reason -> reason.code() + ": " + reason),
+                    Arrays.stream(ViolationCode.values()).map(code -> "Violations: " + code))
                 .toList());
     assertThat(rows).allSatisfy(row -> assertThat(row.secondCell()).isNotBlank());
   }

@@ -15,6 +15,7 @@ import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -116,7 +117,11 @@ public final class BuyerRpcHandler {
             && !email.isEmpty()
             && !call.user().map(user -> user.email().equals(email)).orElse(false);
     if (needsPassword && in.getPassword().isEmpty()) {
-      call.fields().add("password", "is required to change the address of an account");
+      call.fields()
+          .add(
+              "password",
+              "is required to change the address of an account",
+              ViolationCode.REQUIRED);
     }
     call.check();
     if (needsPassword) {
@@ -192,7 +197,10 @@ public final class BuyerRpcHandler {
               if (reply instanceof AuthActorMessages.Refused refused) {
                 throw refused.reason().equals(ErrorReason.FIELD_INVALID.name())
                     ? ApiErrors.invalidField(
-                        ErrorReason.FIELD_INVALID, "password", refused.message())
+                        ErrorReason.FIELD_INVALID,
+                        "password",
+                        refused.message(),
+                        ViolationCode.REQUIRED)
                     : AuthClient.error(refused);
               }
             });
@@ -295,7 +303,7 @@ public final class BuyerRpcHandler {
       return EmailAddresses.read(typed);
     } catch (InvalidTextException e) {
       throw ApiErrors.invalidField(
-          ErrorReason.EMAIL_MALFORMED, "email", String.valueOf(e.getMessage()));
+          ErrorReason.EMAIL_MALFORMED, "email", String.valueOf(e.getMessage()), e.code());
     }
   }
 

@@ -9,6 +9,7 @@ import dev.usher.auth.CustomerImport.ImportedAccount;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -54,14 +55,20 @@ public final class CustomerGrpcService {
 
   private static Set<String> parse(List<String> typed, CallContext call) {
     if (typed.isEmpty() || typed.size() > MAX_EMAILS) {
-      call.fields().add("emails", "must be 1 to " + MAX_EMAILS + " addresses");
+      call.fields()
+          .add(
+              "emails",
+              "must be 1 to " + MAX_EMAILS + " addresses",
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              MAX_EMAILS);
     }
     var emails = new LinkedHashSet<String>();
     for (int i = 0; i < typed.size(); i++) {
       try {
         emails.add(EmailAddresses.read(typed.get(i)));
       } catch (InvalidTextException e) {
-        call.fields().add("emails[" + i + "]", String.valueOf(e.getMessage()));
+        call.fields().add("emails[" + i + "]", e);
       }
     }
     call.check();

@@ -9,6 +9,7 @@ import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.booking.v1.SeatSelector;
 import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.auth.Role;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -43,7 +44,8 @@ final class BlockRpcHandler {
       if (Timestamps.isValid(in.getReleaseTime()) && in.getReleaseTime().getSeconds() > 0) {
         command.setReleaseTimeMillis(Timestamps.toMillis(in.getReleaseTime()));
       } else {
-        call.fields().add("release_time", "must be a time in the future");
+        call.fields()
+            .add("release_time", "must be a time in the future", ViolationCode.NOT_IN_FUTURE);
       }
     }
     call.checkWithRequestId();
@@ -76,7 +78,7 @@ final class BlockRpcHandler {
     try {
       return Names.readOptional(typed);
     } catch (InvalidTextException e) {
-      violations.add("label", String.valueOf(e.getMessage()));
+      violations.add("label", e);
       return typed;
     }
   }

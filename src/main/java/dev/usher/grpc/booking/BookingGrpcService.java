@@ -11,6 +11,7 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.DrainControl;
@@ -181,7 +182,7 @@ public final class BookingGrpcService {
   private Source<WatchSeatsResponse, NotUsed> watchSeats(WatchSeatsRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     if (in.getStartRevision() < 0) {
-      call.fields().add("start_revision", "must not be negative");
+      call.fields().add("start_revision", "must not be negative", ViolationCode.NEGATIVE);
     }
     call.check();
     var start =

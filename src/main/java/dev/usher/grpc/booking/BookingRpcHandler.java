@@ -11,6 +11,7 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -193,7 +194,8 @@ final class BookingRpcHandler {
     var requestId = call.requestId();
     call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getReason().isBlank() && !call.has(Role.CUSTOMER)) {
-      call.fields().add("reason", "required to cancel the booking of a customer");
+      call.fields()
+          .add("reason", "required to cancel the booking of a customer", ViolationCode.REQUIRED);
     }
     call.check();
     if (!in.getReason().isBlank() && !isStaff(call)) {

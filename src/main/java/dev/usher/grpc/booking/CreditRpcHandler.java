@@ -10,6 +10,7 @@ import dev.usher.auth.Role;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -51,7 +52,8 @@ final class CreditRpcHandler {
     call.requestId(); // its violation comes before those of the reason
     var reason = call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (reason.isEmpty() && !call.has(Role.CUSTOMER)) {
-      call.fields().add("reason", "required to return the tickets of a customer");
+      call.fields()
+          .add("reason", "required to return the tickets of a customer", ViolationCode.REQUIRED);
     } else if (reason.isEmpty() && in.getKeepFee()) {
       call.fields().add("keep_fee", "is for box office and finance, and needs a reason");
     }
@@ -91,7 +93,11 @@ final class CreditRpcHandler {
       var amount = MoneyCodec.parse(in.getAmount(), "amount", call.fields());
       amount.ifPresent(each -> command.setAmountMinor(each.minor()).setCurrency(each.currency()));
       if (amount.isPresent() && command.getAmountMinor() <= 0) {
-        call.fields().add("amount", "must be above 0; leave it out to credit all that is left");
+        call.fields()
+            .add(
+                "amount",
+                "must be above 0; leave it out to credit all that is left",
+                ViolationCode.CREDIT_IS_ZERO);
       }
     }
     if (!in.getValidateOnly()) {

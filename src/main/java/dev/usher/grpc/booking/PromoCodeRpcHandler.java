@@ -13,6 +13,7 @@ import dev.usher.api.booking.v1.ListPromoCodesResponse;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -55,7 +56,10 @@ final class PromoCodeRpcHandler {
     var key = PromoCodeKeys.of(typed);
     if (key.length() > PromoCodeRules.MAX_KEY_LENGTH) {
       violations.add(
-          "promo_code", "must be at most " + PromoCodeRules.MAX_SPELLING_LENGTH + " characters");
+          "promo_code",
+          "must be at most " + PromoCodeRules.MAX_SPELLING_LENGTH + " characters",
+          ViolationCode.TOO_LONG,
+          PromoCodeRules.MAX_SPELLING_LENGTH);
     }
     return key;
   }
@@ -63,7 +67,7 @@ final class PromoCodeRpcHandler {
   private static String requiredKey(String typed, Violations violations) {
     var key = key(typed, violations);
     if (key.isEmpty()) {
-      violations.add("promo_code", "is required");
+      violations.add("promo_code", "is required", ViolationCode.REQUIRED);
     }
     return key;
   }
@@ -87,7 +91,9 @@ final class PromoCodeRpcHandler {
       call.fields()
           .add(
               "promo_code.code",
-              "must have at least " + MIN_KEY_LENGTH + " characters besides spaces and dashes");
+              "must have at least " + MIN_KEY_LENGTH + " characters besides spaces and dashes",
+              ViolationCode.CODE_TOO_SHORT,
+              MIN_KEY_LENGTH);
     }
     var command = SetPromoCode.newBuilder().setReplace(replace);
     var terms =
@@ -124,7 +130,8 @@ final class PromoCodeRpcHandler {
     if (Timestamps.isValid(time) && time.getSeconds() > 0) {
       return Timestamps.toMillis(time);
     }
-    violations.add("promo_code." + field, "must be a time after 1970");
+    violations.add(
+        "promo_code." + field, "must be a time after 1970", ViolationCode.YEAR_OUT_OF_RANGE);
     return 0;
   }
 
@@ -139,7 +146,8 @@ final class PromoCodeRpcHandler {
     } catch (InvalidTextException e) {
       violations.add(
           "promo_code.discount.percent",
-          "must be 0 to 100 with at most two decimals, such as 10 or 12.5");
+          "must be 0 to 100 with at most two decimals, such as 10 or 12.5",
+          ViolationCode.NOT_PERCENT);
       return 0;
     }
   }

@@ -3,6 +3,7 @@ package dev.usher.grpc.booking;
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -25,10 +26,21 @@ final class SeatOfferRpcHandler {
   CompletionStage<SuggestSeatsResponse> suggest(SuggestSeatsRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     if (in.getCount() < 1 || in.getCount() > SeatLimits.MAX_SEATS_PER_BOOKING) {
-      call.fields().add("count", "must be 1 to " + SeatLimits.MAX_SEATS_PER_BOOKING);
+      call.fields()
+          .add(
+              "count",
+              "must be 1 to " + SeatLimits.MAX_SEATS_PER_BOOKING,
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              SeatLimits.MAX_SEATS_PER_BOOKING);
     }
     if (in.getExcludedSeatIdsCount() > MAX_EXCLUDED_SEATS) {
-      call.fields().add("excluded_seat_ids", "must have at most " + MAX_EXCLUDED_SEATS + " ids");
+      call.fields()
+          .add(
+              "excluded_seat_ids",
+              "must have at most " + MAX_EXCLUDED_SEATS + " ids",
+              ViolationCode.TOO_MANY,
+              MAX_EXCLUDED_SEATS);
     }
     call.check();
     boolean withDrafts = call.canSeeDrafts();

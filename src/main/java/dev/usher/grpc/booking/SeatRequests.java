@@ -1,6 +1,7 @@
 package dev.usher.grpc.booking;
 
 import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -69,7 +70,12 @@ public final class SeatRequests {
       violations.add("standing", "must be empty when best_available is given");
     }
     if (best.getCount() < 1 || best.getCount() > ResourceNames.MAX_SEATS) {
-      violations.add("best_available.count", "must be 1 to " + ResourceNames.MAX_SEATS + " seats");
+      violations.add(
+          "best_available.count",
+          "must be 1 to " + ResourceNames.MAX_SEATS + " seats",
+          ViolationCode.OUT_OF_RANGE,
+          1,
+          ResourceNames.MAX_SEATS);
     }
     return BestSeats.newBuilder()
         .setCount(best.getCount())

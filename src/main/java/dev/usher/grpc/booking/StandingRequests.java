@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.auth.Role;
 import dev.usher.booking.BookingOrder.Places;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -21,14 +22,18 @@ final class StandingRequests {
   static List<Places> parse(List<StandingPlaces> standing, Violations violations) {
     if (standing.size() > ResourceNames.MAX_SEATS
         || standing.stream().mapToLong(StandingPlaces::getCount).sum() > ResourceNames.MAX_SEATS) {
-      violations.add("standing", "must be at most " + ResourceNames.MAX_SEATS + " places");
+      violations.add(
+          "standing",
+          "must be at most " + ResourceNames.MAX_SEATS + " places",
+          ViolationCode.TOO_MANY,
+          ResourceNames.MAX_SEATS);
       return List.of();
     }
     var parsed = new ArrayList<Places>();
     for (int i = 0; i < standing.size(); i++) {
       var places = parse(standing.get(i), "standing[" + i + "]", violations);
       if (parsed.stream().anyMatch(earlier -> earlier.areaId().equals(places.areaId()))) {
-        violations.add("standing[" + i + "].area_id", "is named twice");
+        violations.add("standing[" + i + "].area_id", "is named twice", ViolationCode.DUPLICATE);
       }
       parsed.add(places);
     }
@@ -37,7 +42,7 @@ final class StandingRequests {
 
   static Places parse(StandingPlaces in, String field, Violations violations) {
     if (in.getCount() < 1) {
-      violations.add(field + ".count", "must be at least 1");
+      violations.add(field + ".count", "must be at least 1", ViolationCode.NOT_POSITIVE);
     }
     return new Places(
         violations.required(field + ".area_id", in.getAreaId(), SeatLimits.MAX_ID_LENGTH),

@@ -6,6 +6,7 @@ import static dev.usher.seats.price.TicketPrice.vatInside;
 
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.api.booking.v1.Vat;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -33,7 +34,11 @@ public final class TicketKinds {
   /** The id of a full-price ticket becomes empty. */
   static List<String> parse(List<String> kindIds, Violations violations) {
     if (kindIds.size() > ResourceNames.MAX_SEATS) {
-      violations.add("kind_ids", "must be at most " + ResourceNames.MAX_SEATS);
+      violations.add(
+          "kind_ids",
+          "must be at most " + ResourceNames.MAX_SEATS,
+          ViolationCode.TOO_MANY,
+          ResourceNames.MAX_SEATS);
       return List.of();
     }
     var ids = kindIds.stream().map(id -> id.equals(FULL) ? "" : id).toList();

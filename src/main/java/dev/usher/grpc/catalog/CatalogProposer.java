@@ -1,6 +1,7 @@
 package dev.usher.grpc.catalog;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.error.RefusalCodes;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.replica.CommandVersions;
@@ -37,7 +38,10 @@ final class CatalogProposer {
   static RuntimeException error(Refusal refusal) {
     return refusal.getReason().equals(ErrorReason.FIELD_INVALID.name())
         ? ApiErrors.invalidField(
-            ErrorReason.FIELD_INVALID, refusal.getDetails(0).getValue(), refusal.getMessage())
+            ErrorReason.FIELD_INVALID,
+            refusal.getDetails(0).getValue(),
+            refusal.getMessage(),
+            RefusalCodes.of(refusal.getMessage()))
         : ApiErrors.refusal(refusal);
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.catalog.v1.Event;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -154,14 +155,14 @@ public final class EventMapper {
   private record Field(String path, Violations violations) {
     long requiredTime(Timestamp time) {
       if (time.equals(Timestamp.getDefaultInstance())) {
-        violations.add(path, "is required");
+        violations.add(path, "is required", ViolationCode.REQUIRED);
       }
       return time(time);
     }
 
     long time(Timestamp time) {
       if (!Timestamps.isValid(time) || time.getSeconds() < 0) {
-        violations.add(path, "must be in the years 1970 to 9999");
+        violations.add(path, "must be in the years 1970 to 9999", ViolationCode.YEAR_OUT_OF_RANGE);
         return 0;
       }
       return Timestamps.toMillis(time);
@@ -181,7 +182,7 @@ public final class EventMapper {
 
     int upTo(int value, int max) {
       if (value < 0 || value > max) {
-        violations.add(path, "must be 0 to " + max);
+        violations.add(path, "must be 0 to " + max, ViolationCode.OUT_OF_RANGE, 0, max);
       }
       return value;
     }

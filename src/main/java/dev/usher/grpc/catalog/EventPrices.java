@@ -4,6 +4,7 @@ import com.google.type.Money;
 import dev.usher.api.catalog.v1.CategoryPrice;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.TicketKind;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -99,7 +100,9 @@ record EventPrices(PriceUpdate update) {
     unpriced.removeAll(unused);
     if (!unpriced.isEmpty()) {
       violations.add(
-          "event.prices", "must have a price for the categories " + String.join(", ", unpriced));
+          "event.prices",
+          "must have a price for the categories " + String.join(", ", unpriced),
+          ViolationCode.PRICE_MISSING);
     }
     var unknown = new ArrayList<>(priced);
     unknown.removeAll(new HashSet<>(venue.categories()));
@@ -167,7 +170,10 @@ record EventPrices(PriceUpdate update) {
 
     List<PriceRecord> prices(String field, List<CategoryPrice> in) {
       if (in.isEmpty() || in.size() > MAX_PRICES) {
-        violations.add(field, "must have a price for 1 to " + MAX_PRICES + " categories");
+        violations.add(
+            field,
+            "must have a price for 1 to " + MAX_PRICES + " categories",
+            in.isEmpty() ? ViolationCode.PRICE_MISSING : ViolationCode.INVALID);
         return List.of();
       }
       var prices = new ArrayList<PriceRecord>();
@@ -181,10 +187,12 @@ record EventPrices(PriceUpdate update) {
               .ifPresent(
                   cause ->
                       violations.add(
-                          item + ".price", "cannot be charged in " + currency + ": " + cause));
+                          item + ".price",
+                          "cannot be charged in " + currency + ": " + cause,
+                          ViolationCode.NOT_CHARGEABLE));
         }
         if (!categories.add(price.getCategory())) {
-          violations.add(item + ".category", "is a duplicate");
+          violations.add(item + ".category", "is a duplicate", ViolationCode.DUPLICATE);
         }
         prices.add(
             PriceRecord.newBuilder().setCategory(price.getCategory()).setPriceMinor(minor).build());
@@ -205,7 +213,11 @@ record EventPrices(PriceUpdate update) {
 
     List<KindRecord> kinds(String field, List<TicketKind> in) {
       if (in.size() > SeatLimits.MAX_OTHER_KINDS) {
-        violations.add(field, "must be at most " + SeatLimits.MAX_OTHER_KINDS);
+        violations.add(
+            field,
+            "must be at most " + SeatLimits.MAX_OTHER_KINDS,
+            ViolationCode.TOO_MANY,
+            SeatLimits.MAX_OTHER_KINDS);
         return List.of();
       }
       var kinds = new ArrayList<KindRecord>();
@@ -238,7 +250,10 @@ record EventPrices(PriceUpdate update) {
             ? OptionalInt.empty()
             : OptionalInt.of(AmountReader.percent(percent).movePointRight(2).intValueExact());
       } catch (InvalidTextException e) {
-        violations.add(field, "must be 0 to 100 with at most two decimals, such as 7 or 8.1");
+        violations.add(
+            field,
+            "must be 0 to 100 with at most two decimals, such as 7 or 8.1",
+            ViolationCode.NOT_PERCENT);
         return OptionalInt.empty();
       }
     }

@@ -3,6 +3,7 @@ package dev.usher.grpc.catalog;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.catalog.v1.ListEventsRequest;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.text.Names;
@@ -34,7 +35,7 @@ record EventQuery(String order, String run, long fromMs, long beforeMs, String t
     if (Timestamps.isValid(time)) {
       return Timestamps.toMillis(time);
     }
-    violations.add(field, "must be in the years 1 to 9999");
+    violations.add(field, "must be in the years 1 to 9999", ViolationCode.YEAR_OUT_OF_RANGE);
     return 0;
   }
 

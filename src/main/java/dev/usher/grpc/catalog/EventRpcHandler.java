@@ -9,6 +9,7 @@ import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.ListEventsResponse;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.error.RefusalCodes;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
@@ -106,7 +107,9 @@ final class EventRpcHandler {
         .thenAccept(
             existing -> {
               if (existing.isEmpty()) {
-                problems.forEach((path, problem) -> call.fields().add("event." + path, problem));
+                problems.forEach(
+                    (path, problem) ->
+                        call.fields().add("event." + path, problem, RefusalCodes.of(problem)));
               }
               call.check();
             });

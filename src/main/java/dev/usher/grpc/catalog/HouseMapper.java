@@ -4,6 +4,7 @@ import com.google.protobuf.FieldMask;
 import dev.usher.api.house.v1.House;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.HouseRecord;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.text.EmailAddresses;
@@ -70,7 +71,7 @@ final class HouseMapper {
       return violations.limited(
           field, isParsed ? parseLine(path, line, violations) : line, MAX_LINE_LENGTH);
     } catch (InvalidTextException e) {
-      violations.add(field, String.valueOf(e.getMessage()));
+      violations.add(field, e);
       return "";
     }
   }
@@ -80,19 +81,25 @@ final class HouseMapper {
     return switch (path) {
       case "contact_email", "mail_sender" -> EmailAddresses.read(text);
       case "website_uri" ->
-          require(webAddress(text), "must be a web address, such as https://example.org");
+          require(
+              webAddress(text),
+              "must be a web address, such as https://example.org",
+              ViolationCode.NOT_WEB_ADDRESS);
       case "shop_uri" ->
           require(
               webAddress(text)
                   .filter(uri -> !uri.contains("?") && !uri.contains("#"))
                   .map(uri -> uri.replaceFirst("/+$", "")),
-              "must be a web address without ? and #, such as https://tickets.example.org");
+              "must be a web address without ? and #, such as https://tickets.example.org",
+              ViolationCode.NOT_BASE_ADDRESS);
       case "accent_color" ->
           require(
               firstGroup(COLOR, lower)
                   .map(hex -> "#" + (hex.length() == 3 ? hex.replaceAll(".", "$0$0") : hex)),
-              "must be a colour in hex digits, such as #a4243b");
-      case "language_code" -> require(firstGroup(LANGUAGE, lower), "must be en or de");
+              "must be a colour in hex digits, such as #a4243b",
+              ViolationCode.INVALID);
+      case "language_code" ->
+          require(firstGroup(LANGUAGE, lower), "must be en or de", ViolationCode.INVALID);
       case "time_zone" -> VenueMapper.parseZone("house.time_zone", text, violations);
       default -> text;
     };
@@ -103,8 +110,8 @@ final class HouseMapper {
     return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
   }
 
-  private static String require(Optional<String> value, String problem) {
-    return value.orElseThrow(() -> new InvalidTextException(problem));
+  private static String require(Optional<String> value, String problem, ViolationCode code) {
+    return value.orElseThrow(() -> new InvalidTextException(problem, code));
   }
 
   /** In ASCII, with a scheme. Only HTTP and HTTPS, so a link to it never runs a script. */

@@ -6,6 +6,7 @@ import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.CreateRunRequest;
 import dev.usher.api.catalog.v1.CreateRunResponse;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
@@ -50,7 +51,13 @@ final class RunRpcHandler {
     }
     var ownZone = EventMapper.parse(event, paths, call.fields()).getTimeZone();
     if (in.getLocalStartTimesCount() == 0 || in.getLocalStartTimesCount() > MAX_EVENTS) {
-      call.fields().add("local_start_times", "must be 1 to " + MAX_EVENTS);
+      call.fields()
+          .add(
+              "local_start_times",
+              "must be 1 to " + MAX_EVENTS,
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              MAX_EVENTS);
     }
     call.check();
     return venues
@@ -69,7 +76,7 @@ final class RunRpcHandler {
       if (start.isPresent()) {
         var eventId = in.getRunId() + ID_SUFFIX.format(start.get());
         if (starts.put(eventId, start.get().toInstant().toEpochMilli()) != null) {
-          violations.add(field, "is a duplicate");
+          violations.add(field, "is a duplicate", ViolationCode.DUPLICATE);
         }
       }
     }
@@ -143,6 +150,7 @@ final class RunRpcHandler {
                   && (!isFirst || error.reason() == ErrorReason.EVENT_EXISTS)) {
                 return result
                     .setErrorReason(error.reason().name())
+                    .setViolationCode(error.violationCode())
                     .setErrorMessage(String.valueOf(error.getMessage()))
                     .build();
               }

@@ -13,6 +13,7 @@ import dev.usher.directory.HouseTranslations;
 import dev.usher.directory.proto.UpdateHouse;
 import dev.usher.document.Wording;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
@@ -164,7 +165,12 @@ public record TranslationRpcHandler(
     var language = language(in.getLanguageCode());
     if (in.getTranslationsCount() == 0 || in.getTranslationsCount() > HouseTranslations.MAX_COUNT) {
       throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID, "translations", "must be 1 to " + HouseTranslations.MAX_COUNT);
+          ErrorReason.FIELD_INVALID,
+          "translations",
+          "must be 1 to " + HouseTranslations.MAX_COUNT,
+          ViolationCode.OUT_OF_RANGE,
+          1,
+          HouseTranslations.MAX_COUNT);
     }
     var update = UpdateHouse.newBuilder();
     for (var given : in.getTranslationsList()) {

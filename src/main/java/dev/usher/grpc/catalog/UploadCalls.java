@@ -46,7 +46,7 @@ public record UploadCalls(Uploads uploads) {
       try {
         PictureFormat.require(file);
       } catch (InvalidTextException e) {
-        violations.add(field, String.valueOf(e.getMessage()));
+        violations.add(field, e);
       }
     }
   }
@@ -60,7 +60,7 @@ public record UploadCalls(Uploads uploads) {
   private static <T> T fail(String field, Throwable failure) {
     if (failure.getCause() instanceof InvalidTextException refusal) {
       var violations = new Violations();
-      violations.add(field, String.valueOf(refusal.getMessage()));
+      violations.add(field, refusal);
       violations.check();
     }
     throw failure.getCause() instanceof Uploads.UnavailableException

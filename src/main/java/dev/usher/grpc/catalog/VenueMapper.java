@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.StandingArea;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
@@ -150,7 +151,10 @@ final class VenueMapper {
   static String parseZone(String field, String name, Violations violations) {
     var zone = TimeReader.zone(name);
     if (!name.isEmpty() && zone.isEmpty()) {
-      violations.add(field, "must be the IANA name of a time zone, such as Europe/Berlin");
+      violations.add(
+          field,
+          "must be the IANA name of a time zone, such as Europe/Berlin",
+          ViolationCode.NOT_TIME_ZONE);
     }
     return zone.map(ZoneId::getId).orElse(name);
   }

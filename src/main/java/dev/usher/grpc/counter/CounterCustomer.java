@@ -6,6 +6,7 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -37,7 +38,8 @@ record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) 
             .setLanguage(BuyerRpcHandler.language(in.getLanguage(), call.fields()))
             .build();
     if (in.getAccount() && guest.getEmail().isEmpty()) {
-      call.fields().add("customer.email", "is required to find the account");
+      call.fields()
+          .add("customer.email", "is required to find the account", ViolationCode.REQUIRED);
     }
     if (in.getUser().isEmpty()) {
       return new CounterCustomer("", in.getAccount(), guest);

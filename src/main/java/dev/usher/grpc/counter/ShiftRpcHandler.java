@@ -16,6 +16,7 @@ import dev.usher.directory.proto.ShiftSums;
 import dev.usher.directory.proto.StartShift;
 import dev.usher.directory.till.ShiftTable;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -68,7 +69,7 @@ final class ShiftRpcHandler {
   private static MoneyCodec.Amount parseCash(Money money, String field, Violations violations) {
     var cash = MoneyCodec.parse(money, field, violations).orElse(new MoneyCodec.Amount(0, ""));
     if (cash.minor() > ShiftTable.MAX_CASH_MINOR) {
-      violations.add(field, "is too large");
+      violations.add(field, "is too large", ViolationCode.AMOUNT_TOO_HIGH);
     }
     return cash;
   }

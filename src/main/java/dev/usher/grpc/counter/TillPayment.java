@@ -2,6 +2,7 @@ package dev.usher.grpc.counter;
 
 import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
@@ -32,7 +33,10 @@ public record TillPayment(MoneyMovement money, ShiftName shift) {
       case METHOD_TERMINAL -> {
         money.setMethod(MoneyMovement.Method.METHOD_TERMINAL);
         if (tender.getSlipNumber().isBlank()) {
-          violations.add("tender.slip_number", "is required: the number on the terminal's slip");
+          violations.add(
+              "tender.slip_number",
+              "is required: the number on the terminal's slip",
+              ViolationCode.REQUIRED);
         }
       }
       case METHOD_UNSPECIFIED, UNRECOGNIZED ->

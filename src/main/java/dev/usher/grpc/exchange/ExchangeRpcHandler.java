@@ -16,6 +16,7 @@ import dev.usher.booking.exchange.ExchangeSaga.Exchanged;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -149,7 +150,7 @@ public record ExchangeRpcHandler(
           ResourceNames.parseSeats(in.getSeatsList(), old.eventId(), "seats", call.fields()));
     }
     if (in.getWaive() && lock.getReason().isEmpty() && !in.getValidateOnly()) {
-      call.fields().add("reason", "is required to waive a difference");
+      call.fields().add("reason", "is required to waive a difference", ViolationCode.REQUIRED);
     }
     return command.build();
   }

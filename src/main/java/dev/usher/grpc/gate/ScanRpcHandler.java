@@ -7,6 +7,7 @@ import dev.usher.api.gate.v1.Scan;
 import dev.usher.api.gate.v1.ScanResult;
 import dev.usher.api.gate.v1.UndoScanRequest;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
@@ -57,7 +58,12 @@ final class ScanRpcHandler {
 
   CompletionStage<RecordScansResponse> record(String eventId, List<Scan> scans, CallContext call) {
     if (scans.size() > MAX_SCANS_PER_UPLOAD) {
-      call.fields().add("scans", "has more than " + MAX_SCANS_PER_UPLOAD + "; send them in parts");
+      call.fields()
+          .add(
+              "scans",
+              "has more than " + MAX_SCANS_PER_UPLOAD + "; send them in parts",
+              ViolationCode.TOO_MANY,
+              MAX_SCANS_PER_UPLOAD);
     }
     for (int i = 0; i < scans.size(); i++) {
       check("scans[" + i + "]", scans.get(i), call.fields());

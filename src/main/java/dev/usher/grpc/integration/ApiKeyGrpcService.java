@@ -21,6 +21,7 @@ import dev.usher.directory.proto.ApiKeyRotation;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -73,7 +74,7 @@ public final class ApiKeyGrpcService {
                 violations.name(
                     "api_key.display_name", key.getDisplayName(), ApiKeyTable.MAX_NAME_LENGTH));
     if (key.getRolesCount() == 0) {
-      violations.add("api_key.roles", "is required");
+      violations.add("api_key.roles", "is required", ViolationCode.REQUIRED);
     }
     for (var role : key.getRolesList().stream().distinct().sorted().toList()) {
       switch (role) {
@@ -83,7 +84,11 @@ public final class ApiKeyGrpcService {
       }
     }
     if (key.getEventsCount() > ApiKeyTable.MAX_EVENTS) {
-      violations.add("api_key.events", "must be at most " + ApiKeyTable.MAX_EVENTS);
+      violations.add(
+          "api_key.events",
+          "must be at most " + ApiKeyTable.MAX_EVENTS,
+          ViolationCode.TOO_MANY,
+          ApiKeyTable.MAX_EVENTS);
     }
     key.getEventsList().stream()
         .distinct()
@@ -97,7 +102,7 @@ public final class ApiKeyGrpcService {
 
   private static long millis(String field, Timestamp time, Violations violations) {
     if (!Timestamps.isValid(time) || time.getSeconds() <= 0) {
-      violations.add(field, "must be a time in the future");
+      violations.add(field, "must be a time in the future", ViolationCode.NOT_IN_FUTURE);
       return 0;
     }
     return Timestamps.toMillis(time);

@@ -22,6 +22,7 @@ import dev.usher.directory.proto.WebhookCommand;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -121,7 +122,7 @@ public final class WebhookGrpcService {
     if (in.hasFirstNumber() && !groups.contains(group)) {
       call.fields().add("group", "must be one of " + String.join(", ", groups));
     } else if (!in.hasFirstNumber() && !in.getGroup().isEmpty()) {
-      call.fields().add("first_number", "is required with a group");
+      call.fields().add("first_number", "is required with a group", ViolationCode.REQUIRED);
     }
     if (!Timestamps.isValid(in.getStartTime())) {
       call.fields().add("start_time", "is not a valid time");
@@ -148,7 +149,12 @@ public final class WebhookGrpcService {
     long next = done + progress.backlog().count() + 1;
     if (in.getFirstNumber() < 1 || in.getFirstNumber() > next) {
       throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID, "first_number", "must be 1 to " + next);
+          ErrorReason.FIELD_INVALID,
+          "first_number",
+          "must be 1 to " + next,
+          ViolationCode.OUT_OF_RANGE,
+          1,
+          next);
     }
     return in.getFirstNumber() - 1;
   }

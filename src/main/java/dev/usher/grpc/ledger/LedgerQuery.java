@@ -3,6 +3,7 @@ package dev.usher.grpc.ledger;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.LedgerFilter;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.Replica;
@@ -69,7 +70,7 @@ record LedgerQuery(
       groups = groups.stream().filter(group -> name(group).equals(filter.getGroup())).toList();
     }
     if (filter.getFirstNumber() < 0) {
-      violations.add("filter.first_number", "must not be negative");
+      violations.add("filter.first_number", "must not be negative", ViolationCode.NEGATIVE);
     } else if (filter.getFirstNumber() > 0 && groups.size() > 1) {
       violations.add("filter.first_number", "needs a group, since each numbers its own records");
     }
@@ -79,7 +80,8 @@ record LedgerQuery(
             ? millis("filter.end_time", filter.getEndTime(), violations)
             : Long.MAX_VALUE;
     if (filter.hasStartTime() && endMs < startMs) {
-      violations.add("filter.end_time", "must not be before start_time");
+      violations.add(
+          "filter.end_time", "must not be before start_time", ViolationCode.END_BEFORE_START);
     }
     var ends = new HashMap<String, Long>();
     for (var end : filter.getEndsList()) {
@@ -112,7 +114,8 @@ record LedgerQuery(
   /** Rounded up, since records have whole milliseconds. */
   private static long millis(String field, Timestamp time, Violations violations) {
     if (!Timestamps.isValid(time)) {
-      violations.add(field, "must be a time in the years 1 to 9999");
+      violations.add(
+          field, "must be a time in the years 1 to 9999", ViolationCode.YEAR_OUT_OF_RANGE);
       return 0;
     }
     return time.getSeconds() * 1_000 + Math.ceilDiv(time.getNanos(), 1_000_000);

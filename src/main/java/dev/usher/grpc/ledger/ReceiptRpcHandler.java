@@ -13,6 +13,7 @@ import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
@@ -138,7 +139,11 @@ final class ReceiptRpcHandler {
                 in.getBuyerPostalAddress(),
                 AccountDirectoryLimits.MAX_BUYER_ADDRESS_LENGTH));
     if (buyer.getPostalAddress().lines().count() > MAX_ADDRESS_LINES) {
-      violations.add("buyer_postal_address", "must have at most " + MAX_ADDRESS_LINES + " lines");
+      violations.add(
+          "buyer_postal_address",
+          "must have at most " + MAX_ADDRESS_LINES + " lines",
+          ViolationCode.TOO_MANY_LINES,
+          MAX_ADDRESS_LINES);
     }
     return buyer;
   }

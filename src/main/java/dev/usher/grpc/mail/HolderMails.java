@@ -6,6 +6,7 @@ import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -91,7 +92,11 @@ final class HolderMails {
     var subject = Characters.singleSpaced(in.getSubject());
     var text = Characters.trim(in.getText().replaceAll("\\R", "\n"));
     if (text.chars().anyMatch(c -> Character.isISOControl(c) && c != '\n' && c != '\t')) {
-      call.fields().add("text", "must be plain text, but has control characters");
+      call.fields()
+          .add(
+              "text",
+              "must be plain text, but has control characters",
+              ViolationCode.CONTROL_CHARACTER);
     }
     var message =
         QueueMessage.newBuilder()

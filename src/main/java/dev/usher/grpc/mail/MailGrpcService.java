@@ -87,7 +87,7 @@ public final class MailGrpcService {
       address = EmailAddresses.read(in.getEmail());
     } catch (InvalidTextException e) {
       throw ApiErrors.invalidField(
-          ErrorReason.EMAIL_MALFORMED, "email", String.valueOf(e.getMessage()));
+          ErrorReason.EMAIL_MALFORMED, "email", String.valueOf(e.getMessage()), e.code());
     }
     var sent =
         atOnce

@@ -9,6 +9,7 @@ import dev.usher.api.payment.v1.CreatePaymentRequest;
 import dev.usher.api.payment.v1.CreateRefundRequest;
 import dev.usher.api.payment.v1.Payment;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -282,7 +283,7 @@ public final class NonBookingPaymentRpcHandler {
       com.google.type.Money money, String field, Violations violations) {
     var amount = MoneyCodec.parse(money, field, violations);
     if (amount.isPresent() && amount.get().minor() == 0) {
-      violations.add(field, "must be greater than 0");
+      violations.add(field, "must be greater than 0", ViolationCode.NOT_POSITIVE);
     }
     return amount.orElse(new Amount(0, ""));
   }

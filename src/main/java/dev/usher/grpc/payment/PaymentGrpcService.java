@@ -14,6 +14,7 @@ import dev.usher.booking.audit.BookingInvariantChecker;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
@@ -150,7 +151,8 @@ public final class PaymentGrpcService {
 
   private static long startMs(ReconcilePaymentsRequest in, CallContext call) {
     if (!Timestamps.isValid(in.getStartTime())) {
-      call.fields().add("start_time", "must be in the years 1 to 9999");
+      call.fields()
+          .add("start_time", "must be in the years 1 to 9999", ViolationCode.YEAR_OUT_OF_RANGE);
     }
     call.check();
     return Timestamps.toMillis(in.getStartTime());

@@ -14,6 +14,7 @@ import dev.usher.directory.proto.AddPaymentMethod;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RemovePaymentMethod;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
@@ -290,7 +291,7 @@ public final class PaymentMethodRpcHandler {
         violations.add("card.number", "must be 12 to 19 digits; spaces are ignored");
       }
       if (card.getExpMonth() < 1 || card.getExpMonth() > 12) {
-        violations.add("card.exp_month", "must be 1 to 12");
+        violations.add("card.exp_month", "must be 1 to 12", ViolationCode.OUT_OF_RANGE, 1, 12);
       }
       if (card.getExpYear() < 2000 || card.getExpYear() > 2100) {
         violations.add("card.exp_year", "must be four digits, for example 2030");

@@ -5,6 +5,7 @@ import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
@@ -122,7 +123,7 @@ public final class SettlementRpcHandler {
         ResourceNames.parseEventResource(in.getBooking(), "bookings", "booking", call.fields());
     var reason = call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getRefundNumber() < 0) {
-      call.fields().add("refund_number", "must not be negative");
+      call.fields().add("refund_number", "must not be negative", ViolationCode.NEGATIVE);
     }
     call.check();
     var command =

@@ -10,6 +10,7 @@ import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
@@ -86,7 +87,12 @@ public final class BookingSearch {
     var query =
         Characters.singleSpaced(call.fields().limited("query", in.getQuery(), MAX_QUERY_LENGTH));
     if (query.length() < MIN_QUERY_LENGTH) {
-      call.fields().add("query", "must have at least " + MIN_QUERY_LENGTH + " characters");
+      call.fields()
+          .add(
+              "query",
+              "must have at least " + MIN_QUERY_LENGTH + " characters",
+              ViolationCode.TOO_SHORT,
+              MIN_QUERY_LENGTH);
     }
     call.check();
     var hits = new ArrayList<Hit>();

@@ -3,6 +3,7 @@ package dev.usher.grpc.report;
 import dev.usher.api.report.v1.DayRange;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroups;
@@ -60,7 +61,8 @@ record SalesQuery(
     }
     var zone = TimeReader.zone(in.getTimeZone());
     if (zone.isEmpty() && !in.getTimeZone().isEmpty()) {
-      violations.add("time_zone", "must be an IANA name, such as Europe/Berlin");
+      violations.add(
+          "time_zone", "must be an IANA name, such as Europe/Berlin", ViolationCode.NOT_TIME_ZONE);
     }
     var groups = seats.all().stream().map(group -> group.group().value()).toList();
     var ends = new HashMap<String, Long>();
@@ -88,7 +90,8 @@ record SalesQuery(
     var first = day(field + ".first_day", range.getFirstDay(), violations);
     var last = day(field + ".last_day", range.getLastDay(), violations);
     if (first.isPresent() && last.filter(first.get()::isAfter).isPresent()) {
-      violations.add(field + ".last_day", "must not be before the first day");
+      violations.add(
+          field + ".last_day", "must not be before the first day", ViolationCode.END_BEFORE_START);
     }
     return new Days(first, last);
   }

@@ -25,6 +25,7 @@ import dev.usher.directory.room.RoomStatus;
 import dev.usher.directory.room.RoomView;
 import dev.usher.directory.room.RoomView.Entrant;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
@@ -80,7 +81,13 @@ public final class RoomGrpcService {
       eventIds.add(ResourceNames.parse(event, "events", "room.events", call.fields()));
     }
     if (eventIds.isEmpty() || eventIds.size() > RoomLimits.MAX_EVENTS) {
-      call.fields().add("room.events", "must be 1 to " + RoomLimits.MAX_EVENTS + " events");
+      call.fields()
+          .add(
+              "room.events",
+              "must be 1 to " + RoomLimits.MAX_EVENTS + " events",
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              RoomLimits.MAX_EVENTS);
     }
     if (in.getRoom().hasCloseTime() && Timestamps.isValid(in.getRoom().getCloseTime())) {
       terms.setCloseTimeMillis(Timestamps.toMillis(in.getRoom().getCloseTime()));
@@ -129,7 +136,8 @@ public final class RoomGrpcService {
                   throw ApiErrors.invalidField(
                       ErrorReason.FIELD_INVALID,
                       "room.close_time",
-                      "must be before the sale of " + name + " ends");
+                      "must be before the sale of " + name + " ends",
+                      ViolationCode.ROOM_CLOSES_TOO_LATE);
                 }
               }
             });
@@ -196,7 +204,7 @@ public final class RoomGrpcService {
   private CompletionStage<Room> recordRound(RecordRoundRequest in, CallContext call) {
     var randomness = in.getRandomness().strip();
     if (in.getRound() <= 0) {
-      call.fields().add("round", "is required");
+      call.fields().add("round", "is required", ViolationCode.REQUIRED);
     }
     if (!randomness.matches("[0-9a-fA-F]{64}")) {
       call.fields()

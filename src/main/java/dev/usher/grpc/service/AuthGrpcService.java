@@ -31,6 +31,7 @@ import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
@@ -171,7 +172,7 @@ final class AuthGrpcService {
   private CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, CallContext call) {
     call.fields().limited("email", in.getEmail(), MAX_EMAIL_LENGTH);
     if (in.getGuests() && in.getEmail().isBlank()) {
-      call.fields().add("email", "is required to list guests");
+      call.fields().add("email", "is required to list guests", ViolationCode.REQUIRED);
     }
     var role =
         in.getRole() == dev.usher.api.auth.v1.Role.ROLE_UNSPECIFIED

@@ -18,6 +18,7 @@ import dev.usher.chat.ChatClient;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.understanding.PromoCodeMention;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
@@ -112,7 +113,7 @@ final class ChatbotGrpcService {
       call.fields().add("booking", "must be events/{event}/bookings/{booking}");
     }
     if (in.getConfirmed() && token.isEmpty()) {
-      call.fields().add("confirmation_token", "is required with confirmed");
+      call.fields().add("confirmation_token", "is required with confirmed", ViolationCode.REQUIRED);
     }
     var given =
         call.fields().limited("promo_code", in.getPromoCode(), PromoCodeRules.MAX_SPELLING_LENGTH);

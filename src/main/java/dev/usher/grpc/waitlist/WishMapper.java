@@ -2,6 +2,7 @@ package dev.usher.grpc.waitlist;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.waitlist.v1.Wish;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
@@ -19,7 +20,12 @@ final class WishMapper {
   /** Clears what makes no difference, so that wishes for the same seats share a queue. */
   static WishTerms terms(Wish wish, Violations violations) {
     if (wish.getCount() < 1 || wish.getCount() > ResourceNames.MAX_SEATS) {
-      violations.add("wish.count", "must be 1 to " + ResourceNames.MAX_SEATS + " seats");
+      violations.add(
+          "wish.count",
+          "must be 1 to " + ResourceNames.MAX_SEATS + " seats",
+          ViolationCode.OUT_OF_RANGE,
+          1,
+          ResourceNames.MAX_SEATS);
     }
     var category =
         violations.optionalName("wish.category", wish.getCategory(), SeatLimits.MAX_TEXT_LENGTH);

@@ -5,6 +5,7 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.Violations;
 import java.time.DateTimeException;
 import java.time.LocalDateTime;
@@ -107,7 +108,7 @@ final class JsonValueCheck {
           LocalDateTime.of(numbers[0], numbers[1], numbers[2], hour, numbers[4], numbers[5])
               .atOffset(ZoneOffset.ofHoursMinutes(numbers[6], numbers[7]));
       if (time.getYear() == 0) {
-        violations.add(path, "must be in the years 1 to 9999");
+        violations.add(path, "must be in the years 1 to 9999", ViolationCode.YEAR_OUT_OF_RANGE);
       }
     } catch (DateTimeException e) {
       violations.add(path, "is " + text + ", which does not exist; the order is year, month, day");

@@ -68,6 +68,7 @@ class PageCallsTest {
     assertThat(error.get("code").asText()).isEqualTo("invalid_argument");
     assertThat(error.at("/fields/0/field").asText()).isEqualTo("parent");
     assertThat(error.at("/fields/0/description").asText()).isNotEmpty();
+    assertThat(error.at("/fields/0/code").asText()).isEqualTo("INVALID");
   }
 
   @Test

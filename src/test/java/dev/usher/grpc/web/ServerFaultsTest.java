@@ -1,29 +1,46 @@
 package dev.usher.grpc.web;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.usher.grpc.web.WebModules.assertResults;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
+import dev.usher.error.ViolationCode;
+import java.util.EnumSet;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The staff pages translate what the server says against a field by phrases of its English. */
+/** The staff pages put the codes of violations into words. */
 class ServerFaultsTest {
-  private static final Path TABLE = Path.of("src/main/resources/web/staff/server-faults.js");
-  private static final Pattern ROW = Pattern.compile("(?m)^  \\[\\s*(['\"])(.+?)\\1,");
+  private static final String MODULE = "staff/violation-words.js";
 
   @Test
-  void theServerStillSaysEachPhraseThatHasATranslation() throws IOException {
-    var phrases = ROW.matcher(Files.readString(TABLE)).results().map(row -> row.group(2)).toList();
-    var server = new StringBuilder();
-    try (var files = Files.walk(Path.of("src/main/java"))) {
-      for (var file : files.filter(Files::isRegularFile).toList()) {
-        server.append(Files.readString(file));
-      }
-    }
+  void eachCodeHasWordsWithItsLimitsInBothLanguages() throws Exception {
+    var codes = EnumSet.complementOf(EnumSet.of(ViolationCode.INVALID));
+    assertResults(
+        MODULE,
+        """
+        const limits = (code) => ['en', 'de'].map((lang) =>
+          `[${(WORDS[code][lang].match(/(?<={)(min|max)/g) ?? []).join(', ')}]`);
+        """,
+        codes.stream()
+            .map(code -> "limits('%s') -> %2$s,%2$s\n".formatted(code, code.limits()))
+            .collect(
+                Collectors.joining("", "", "Object.keys(WORDS).length -> " + codes.size() + "\n")));
+  }
 
-    assertThat(phrases).contains("is required", "is in the past");
-    assertThat(phrases.stream().filter(phrase -> server.indexOf(phrase) < 0)).isEmpty();
+  @Test
+  void theDescriptionIsShownIfTheCodeOrItsLimitIsMissing() throws Exception {
+    assertResults(
+        MODULE,
+        """
+        const say = (code, max, lang = 'de') =>
+          Object.values(violationInWords({ code, max, description: 'lacks {max}' }, lang));
+        """,
+        """
+        say('TOO_MANY', '8') -> Höchstens 8 sind erlaubt.,de
+        say('TOO_MANY') -> lacks {max},en
+        say('') -> lacks {max},en
+        say('INVALID') -> lacks {max},en
+        say('OF_A_NEWER_NODE') -> lacks {max},en
+        say('PRICE_MISSING', '8', 'en') -> This lacks {max}.,en
+        """);
   }
 }
