@@ -42,7 +42,7 @@ public final class RequestRouter {
   public static final String REFLECTION = "grpc.reflection.v1alpha.ServerReflection";
 
   /** Flag and length before each message (gRPC over HTTP/2, "Length-Prefixed-Message"). */
-  static final int FRAME_HEADER_BYTES = 5;
+  public static final int FRAME_HEADER_BYTES = 5;
 
   /** One service's handler, as generated. */
   @FunctionalInterface

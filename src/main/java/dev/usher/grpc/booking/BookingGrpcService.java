@@ -43,7 +43,6 @@ public final class BookingGrpcService {
   private static final int MAX_SEATS_PAGE_SIZE = 5000;
 
   private final TicketCodeService ticketCodes;
-
   private final SeatWatch.WatchSettings watchSettings;
   private final BooleanSupplier isRush;
   private final DrainControl drainControl;

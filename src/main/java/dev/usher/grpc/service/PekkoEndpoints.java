@@ -15,7 +15,6 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.RpcRegistry;
-import dev.usher.grpc.UnaryFastPath;
 import dev.usher.grpc.policy.MethodPolicy;
 import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import java.lang.reflect.InvocationHandler;

@@ -1,4 +1,4 @@
-package dev.usher.grpc;
+package dev.usher.grpc.payment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

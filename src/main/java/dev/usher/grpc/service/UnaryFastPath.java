@@ -1,6 +1,9 @@
-package dev.usher.grpc;
+package dev.usher.grpc.service;
 
 import com.google.protobuf.Message;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.RpcRegistry;
 import io.grpc.MethodDescriptor;
 import java.nio.ByteOrder;
 import java.util.concurrent.CompletableFuture;
@@ -24,13 +27,13 @@ import org.apache.pekko.util.ByteString;
  *
  * @param handler serves all other requests: other methods, messages in parts, and malformed frames
  */
-public record UnaryFastPath(
+record UnaryFastPath(
     RequestRouter.Handler handler,
     RpcRegistry rpcs,
     ExceptionMapper exceptionMapper,
     ActorSystem<?> system) {
 
-  public <Q extends Message, R> UnaryFastPath with(
+  <Q extends Message, R> UnaryFastPath with(
       MethodDescriptor<Q, R> method,
       ProtobufSerializer<Q> requests,
       ProtobufSerializer<R> responses) {

@@ -1,4 +1,4 @@
-package dev.usher.grpc;
+package dev.usher.grpc.payment;
 
 import dev.usher.payment.PaymentWebhookHandler;
 import java.util.Optional;

@@ -1,5 +1,6 @@
-package dev.usher.grpc;
+package dev.usher.grpc.service;
 
+import dev.usher.grpc.RequestRouter;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -15,7 +16,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * behind them. When the queue is full the response is a plain 429, which gRPC clients see as
  * UNAVAILABLE.
  */
-public final class BusyCallerQueue implements RequestRouter.Handler {
+final class BusyCallerQueue implements RequestRouter.Handler {
   /** A full queue takes 64 MiB if every body has 128 KiB, the most that arrives in one piece. */
   static final int MAX_WAITING = 512;
 
@@ -31,7 +32,7 @@ public final class BusyCallerQueue implements RequestRouter.Handler {
   private final Executor thread;
   private final ActorSystem<?> system;
 
-  public BusyCallerQueue(RequestRouter.Handler handler, Executor thread, ActorSystem<?> system) {
+  BusyCallerQueue(RequestRouter.Handler handler, Executor thread, ActorSystem<?> system) {
     this.handler = handler;
     this.thread = thread;
     this.system = system;

@@ -1,4 +1,4 @@
-package dev.usher.grpc;
+package dev.usher.grpc.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
