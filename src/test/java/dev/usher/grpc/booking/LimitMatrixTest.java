@@ -41,7 +41,7 @@ class LimitMatrixTest {
       GUESTS_HOLD     x       .     x    x    x         x    x     x      x     x     x
       ASSISTANT       x       x     .    .    x         x    x     x      x     x     x
       CHANGE_OF_HOLD  .       .     x    x    .         .    .     .      .     .     .
-      BOOKING_OF_HOLD o       o     .    .    .         o    x     o      x     .     x
+      BOOKING_OF_HOLD o       o     .    .    .         o    o     o      o     .     x
       BOOKING         x       x     x    x    x         x    x     x      x     x     x
       THREE_D_SECURE  x       x     x    x    x         x    x     x      x     x     x
       LOGIN           .       x     .    .    .         .    .     .      .     .     .
