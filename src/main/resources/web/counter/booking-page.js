@@ -1,5 +1,8 @@
 /** One booking at the counter: take its payment, return tickets, pay out, print. */
-import { lastPart } from '../shared/ids.js';
+
+import { BookingBadge } from '../office/booking-parts.js';
+import { can, hasSeats } from '../shared/booking-status.js';
+import { bookingName, lastPart } from '../shared/ids.js';
 import { Lazy } from '../shared/page-loader.js';
 import { html, useState } from '../shared/preact.js';
 import { site } from '../shared/site.js';
@@ -8,9 +11,9 @@ import { dateAndTime, difference, isFree, money, w } from '../shared/words.js';
 import { api, maySee, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { CheckField, Switch, useValues } from '../staff/fields.js';
-import { Badge, Card, Facts, Loaded } from '../staff/layout.js';
+import { Card, Facts, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
-import { s, when } from '../staff/words.js';
+import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
 import {
   CashGiven,
@@ -47,7 +50,7 @@ export const CounterBookingPage = ({ id, booking }) => html`
 /** @type {(parent: string, id: string) => Promise<{ booking: BookingJson, event: EventJson, names: Map<string, string> }>} */
 async function load(parent, id) {
   const [booking, event, { map }] = await Promise.all([
-    api(BOOKING, 'GetBooking', { name: `${parent}/bookings/${id}` }),
+    api(BOOKING, 'GetBooking', { name: bookingName(lastPart(parent), id) }),
     api('catalog.CatalogService', 'GetEvent', { name: parent }),
     api(BOOKING, 'ListSeats', { parent, mapOnly: true }),
   ]);
@@ -72,13 +75,13 @@ function LiveBooking({ parent, id, shift }) {
 /** @param {Omit<BookingProps, 'seats'> & { names: Map<string, string> }} given */
 function Details({ names, ...given }) {
   const { booking, event } = given;
-  const { counter = {}, state, lines = [] } = booking;
-  const valid = state === 'STATE_CANCELLED' ? [] : (booking.seats ?? []);
+  const { counter = {}, lines = [] } = booking;
+  const valid = hasSeats(booking) ? (booking.seats ?? []) : [];
   const [seats, setSeats] = useState(valid);
   const [Open, setOpen] = useState(/** @type {unknown} */ (undefined));
   const props = { ...given, seats };
   const buttons = useFirstControl('button');
-  const due = counter.paymentDue ?? counter.payoutDue;
+  const due = can(booking, 'ACTION_PAY') ? counter.paymentDue : can(booking, 'ACTION_PAY_OUT') && counter.payoutDue;
   const methods = counter.payments?.map(({ method = '' }) => Reflect.get(t.methods, method)).join(', ');
   /** @type {FactRows} */
   const facts = [
@@ -88,10 +91,7 @@ function Details({ names, ...given }) {
     counter.payoutDue && [t.payouts, money(counter.payoutDue)],
     [t.receipts, booking.receipts?.map(({ number }) => number).join(', ')],
   ];
-  const badge = booking.exchanged
-    ? html`<${Badge}>${s.exchanged}<//>`
-    : html`
-    <${Badge} tone=${state === 'STATE_CONFIRMED' ? 'good' : state === 'STATE_CANCELLED' ? 'bad' : 'warn'}>${counter.lapsed ? t.lapsed : Reflect.get(t.states, state ?? '')}<//>`;
+  const badge = html`<${BookingBadge} booking=${booking} />`;
   return html`
     <div class="counter-booking">
       <${Card} title="${t.booking} ${booking.number}" text="${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}" actions=${badge}>
@@ -110,8 +110,8 @@ function Details({ names, ...given }) {
         <${Facts} rows=${facts} />
         <div class="cluster" ref=${buttons.ref}>
           ${due && html`<button class="primary" onClick=${() => setOpen(() => MoneyDialog)}>${counter.paymentDue ? t.takePayment : t.payOut}: ${money(due)}</button>`}
-          ${(booking.tickets || booking.receipts) && html`<${PrintButton} booking=${booking} />`}
-          ${valid.length > 0 && html`<button class="quiet" disabled=${seats.length === 0} onClick=${() => setOpen(() => ReturnDialog)}>${t.giveBack}</button>`}
+          ${can(booking, 'ACTION_PRINT') && html`<${PrintButton} booking=${booking} />`}
+          ${can(booking, 'ACTION_TAKE_BACK') && html`<button class="quiet" disabled=${seats.length === 0} onClick=${() => setOpen(() => ReturnDialog)}>${t.giveBack}</button>`}
           ${site.pages.filter((row) => row.slot === 'counter-booking' && maySee(row)).map((row) => html`<${Lazy} ...${row} props=${props} />`)}
         </div>
       <//>

@@ -1,6 +1,8 @@
 /** Exchanges tickets of a booking: choose the event and the seats, see the sums, settle the difference, print. */
+
 import { listEvents } from '../office/catalog.js';
-import { lastPart, newRequestId } from '../shared/ids.js';
+import { can } from '../shared/booking-status.js';
+import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -110,8 +112,8 @@ const problems = () => ({ ...t.problems, ...x.problems });
 const ticked = new Map();
 
 /** @param {{ booking: BookingJson, seats?: string[] }} props begins an exchange, and leads to the other side of earlier ones */
-export const ExchangeLinks = ({ booking: { name, tickets, exchangedFrom, exchanges = [] }, seats }) => html`
-  ${tickets && html`<a class="button quiet" href="${counterPath({ name })}/exchange" onClick=${() => ticked.set(name, seats)}>${x.begin}</a>`}
+export const ExchangeLinks = ({ booking, booking: { name, exchangedFrom, exchanges = [] }, seats }) => html`
+  ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="${counterPath({ name })}/exchange" onClick=${() => ticked.set(name, seats)}>${x.begin}</a>`}
   ${exchangedFrom && html`<a href=${counterPath({ name: exchangedFrom })}>${x.from}</a>`}
   ${exchanges.map(({ newBooking, locked }) => !locked && html`<a href=${counterPath({ name: newBooking })}>${x.into}</a>`)}`;
 
@@ -119,7 +121,7 @@ export const ExchangeLinks = ({ booking: { name, tickets, exchangedFrom, exchang
 export function ExchangePage({ id, booking }) {
   const loaded = useLoaded(async () => {
     const [old, events] = await Promise.all([
-      api('booking.BookingService', 'GetBooking', { name: `events/${id}/bookings/${booking}`, includeSeats: true }),
+      api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking), includeSeats: true }),
       listEvents({}),
     ]);
     return { old, events };

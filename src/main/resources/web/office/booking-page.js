@@ -1,12 +1,15 @@
 /** One booking: who bought what, its money, mail and history, and what staff can do with it. */
+
 import { useAction } from '../shared/action.js';
+import { can, isValid } from '../shared/booking-status.js';
 import { savePdf } from '../shared/download.js';
+import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { t as buyerWords } from '../shared/receipt-buyer-words.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, difference, isFree, language } from '../shared/words.js';
+import { dateAndTime, isFree, language } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
@@ -42,6 +45,13 @@ const DIALOGS = {
   receiptBuyer: ReceiptBuyerDialog,
 };
 
+const BUTTONS = /** @type {const} */ ([
+  ['move', 'ACTION_MOVE'],
+  ['reissue', 'ACTION_REISSUE'],
+  ['credit', 'ACTION_CREDIT'],
+  ['giveBack', 'ACTION_TAKE_BACK'],
+]);
+
 /** A ticket names only its present seat, and the history also has former ones. @param {string} event */
 async function loadPlaces(event) {
   const sale = new Sale(event);
@@ -61,7 +71,7 @@ async function load(name) {
 /** @param {{ event: string, booking: string }} props */
 export function BookingPage({ event, booking }) {
   const { value: places } = useLoaded(() => loadPlaces(`events/${event}`), []);
-  const state = useLoaded(() => load(`events/${event}/bookings/${booking}`), []);
+  const state = useLoaded(() => load(bookingName(event, booking)), []);
   // The page stays in sight while it loads again, so that the focus stays too.
   const [last, setLast] = useState(state.value);
   useEffect(() => state.value && setLast(state.value), [state.value]);
@@ -87,8 +97,8 @@ function Booking({ shown, reload }) {
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
       back=${{ href: `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
-      ${booking.tickets && hasRole('BOX_OFFICE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
-      <${Actions} ...${part} />
+      ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
+      ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
     <//>
     ${
       booking.refundFailed &&
@@ -109,22 +119,6 @@ function Booking({ shown, reload }) {
 }
 
 /** @param {Part} props */
-function Actions({ booking: { state, captured, lines }, open }) {
-  const isCredited = lines?.every(({ sold, credited }) => isFree(difference(sold?.price, credited)));
-  const isValid = state === 'STATE_CONFIRMED';
-  /** @type {['move' | 'reissue' | 'credit' | 'giveBack', boolean][]} */
-  const all = [
-    ['move', isValid && hasRole('BOX_OFFICE')],
-    ['reissue', isValid && hasRole('BOX_OFFICE')],
-    ['credit', !isFree(captured) && !isCredited && hasRole('FINANCE')],
-    ['giveBack', isValid || state === 'STATE_RESERVED' || state === 'STATE_COMMITTED'],
-  ];
-  return all.map(
-    ([name, isOffered]) => isOffered && html`<button class="quiet" onClick=${open(name)}>${b[name]}</button>`,
-  );
-}
-
-/** @param {Part} props */
 function Tickets({ booking, event }) {
   /** @param {BookingLineJson} line */
   const stateOf = ({ sold, returned }) => {
@@ -132,7 +126,7 @@ function Tickets({ booking, event }) {
     if (returned) return html`<${Badge}>${b.returned}<//>`;
     if (ticket?.redeemTime)
       return html`<${Badge} tone="accent">${b.letInAt(when(ticket.redeemTime, event?.timeZone))}<//>`;
-    const admits = ticket && !booking.ticketBlock;
+    const admits = ticket && isValid(booking);
     return html`
       <${Badge} tone=${admits ? 'good' : 'warn'}>${admits ? b.valid : b.notValid}<//>
       ${ticket?.transferred && html`<small>${b.sentTo(ticket.recipientEmail ?? b.erased)}</small>`}`;
@@ -197,10 +191,10 @@ function Money({ booking, buyer, open }) {
         [b.payBy, counter.paymentDue && when(counter.payByTime, houseZone())],
       ]} />
       ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
-      ${(counter.payoutDue || counter.paymentDue) && hasRole('BOX_OFFICE') && html`<a class="button quiet" href="/counter/${name}">${b.toCounter}</a>`}
+      ${(can(booking, 'ACTION_PAY') || can(booking, 'ACTION_PAY_OUT')) && html`<a class="button quiet" href="/counter/${name}">${b.toCounter}</a>`}
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
       ${
-        (documents.length > 0 || booking.tickets) &&
+        can(booking, 'ACTION_PRINT') &&
         html`<button class="quiet" aria-busy=${pdf.isBusy} onClick=${pdf.run}><${Icon} name="download" />${b.pdf}</button>`
       }
       ${documents.length > 0 && !buyer?.erased && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
@@ -209,9 +203,11 @@ function Money({ booking, buyer, open }) {
 }
 
 /** @param {Part} props */
-function Mail({ booking: { mailProblem, state }, buyer = {}, open }) {
+function Mail({ booking, buyer = {}, open }) {
+  const { mailProblem } = booking;
   const { failed, status = '', problemTime } = mailProblem ?? {};
-  const canSend = state === 'STATE_CONFIRMED' && hasRole('BOX_OFFICE') && (buyer.email || buyer.guest);
+  // The dialog also corrects a guest's address, which needs no valid ticket.
+  const canSend = buyer.guest ? booking.tickets && hasRole('BOX_OFFICE') : buyer.email && can(booking, 'ACTION_RESEND');
   return html`
     <${Card} title=${b.mail}>
       ${

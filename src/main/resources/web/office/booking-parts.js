@@ -1,9 +1,10 @@
 /** How lists and pages of the office show people, events and bookings. */
+import { isValid, statusOf } from '../shared/booking-status.js';
 import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, isFree } from '../shared/words.js';
 import { Badge } from '../staff/layout.js';
-import { s, when } from '../staff/words.js';
+import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
 
@@ -15,6 +16,7 @@ import { b } from './booking-words.js';
 /** @typedef {BookingJson & { places?: Map<string | undefined, object> }} PlacedBooking with its plan's seats by id */
 
 const MAX_LISTED_SEATS = 3;
+const TONES = { STATUS_CHARGING: 'warn', STATUS_RESERVED: 'warn', STATUS_DISPUTED: 'bad', STATUS_REFUNDED: 'bad' };
 
 /** @param {PersonJson} [person] */
 export const nameOf = ({ displayName, email, erased } = {}) => displayName || email || (erased ? b.erased : b.unknown);
@@ -44,16 +46,10 @@ export function seatText(booking, seat = '') {
 export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name }) => lastPart(name) === lastPart(seat));
 
 /** @param {{ booking: BookingJson }} props */
-export function BookingBadge({ booking: { state = 'STATE_UNSPECIFIED', lines = [], total, ticketBlock, exchanged } }) {
-  if (ticketBlock)
-    return html`<${Badge} tone="bad">${ticketBlock === 'TICKET_BLOCK_DISPUTED' ? b.disputed : b.paidBack}<//>`;
-  if (exchanged) return html`<${Badge}>${s.exchanged}<//>`;
-  if (state !== 'STATE_CONFIRMED') {
-    const isOver = state === 'STATE_CANCELLED' || state === 'STATE_PAYMENT_FAILED';
-    return html`<${Badge} tone=${isOver ? undefined : 'warn'}>${Reflect.get(b.states, state) ?? b.states.STATE_COMMITTED}<//>`;
-  }
-  const text = lines.some(({ returned }) => returned) ? b.partlyReturned : isFree(total) ? b.given : b.states[state];
-  return html`<${Badge} tone="good">${text}<//>`;
+export function BookingBadge({ booking }) {
+  const status = statusOf(booking);
+  const text = status === 'STATUS_CONFIRMED' && isFree(booking.total) ? b.given : Reflect.get(b.statuses, status);
+  return html`<${Badge} tone=${isValid(booking) ? 'good' : Reflect.get(TONES, status)}>${text}<//>`;
 }
 
 /** @returns {Record<'number' | 'seats' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */

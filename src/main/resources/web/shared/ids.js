@@ -6,3 +6,5 @@ export function newRequestId() {
 
 /** The last part of a name, for example `hamlet` of `events/hamlet`. */
 export const lastPart = (name) => name.slice(name.lastIndexOf('/') + 1);
+
+export const bookingName = (eventId, bookingId) => `events/${eventId}/bookings/${bookingId}`;

@@ -1,4 +1,5 @@
 /** Sends messages to the assistant. Anybody can ask; a session is made only when seats are to be held. */
+import { bookingName } from '../shared/ids.js';
 import { call } from '../shared/rpc.js';
 import { isAccount, setUser, user, withBuyer, withSession } from '../shared/session.js';
 import { eventsOfCode, promoCode } from './kept-code.js';
@@ -15,7 +16,7 @@ export function shownAt(path) {
   if (!id || (area !== 'events' && area !== 'tickets')) return {};
   const event = `events/${id}`;
   const booking = area === 'tickets' ? second : second === 'bookings' && third;
-  return booking ? { event, booking: `${event}/bookings/${booking}` } : { event };
+  return booking ? { event, booking: bookingName(id, booking) } : { event };
 }
 
 /**

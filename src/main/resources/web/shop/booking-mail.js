@@ -1,5 +1,7 @@
 /** What a booking's page says about its mail, and "Wrong address?" for the guest who has just bought it. */
+
 import { useAction } from '../shared/action.js';
+import { isValid } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
@@ -23,7 +25,8 @@ const MAIL_NEWS_MS = 3_600_000;
 const focus = (/** @type {HTMLElement | null} */ element) => element?.focus();
 
 /** @param {{ booking: BookingJson, source: BookingSource, isLive: boolean }} props */
-export function MailFacts({ booking: { name, mailProblem, createTime = '', user: buyer, state }, source, isLive }) {
+export function MailFacts({ booking, source, isLive }) {
+  const { name, mailProblem, createTime = '', user: buyer } = booking;
   const reader = /** @type {UserJson | null} */ (useStore(user));
   const hasMail = useHasMail();
   const isBuyer = hasMail && isLive && Boolean(reader) && reader?.name === buyer;
@@ -34,7 +37,7 @@ export function MailFacts({ booking: { name, mailProblem, createTime = '', user:
   );
   const [corrected, setCorrected] = useState('');
   const email = isBuyer ? corrected || stored : '';
-  const isConfirmed = state === 'STATE_CONFIRMED';
+  const isConfirmed = isValid(booking);
   const correction =
     email &&
     isConfirmed &&

@@ -1,11 +1,13 @@
 /** A booking with its tickets: for its buyer, for whoever has its link, and for a friend who was sent some. */
+import { can, isUnfinished, isValid, statusOf } from '../shared/booking-status.js';
+import { bookingName } from '../shared/ids.js';
 import { html, useEffect, useRef } from '../shared/preact.js';
 import { Downloads, FindTickets, KeptCopy, MoneyFacts, NewBookings, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
 import { MailFacts } from './booking-mail.js';
 import { useBooking } from './booking-source.js';
 import { EventFacts } from './event-facts.js';
-import { CancelledNote, MovedNote, isCancelled } from './event-status.js';
-import { cancelPayment, isUnfinished } from './holds.js';
+import { CancelledNote, MovedNote } from './event-status.js';
+import { cancelPayment } from './holds.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { UnfinishedPayment } from './payment-status.js';
@@ -17,11 +19,11 @@ import { t } from './ticket-words.js';
 import { SendTicket } from './transfer.js';
 import { price, translated, w } from '../shared/words.js';
 
-export const BookingPage = ({ id, booking }) => html`<${Watched} name="events/${id}/bookings/${booking}" token="" />`;
+export const BookingPage = ({ id, booking }) => html`<${Watched} name=${bookingName(id, booking)} token="" />`;
 
 /** The page of a mailed link, which has its token after the `#`. */
 export function LinkedBookingPage({ id, booking }) {
-  const name = `events/${id}/bookings/${booking}`;
+  const name = bookingName(id, booking);
   const token = useRef('');
   // The skip link changes the fragment too, and a reload needs the token.
   if (location.hash === '#main') history.replaceState(null, '', `#${token.current}`);
@@ -55,7 +57,8 @@ const Closed = ({ error, retry }) => html`
 function Booking(props) {
   const { copy, source, isLive } = props;
   const { booking, event } = copy;
-  const { state, tickets = [] } = booking;
+  const { tickets = [] } = booking;
+  const status = statusOf(booking, event);
   // The hold also says how the payment ended if it never becomes a booking.
   const checkout = isUnfinished(booking) && booking.hold;
   useEffect(() => {
@@ -71,15 +74,20 @@ function Booking(props) {
       <${UnfinishedPayment} payment=${booking} cancelLabel=${w.cancelPayment}
         onCancel=${() => cancelPayment(booking).finally(source.refresh)} />`;
   }
-  if (booking.exchanged) return html`<${Over} ...${copy} title=${t.exchanged} />`;
-  if (isCancelled(event)) return html`<${CalledOff} ...${copy} />`;
-  if (state === 'STATE_CANCELLED') return html`<${Over} ...${copy} title=${w.cancelled} />`;
-  if (state === 'STATE_PAYMENT_FAILED') return html`<${Over} ...${copy} title=${w.paymentFailed} />`;
-  if (booking.ticketBlock) return html`<${Over} ...${copy} title=${w.ticketsBlocked} />`;
-  const isConfirmed = state === 'STATE_CONFIRMED';
+  if (status === 'STATUS_EVENT_CANCELLED') return html`<${CalledOff} ...${copy} />`;
+  const end = {
+    STATUS_EXCHANGED: t.exchanged,
+    STATUS_DISPUTED: w.ticketsBlocked,
+    STATUS_REFUNDED: w.ticketsBlocked,
+    STATUS_CANCELLED: w.cancelled,
+    STATUS_LAPSED: w.cancelled,
+    STATUS_NOT_PAID: w.paymentFailed,
+  }[status];
+  if (end) return html`<${Over} ...${copy} title=${end} />`;
+  const isConfirmed = isValid(booking);
   return html`
     <header class="confirmation no-print">
-      <${Status} booking=${booking} />
+      ${isConfirmed && html`<${Status} booking=${booking} />`}
       <${Title}>${isConfirmed && !isPast(event) ? w.enjoy(translated(event.displayName)) : translated(event.displayName)}<//>
       ${!isConfirmed && html`<${EventFacts} event=${event} />`}
       <${MoneyFacts} booking=${booking} />
@@ -88,7 +96,7 @@ function Booking(props) {
     </header>
     <${MovedNote} event=${event} />
     <${Downloads} ...${props} />
-    ${state === 'STATE_COMMITTED' && html`<${Waiting} lines=${3} />`}
+    ${status === 'STATUS_CHARGING' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
       ${tickets.map(
         (ticket) => html`
@@ -98,12 +106,7 @@ function Booking(props) {
         </li>`,
       )}
     </ul>
-    ${
-      isLive &&
-      state !== 'STATE_COMMITTED' &&
-      !booking.received &&
-      html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} isOffered=${tickets.every(isUnspent)} />`
-    }`;
+    ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} />`}`;
 }
 
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;
@@ -115,12 +118,8 @@ function TicketActions({ copy: { booking, event }, source, ticket, hasMail }) {
   const returned = ticket.seat?.companionOf ? [seatOf(ticket)] : party;
   return html`
     <div class="ticket-actions no-print">
-      ${hasMail && !isPast(event) && html`<${SendTicket} source=${source} seats=${party} />`}
-      ${
-        !booking.received &&
-        booking.tickets.length > returned.length &&
-        html`<${ReturnTicket} event=${event} source=${source} seats=${returned} />`
-      }
+      ${hasMail && can(booking, 'ACTION_SEND_ON') && !isPast(event) && html`<${SendTicket} source=${source} seats=${party} />`}
+      ${booking.tickets.length > returned.length && html`<${ReturnTicket} booking=${booking} source=${source} seats=${returned} />`}
     </div>`;
 }
 

@@ -1,5 +1,7 @@
 /** What stands around the tickets of a booking: confirmation, downloads, receipts, and the copy on this device. */
+
 import { useAction } from '../shared/action.js';
+import { hasSeats, isValid } from '../shared/booking-status.js';
 import { saveFile, savePdf } from '../shared/download.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
@@ -20,18 +22,16 @@ import { t } from './ticket-words.js';
 export const useHasMail = () => Boolean(useLoaded(sendsMail, []).value);
 
 /** @param {{ booking: BookingJson }} props */
-export function Status({ booking: { state, received, captured } }) {
-  if (state !== 'STATE_CONFIRMED') return null;
+export function Status({ booking: { received, captured } }) {
   return html`<p class="booking-status">${received ? t.received : isFree(captured) ? t.booked : t.paid}</p>`;
 }
 
 /** @param {{ booking: BookingJson }} props */
 export function MoneyFacts({ booking }) {
-  const { state, received, total, number } = booking;
-  const isValid = state === 'STATE_CONFIRMED' && !booking.ticketBlock;
+  const { received, total, number } = booking;
   const sentences = received
-    ? [isValid ? t.receivedText : state === 'STATE_CANCELLED' ? t.takenBack : '']
-    : isValid && isFree(total)
+    ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
+    : isValid(booking) && isFree(total)
       ? [t.free]
       : describeMoney(booking);
   return html`

@@ -1,10 +1,10 @@
 /** Reads a booking by its link or the session, keeps it on this device, and falls back on that copy. */
+import { hasSeats, statusOf } from '../shared/booking-status.js';
 import { forgetBooking, keepBooking, keptBookings } from '../shared/kept-bookings.js';
 import { useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { user, withSession } from '../shared/session.js';
-import { isCancelled } from './event-status.js';
-import { eventOf, hasSeats, isUnfinished } from './holds.js';
+import { eventOf } from './holds.js';
 
 /** @import { BookingCopy } from '../shared/kept-bookings.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -173,8 +173,9 @@ function pollMs({ copy, error }) {
   if (!copy || error?.code === 'unauthenticated') return 0;
   if (error) return POLL_MS;
   const { booking, event } = copy;
-  const isBeingCancelled = isCancelled(event) && booking.state === 'STATE_CONFIRMED';
-  if (booking.state === 'STATE_COMMITTED' || isUnfinished(booking) || isBeingCancelled) return BUSY_POLL_MS;
+  const status = statusOf(booking, event);
+  const isBeingCancelled = status === 'STATUS_EVENT_CANCELLED' && hasSeats(booking);
+  if (status === 'STATUS_PAYING' || status === 'STATUS_CHARGING' || isBeingCancelled) return BUSY_POLL_MS;
   return booking.refundPending && !booking.refundFailed && !booking.counter?.payoutDue ? POLL_MS : 0;
 }
 

@@ -1,10 +1,10 @@
 /** The buyer's bookings and unfinished payments, and those kept on this device. The next event is first. */
+import { isUnfinished, statusOf } from '../shared/booking-status.js';
 import { html } from '../shared/preact.js';
 import { useHasMail } from './booking-parts.js';
-import { isCancelled } from './event-status.js';
 import { loadEvents } from './programme.js';
 import { counterWords } from './payment-status.js';
-import { eventOf, hasSeats, isUnfinished, listPurchases, reservations } from './holds.js';
+import { eventOf, listPurchases, reservations } from './holds.js';
 import { lastPart } from '../shared/ids.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
@@ -39,8 +39,19 @@ function merge(loaded, copies) {
   ].sort((a, b) => Date.parse(a.event.startTime) - Date.parse(b.event.startTime));
 }
 
-const isAhead = ({ booking, event }) =>
-  isUnfinished(booking) || (hasSeats(booking) && !booking.ticketBlock && !isCancelled(event) && !isPast(event));
+/** Nothing for a booking that goes on. */
+const endOf = ({ booking, event }) =>
+  ({
+    STATUS_EXCHANGED: t.exchanged,
+    STATUS_EVENT_CANCELLED: w.eventCancelledShort,
+    STATUS_DISPUTED: w.notValid,
+    STATUS_REFUNDED: w.notValid,
+    STATUS_CANCELLED: w.cancelled,
+    STATUS_LAPSED: w.cancelled,
+    STATUS_NOT_PAID: w.paymentFailed,
+  })[statusOf(booking, event)];
+
+const isAhead = (row) => isUnfinished(row.booking) || !(endOf(row) || isPast(row.event));
 
 export function BookingsPage() {
   // Read again when the payment of a reservation begins or ends.
@@ -91,15 +102,9 @@ const Rows = ({ title, rows }) =>
     <ul class="programme">${rows.map((row) => html`<li key=${addressOf(row)}><${BookingLink} ...${row} /></li>`)}</ul>
   </section>`;
 
-function statusOf(booking, event) {
-  if (booking.exchanged) return t.exchanged;
-  if (isCancelled(event)) return w.eventCancelledShort;
-  if (isUnfinished(booking)) return w.paymentUnfinished;
-  if (booking.ticketBlock) return w.notValid;
-  if (booking.state === 'STATE_RESERVED') return counterWords.reserved;
-  if (hasSeats(booking)) return w.tickets(booking.seats.length);
-  return booking.state === 'STATE_CANCELLED' ? w.cancelled : w.paymentFailed;
-}
+const progressOf = (booking) =>
+  ({ STATUS_PAYING: w.paymentUnfinished, STATUS_RESERVED: counterWords.reserved })[statusOf(booking)] ??
+  w.tickets(booking.seats.length);
 
 function BookingLink(row) {
   const { booking, event, isKept } = row;
@@ -113,7 +118,7 @@ function BookingLink(row) {
         <span>${[booking.number, isKept && isAhead(row) && t.onDevice].filter(Boolean).join(' · ')}</span>
       </span>
       <span class="price">
-        ${statusOf(booking, event)}
+        ${endOf(row) ?? progressOf(booking)}
         <small>${booking.received ? t.received : price(booking.total)}</small>
       </span>
     </a>`;

@@ -1,5 +1,7 @@
 /** The address of a hold: the reserved seats and their payment, or what became of them. */
+
 import { useAction } from '../shared/action.js';
+import { isUnfinished } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
 import { Lazy } from '../shared/page-loader.js';
 import { announce, Note, Refusal, Title, Waiting } from '../shared/parts.js';
@@ -12,7 +14,7 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { EventFacts, useSale } from './event-facts.js';
-import { isUnfinished, timeLeftMs, useTimeLeft } from './holds.js';
+import { timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';

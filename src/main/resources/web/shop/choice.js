@@ -1,8 +1,9 @@
 /** The seats that the buyer has chosen and not reserved yet, and those that are the buyer's already. */
+import { hasSeats } from '../shared/booking-status.js';
 import { useEffect, useMemo, useState } from '../shared/preact.js';
 import { user } from '../shared/session.js';
 import { Store, useStore } from '../shared/store.js';
-import { eventOf, hasSeats, listBookings, reservations, UNREAD } from './holds.js';
+import { eventOf, listBookings, reservations, UNREAD } from './holds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */

@@ -13,12 +13,6 @@ const BUSY_POLL_MS = 3_000;
 /** @param {{ name?: string }} resource a hold or booking */
 export const eventOf = ({ name = '' }) => name.split('/', 2).join('/');
 
-/** @param {BookingJson} booking */
-export const isUnfinished = ({ state }) => state === 'STATE_AUTHORIZING' || state === 'STATE_PAYMENT_UNKNOWN';
-
-/** @param {BookingJson} booking */
-export const hasSeats = ({ state }) => ['STATE_COMMITTED', 'STATE_CONFIRMED', 'STATE_RESERVED'].includes(state ?? '');
-
 /**
  * By the server's clock. Only the server can say that a hold has ended.
  *

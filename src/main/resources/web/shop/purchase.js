@@ -7,11 +7,12 @@
  *   purchase.pay({ providerPaymentMethod: 'pm_…' });
  *   purchase.close();
  */
+import { isUnfinished, statusOf } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
 import { CallError, call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { Store } from '../shared/store.js';
-import { cancelPayment, isUnfinished, readHold, releaseHold, timeLeftMs } from './holds.js';
+import { cancelPayment, readHold, releaseHold, timeLeftMs } from './holds.js';
 
 /** @import { BookingJson, CreateBookingRequestJson, HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 
@@ -173,7 +174,7 @@ export class Purchase extends Store {
 
   /** @param {BookingJson} answer */
   #answered(answer) {
-    if (answer.state === 'STATE_CANCELLED') this.#refused({ reason: 'PAYMENT_CANCELLED' });
+    if (statusOf(answer) === 'STATUS_CANCELLED') this.#refused({ reason: 'PAYMENT_CANCELLED' });
     else this.#update({ answer, obstacle: undefined });
     if (!isUnfinished(answer)) this.#forgetOrder();
   }

@@ -1,7 +1,6 @@
 /** Apart from the other details of an event, because the checkout needs only this. */
 import { serverNow } from '../shared/rpc.js';
 import { dateAndTime, isFree } from '../shared/words.js';
-import { paidPrices } from './programme.js';
 import { t } from './programme-words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -18,7 +17,7 @@ export function returnRule(event) {
   const rule = [
     isOpen ? until : t.noReturns,
     isOpen && keepFeeOnReturn && !isFree(fee) && t.feeStays,
-    paidPrices([event]).length > 0 && t.ifCancelled,
+    event.prices?.some(({ price }) => !isFree(price)) && t.ifCancelled,
   ];
   return rule.filter(Boolean).join(' ');
 }

@@ -1,19 +1,17 @@
 /** Giving back one ticket or the whole booking. The buyer first sees the sum that the server would refund. */
+
 import { useAction } from '../shared/action.js';
+import { can } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
-import { call, serverNow } from '../shared/rpc.js';
+import { call } from '../shared/rpc.js';
 import { difference, isFree, money, w } from '../shared/words.js';
-import { returnEndMs } from './ticket.js';
 import { t } from './ticket-words.js';
 
 /** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { BookingSource } from './booking-source.js' */
-
-/** @param {EventJson} event */
-const isOpen = (event) => returnEndMs(event) > serverNow();
 
 /**
  * @param {BookingSource} source
@@ -26,17 +24,17 @@ async function returnTickets({ name, authorized }, request) {
   return answer.credit ?? {};
 }
 
-/** @param {{ event: EventJson, source: BookingSource, seats: string[] }} props */
-export function ReturnTicket({ event, source, seats }) {
+/** @param {{ booking: BookingJson, source: BookingSource, seats: string[] }} props */
+export function ReturnTicket({ booking, source, seats }) {
   const quote = () => returnTickets(source, { seats, validateOnly: true });
   const giveBack = (/** @type {string} */ requestId) => returnTickets(source, { seats, requestId });
   const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
   return html`
-    <${Giving} isOffered=${isOpen(event)} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
+    <${Giving} isOffered=${can(booking, 'ACTION_RETURN')} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
 }
 
-/** @param {{ booking: BookingJson, event: EventJson, source: BookingSource, isOffered: boolean }} props */
-export function CancelBooking({ booking, event, source, isOffered }) {
+/** @param {{ booking: BookingJson, event: EventJson, source: BookingSource }} props */
+export function CancelBooking({ booking, event, source }) {
   const { name, captured, refunded, refundPending, seats = [] } = booking;
   // Without kept fees, all that is left goes back. That needs no call, which an older node would refuse.
   const whole = async () =>
@@ -54,7 +52,7 @@ export function CancelBooking({ booking, event, source, isOffered }) {
     done: w.cancelled,
   };
   return html`
-    <${Giving} isOffered=${isOffered && isOpen(event)} quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
+    <${Giving} isOffered=${can(booking, 'ACTION_CANCEL')} quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
       words=${words} />`;
 }
 

@@ -27,11 +27,11 @@ import { t } from './ticket-words.js';
 export const seatOf = ({ name = '' }) => name.replace(/bookings\/.*\//, 'seats/');
 
 /**
- * When buyers can no longer return tickets. Only for what the page offers; the server decides.
+ * When buyers can no longer return tickets. Only for the small print; the server decides.
  *
  * @param {EventJson} event
  */
-export const returnEndMs = ({ startTime = '', refundEndTime = startTime, moveReturnEndTime = refundEndTime }) =>
+const returnEndMs = ({ startTime = '', refundEndTime = startTime, moveReturnEndTime = refundEndTime }) =>
   Math.max(Date.parse(refundEndTime), Date.parse(moveReturnEndTime));
 
 /** An event without a length counts as running for this long. */

@@ -112,7 +112,9 @@ final class BrowserCounter {
     button("Return tickets…").click();
     page.locator("dialog[open] input").fill(reason);
     page.locator("dialog[open] .primary").click();
-    page.locator(".counter-booking .badge[data-tone=bad]").waitFor();
+    page.locator(".counter-booking .badge")
+        .getByText(Pattern.compile("Cancelled|Storniert"))
+        .waitFor();
   }
 
   /** Begins to exchange the open booking's tickets for the best seats of an event. */

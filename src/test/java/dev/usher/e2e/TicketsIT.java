@@ -181,6 +181,14 @@ class TicketsIT {
     assertThat(tab.getByText("Cancel this booking")).hasCount(0);
     assertFits(tab);
 
+    // As an earlier release kept it.
+    tab.evaluate(
+        """
+        () => {
+          const [{ booking: { status, actions, ...booking }, ...copy }] = JSON.parse(localStorage['usher.bookings']);
+          localStorage['usher.bookings'] = JSON.stringify([{ ...copy, booking }]);
+        }
+        """);
     tab.navigate(site() + "/bookings");
     tab.getByText("Upcoming").waitFor();
     assertFits(tab);

@@ -72,10 +72,6 @@ public record DialogueReply(
     suggestions = List.copyOf(suggestions);
   }
 
-  public static String bookingName(String eventId, String bookingId) {
-    return "events/" + eventId + "/bookings/" + bookingId;
-  }
-
   public static String holdName(String eventId, String holdId) {
     return "events/" + eventId + "/holds/" + holdId;
   }

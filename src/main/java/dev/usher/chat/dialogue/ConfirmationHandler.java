@@ -6,7 +6,6 @@ import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.Respond;
-import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
@@ -17,6 +16,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 
 /**
@@ -138,8 +138,7 @@ record ConfirmationHandler(
         .setCurrency(confirmation.currency());
     var reply = outcomes.unfinished(payment.build(), pending, input);
     // A page would offer the tickets of a booking that it is given.
-    String name =
-        formatter.inPage() ? "" : DialogueReply.bookingName(confirmation.eventId(), bookingId);
+    String name = formatter.inPage() ? "" : BookingName.of(confirmation.eventId(), bookingId);
     return new Respond(pending, reply.withBookingName(name));
   }
 

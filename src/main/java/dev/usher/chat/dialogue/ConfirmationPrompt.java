@@ -6,6 +6,7 @@ import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,7 +124,7 @@ record ConfirmationPrompt(ReplyFormatter formatter) {
         booking.refundMinor() == 0
             ? ReplyId.CONFIRM_FREE_CANCELLATION
             : ReplyId.CONFIRM_CANCELLATION;
-    String name = DialogueReply.bookingName(booking.eventId(), booking.bookingId());
+    String name = BookingName.of(booking.eventId(), booking.bookingId());
     return describe(reply, booking).withRpc(CANCEL_BOOKING, Map.of("name", name));
   }
 

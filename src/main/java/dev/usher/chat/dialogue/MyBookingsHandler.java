@@ -17,12 +17,14 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -212,7 +214,7 @@ record MyBookingsHandler(
     return switch (result) {
       case BookingCoordinator.Booked booked -> {
         var booking = booked.booking();
-        String name = DialogueReply.bookingName(booking.getEventId(), booking.getBookingId());
+        String name = BookingName.of(booking.getEventId(), booking.getBookingId());
         var reply =
             formatter.reply(
                 ReplyId.CANCELLED,
@@ -287,10 +289,7 @@ record MyBookingsHandler(
   }
 
   private static boolean isActive(OwnBooking own) {
-    var state = own.booking().getState();
-    return state == BookingRecord.State.STATE_COMMITTED
-        || state == BookingRecord.State.STATE_RESERVED
-        || state == BookingRecord.State.STATE_CONFIRMED;
+    return BookingStatus.hasSeats(own.booking());
   }
 
   private static String key(OwnBooking own) {
@@ -322,8 +321,7 @@ record MyBookingsHandler(
 
   /** In a page, leads to the booking. */
   DialogueReply withLink(DialogueReply reply, OwnBooking own) {
-    String name =
-        DialogueReply.bookingName(own.booking().getEventId(), own.booking().getBookingId());
+    String name = BookingName.of(own.booking().getEventId(), own.booking().getBookingId());
     return formatter.withLink(reply, ReplyId.LINK_BOOKING, name);
   }
 
@@ -390,30 +388,25 @@ record MyBookingsHandler(
   }
 
   private String state(BookingRecord booking) {
-    if (Exchanges.isExchanged(booking)) {
-      var numbers = Exchanges.newNumbers(booking.getExchangesList());
-      return withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, numbers), booking);
-    }
-    return switch (booking.getState()) {
-      case STATE_COMMITTED -> formatter.text(ReplyId.STATE_COMMITTED);
-      case STATE_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
-      case STATE_CONFIRMED -> confirmedState(booking);
-      case STATE_CANCELLED ->
+    return switch (BookingStatus.withoutEvent(booking).status()) {
+      case STATUS_EXCHANGED -> {
+        var numbers = Exchanges.newNumbers(booking.getExchangesList());
+        yield withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, numbers), booking);
+      }
+      case STATUS_CHARGING -> formatter.text(ReplyId.STATE_COMMITTED);
+      case STATUS_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
+      case STATUS_CONFIRMED, STATUS_PARTLY_RETURNED, STATUS_SENT_ON ->
+          withRefunds(formatter.text(ReplyId.STATE_CONFIRMED), booking);
+      case STATUS_DISPUTED -> formatter.text(ReplyId.STATE_DISPUTED);
+      case STATUS_REFUNDED -> withRefunds(formatter.text(ReplyId.STATE_VOID), booking);
+      case STATUS_CANCELLED, STATUS_LAPSED, STATUS_EVENT_CANCELLED ->
           CounterMoney.payoutDue(booking) > 0
               ? formatter.text(ReplyId.STATE_CANCELLED) + ". " + payout(booking)
               : formatter.text(cancelledState(booking));
-      case STATE_RELEASED, STATE_FENCED, STATE_REJECTED, STATE_UNSPECIFIED, UNRECOGNIZED ->
-          formatter.text(ReplyId.STATE_PAYMENT_FAILED);
+      case STATUS_NOT_PAID -> formatter.text(ReplyId.STATE_PAYMENT_FAILED);
+      case STATUS_PAYING, STATUS_UNSPECIFIED, UNRECOGNIZED ->
+          formatter.text(ReplyId.STATE_PAYMENT_UNKNOWN);
     };
-  }
-
-  private String confirmedState(BookingRecord booking) {
-    var block = BookingMoney.ticketBlock(booking);
-    if (block.equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
-      return formatter.text(ReplyId.STATE_DISPUTED);
-    }
-    return withRefunds(
-        formatter.text(block.isPresent() ? ReplyId.STATE_VOID : ReplyId.STATE_CONFIRMED), booking);
   }
 
   private String withRefunds(String plainState, BookingRecord booking) {

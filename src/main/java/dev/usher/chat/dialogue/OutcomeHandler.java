@@ -15,6 +15,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,7 +100,7 @@ record OutcomeHandler(ReplyFormatter formatter) {
   }
 
   Respond booked(Conversation conversation, BookingRecord booking, TurnInput input) {
-    String name = DialogueReply.bookingName(booking.getEventId(), booking.getBookingId());
+    String name = BookingName.of(booking.getEventId(), booking.getBookingId());
     var replyId =
         switch (booking.getState()) {
           case STATE_CONFIRMED ->
@@ -209,7 +210,7 @@ record OutcomeHandler(ReplyFormatter formatter) {
   DialogueReply unfinished(PaymentAttempt attempt, Conversation conversation, TurnInput input) {
     var order = attempt.getOrder();
     boolean authorizing = !attempt.getNextActionUri().isEmpty();
-    String booking = DialogueReply.bookingName(order.getEventId(), order.getBookingId());
+    String booking = BookingName.of(order.getEventId(), order.getBookingId());
     var hold = conversation.hold();
     var reply =
         formatter

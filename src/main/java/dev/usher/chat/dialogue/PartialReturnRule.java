@@ -10,6 +10,7 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.Tokenizer;
+import dev.usher.ticket.BookingName;
 
 /**
  * Keeps a request to return some tickets from becoming the cancellation of the whole booking, and
@@ -71,7 +72,7 @@ record PartialReturnRule(ReplyFormatter formatter, Lexicon lexicon) {
   }
 
   private DialogueReply pointTo(OfCancellation booking) {
-    String name = DialogueReply.bookingName(booking.eventId(), booking.bookingId());
+    String name = BookingName.of(booking.eventId(), booking.bookingId());
     var reply =
         formatter.reply(
             ReplyId.WHOLE_BOOKING_ONLY,

@@ -101,6 +101,23 @@ class TransferTicketTest {
   }
 
   @Test
+  void buyerAndFriendEachHaveTheirOwnStatusAndActions() {
+    buyer.ok(TRANSFER, request("a-1", friendEmail));
+    buyer.ok("booking/ReturnTickets", Map.of("name", name, "seats", List.of(event + "/seats/a-2")));
+
+    var received = read(holder(friendEmail));
+
+    assertThat(received.get("status").asText()).isEqualTo("STATUS_CONFIRMED");
+    assertThat(received.get("actions"))
+        .extracting(JsonNode::asText)
+        .containsExactly("ACTION_SEND_ON", "ACTION_PRINT");
+    assertThat(read(buyer).get("status").asText()).isEqualTo("STATUS_SENT_ON");
+    assertThat(read(buyer).get("actions"))
+        .extracting(JsonNode::asText)
+        .containsExactly("ACTION_PRINT");
+  }
+
+  @Test
   void theFriendPassesItOnAndTheBuyerDoesNotLearnToWhom() {
     buyer.ok(TRANSFER, request("a-1", friendEmail));
     var friend = holder(friendEmail);
@@ -142,6 +159,7 @@ class TransferTicketTest {
         Map.of("name", name, "seats", List.of(event + "/seats/a-1"), "toBuyer", true));
 
     assertThat(read(friend).get("state").asText()).isEqualTo("STATE_CANCELLED");
+    assertThat(read(friend).get("status").asText()).isEqualTo("STATUS_CANCELLED");
     assertThat(read(friend).path("tickets")).isEmpty();
     assertThat(scan(sent, 0)).isEqualTo("TICKET_REPLACED");
     assertThat(scan(sold, 0)).isEqualTo("TICKET_REPLACED");

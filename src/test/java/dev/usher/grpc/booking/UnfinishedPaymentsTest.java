@@ -51,6 +51,7 @@ class UnfinishedPaymentsTest {
     assertThat(status(hold).getBooking().getName()).isEqualTo(booking.getName());
     assertThat(booking.getHold()).isEqualTo(hold.getName());
     assertThat(get(name).getState()).isEqualTo(Booking.State.STATE_PAYMENT_FAILED);
+    assertThat(get(name).getStatus()).isEqualTo(Booking.Status.STATUS_NOT_PAID);
     assertThat(unfinished(ALICE)).isEmpty();
     var others = GetHoldRequest.newBuilder().setName(hold.getName()).setShowEnded(true).build();
     assertThat(plays.callExpectingError("GetHold", others, BOB).reason())

@@ -13,6 +13,7 @@ import static dev.usher.seats.state.TestCounter.shift;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.CounterView.Page;
@@ -152,6 +153,8 @@ class CounterHandlerTest {
 
     assertThat(group.state("a-1")).isEqualTo(SeatState.FREE);
     assertThat(group.booking("b1").getCounter().getLapsed()).isTrue();
+    assertThat(group.view().status(group.booking("b1")).status())
+        .isEqualTo(Booking.Status.STATUS_LAPSED);
     assertThat(records("b1")).isEmpty();
     group.refused(ErrorReason.NOT_RESERVED, pay("b1", "r1", 1));
   }

@@ -1,0 +1,40 @@
+/** A booking's status and actions. Only an older node's answer, or a copy that its pages kept, lacks them. */
+
+/** @import { BookingJson, Booking_ActionJson, Booking_StatusJson } from '@api/booking/v1/booking_service_pb.js' */
+
+/** @type {Record<string, Booking_StatusJson>} */
+const OLD = {
+  STATE_COMMITTED: 'STATUS_CHARGING',
+  STATE_RESERVED: 'STATUS_RESERVED',
+  STATE_CONFIRMED: 'STATUS_CONFIRMED',
+  STATE_CANCELLED: 'STATUS_CANCELLED',
+  STATE_PAYMENT_FAILED: 'STATUS_NOT_PAID',
+  TICKET_BLOCK_DISPUTED: 'STATUS_DISPUTED',
+  TICKET_BLOCK_REFUNDED: 'STATUS_REFUNDED',
+};
+
+/** @type {(booking: BookingJson, event?: { cancellation?: object }) => Booking_StatusJson} */
+export const statusOf = ({ status, exchanged, ticketBlock, state = '' }, event) => {
+  if (status || exchanged) return status ?? 'STATUS_EXCHANGED';
+  return event?.cancellation ? 'STATUS_EVENT_CANCELLED' : (OLD[ticketBlock ?? state] ?? 'STATUS_PAYING');
+};
+
+/** @type {(booking: BookingJson, action: Booking_ActionJson) => boolean} an older node refuses what is offered in error */
+export function can(booking, action) {
+  const { status, actions = [], counter, received, receipts } = booking;
+  if (status) return actions.includes(action);
+  if (action === 'ACTION_PAY') return Boolean(counter?.paymentDue);
+  if (action === 'ACTION_PAY_OUT') return Boolean(counter?.payoutDue);
+  if (action === 'ACTION_PRINT' && receipts) return true;
+  return hasSeats(booking) && (!received || action === 'ACTION_SEND_ON');
+}
+
+/** @param {BookingJson} booking */
+export const isUnfinished = (booking) => statusOf(booking) === 'STATUS_PAYING';
+
+/** @param {BookingJson} booking */
+export const isValid = (booking) =>
+  ['STATUS_CONFIRMED', 'STATUS_PARTLY_RETURNED', 'STATUS_SENT_ON'].includes(statusOf(booking));
+
+/** @param {BookingJson} booking */
+export const hasSeats = ({ state }) => ['STATE_COMMITTED', 'STATE_CONFIRMED', 'STATE_RESERVED'].includes(state ?? '');
