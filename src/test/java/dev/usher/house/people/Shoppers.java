@@ -391,6 +391,11 @@ final class Shoppers {
       return;
     }
     var token = joined.get().getToken();
+    untilRefused(() -> followLink(visitor, email, token, show));
+  }
+
+  /** There is no session if the seat went to somebody who had waited longer. */
+  private void followLink(ApiCaller visitor, String email, String token, ModelShow show) {
     if (house.chance(25)) {
       visitor.call(LeaveWaitlistByLinkRequest.newBuilder().setToken(token));
       visitor.expectRefusal(CreateOfferSessionRequest.newBuilder().setToken(token));
