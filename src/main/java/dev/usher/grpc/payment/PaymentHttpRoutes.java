@@ -1,6 +1,9 @@
 package dev.usher.grpc.payment;
 
+import static dev.usher.payment.PaymentWebhookHandler.MAX_BODY_BYTES;
+
 import dev.usher.payment.PaymentWebhookHandler;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -12,12 +15,13 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.util.ByteString;
 
 /** The payment provider's webhook. It is called from outside, so it is on the client port. */
 public final class PaymentHttpRoutes {
   static final String WEBHOOK_PATH = "/webhooks/stripe";
 
-  private static final long BODY_TIMEOUT_MS = 10_000;
+  private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
   private final PaymentWebhookHandler webhook;
   private final ActorSystem<?> system;
@@ -39,26 +43,35 @@ public final class PaymentHttpRoutes {
       return reject(request, StatusCodes.METHOD_NOT_ALLOWED, "Use POST.\n");
     }
     var signature = request.getHeader("Stripe-Signature").map(HttpHeader::value).orElse("");
-    if (signature.isEmpty()) {
-      return reject(request, StatusCodes.BAD_REQUEST, "The Stripe-Signature header is missing.\n");
-    }
+    var refusal =
+        signature.isEmpty()
+            ? "The Stripe-Signature header is missing.\n"
+            : "Invalid event or signature.\n";
     return readBody(request.entity())
-        .thenApply(strict -> webhook.receive(signature, strict.getData().toArray()))
+        .thenApply(
+            body ->
+                !signature.isEmpty()
+                    && body.size() <= MAX_BODY_BYTES
+                    && webhook.receive(signature, body.toArray()))
         .handle(
             (valid, failure) ->
                 failure == null && valid
                     ? text(StatusCodes.OK, "")
-                    : text(StatusCodes.BAD_REQUEST, "Invalid event or signature.\n"));
+                    : text(StatusCodes.BAD_REQUEST, refusal));
   }
 
-  private CompletionStage<HttpEntity.Strict> readBody(HttpEntity entity) {
-    // The handler checks the size of a body that arrived in one piece.
+  /** Reads on past the limit for a while: a caller who is cut off may not get the answer. */
+  private CompletionStage<ByteString> readBody(HttpEntity entity) {
     return entity instanceof HttpEntity.Strict whole
-        ? CompletableFuture.completedFuture(whole)
+        ? CompletableFuture.completedFuture(whole.getData())
         : entity
-            .withSizeLimit(PaymentWebhookHandler.MAX_BODY_BYTES)
-            // Without the second limit Pekko reads one from its configuration for every request.
-            .toStrict(BODY_TIMEOUT_MS, PaymentWebhookHandler.MAX_BODY_BYTES, system);
+            .withSizeLimit(4L * MAX_BODY_BYTES)
+            .getDataBytes()
+            .completionTimeout(BODY_TIMEOUT)
+            .runFold(
+                ByteString.emptyByteString(),
+                (body, part) -> body.size() > MAX_BODY_BYTES ? body : body.concat(part),
+                system);
   }
 
   private CompletionStage<HttpResponse> reject(
