@@ -8,6 +8,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
@@ -116,6 +117,30 @@ class ArchitectureTest {
         in("seats.core seats.table")
             .or(in("seats").and(JavaClass.Predicates.simpleNameEndingWith("Handler"))));
     forbid(not(in("seats.state backup node tools")), in("seats.state"));
+  }
+
+  /** Others ask {@code BookingPayments} and {@code BookingMoney}. */
+  @Test
+  void onlyTheCoreKnowsHowTheMoneyOfABookingIsStored() {
+    var stored =
+        Pattern.compile(
+            ".*proto\\.(BookingRecord|CounterTerms)[\\w$]*\\.\\w*(Payment|Captured|Refunded"
+                + "|WrittenOff|Pending|RefundFailed).*");
+    var money =
+        DescribedPredicate.<JavaAccess<?>>describe(
+            "is a field about money",
+            access -> stored.matcher(access.getTarget().getFullName()).matches());
+    classes()
+        .that()
+        .haveSimpleName("PaymentRules")
+        .should()
+        .accessTargetWhere(money)
+        .check(production);
+    noClasses()
+        .that(not(in("seats.core seats.booking upgrade")))
+        .should()
+        .accessTargetWhere(money)
+        .check(production);
   }
 
   @Test

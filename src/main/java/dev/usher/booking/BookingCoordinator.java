@@ -8,8 +8,6 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
 import java.time.Duration;
-import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -38,108 +36,13 @@ public interface BookingCoordinator {
   }
 
   /**
-   * A buyer's order.
+   * A call for an order. The buyer's session was checked linearizably when it arrived (T0).
    *
-   * @param buyer the caller, whose session was checked linearizably when the call arrived (T0)
-   * @param requestId 1 to 128 characters
-   * @param seatIds empty if {@code holdId} is given
-   * @param holdId empty if {@code seatIds} are given
-   * @param paymentMethodId may be empty if the total is 0
-   * @param expectedTotalMinor if given, another price is refused with PRICE_CHANGED
    * @param interactive whether the buyer can be sent to the card issuer's page (3-D Secure)
    * @param waitFor the earliest state in which the caller wants the booking: COMMITTED or CONFIRMED
-   * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
-   * @param standing places that follow {@code seatIds}, also in {@code kindIds}
-   * @param byStaff whether the box office orders, and the cluster version lets the log know
    */
   record BookingRequest(
-      Principal buyer,
-      String requestId,
-      String eventId,
-      List<String> seatIds,
-      String holdId,
-      String paymentMethodId,
-      OptionalLong expectedTotalMinor,
-      String expectedCurrency,
-      boolean interactive,
-      BookingRecord.State waitFor,
-      CardUse cardUse,
-      List<String> kindIds,
-      List<BookingOrder.Places> standing,
-      boolean byStaff,
-      String promoKey) {
-    /** With a saved card, for full-price tickets or a hold. */
-    public BookingRequest(
-        Principal buyer,
-        String requestId,
-        String eventId,
-        List<String> seatIds,
-        String holdId,
-        String paymentMethodId,
-        OptionalLong expectedTotalMinor,
-        String expectedCurrency,
-        boolean interactive,
-        BookingRecord.State waitFor) {
-      this(
-          buyer,
-          requestId,
-          eventId,
-          seatIds,
-          holdId,
-          paymentMethodId,
-          expectedTotalMinor,
-          expectedCurrency,
-          interactive,
-          waitFor,
-          CardUse.SAVED,
-          List.of(),
-          List.of(),
-          false,
-          "");
-    }
-
-    /** For a customer, and without standing places. */
-    public BookingRequest(
-        Principal buyer,
-        String requestId,
-        String eventId,
-        List<String> seatIds,
-        String holdId,
-        String paymentMethodId,
-        OptionalLong expectedTotalMinor,
-        String expectedCurrency,
-        boolean interactive,
-        BookingRecord.State waitFor,
-        CardUse cardUse,
-        List<String> kindIds) {
-      this(
-          buyer,
-          requestId,
-          eventId,
-          seatIds,
-          holdId,
-          paymentMethodId,
-          expectedTotalMinor,
-          expectedCurrency,
-          interactive,
-          waitFor,
-          cardUse,
-          kindIds,
-          List.of(),
-          false,
-          "");
-    }
-
-    public BookingRequest {
-      seatIds = List.copyOf(seatIds);
-      kindIds = List.copyOf(kindIds);
-      standing = List.copyOf(standing);
-    }
-
-    public String userId() {
-      return buyer.userId();
-    }
-  }
+      BookingOrder order, boolean interactive, BookingRecord.State waitFor, CardUse cardUse) {}
 
   /**
    * @param caller the owner, or a staff member who gives a reason

@@ -1,5 +1,6 @@
 package dev.usher.booking;
 
+import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
 import dev.usher.payment.PaymentProvider;
@@ -23,5 +24,9 @@ public record BookingDependencies(
       PaymentProvider payments,
       Duration timeout) {
     this(seats, directory, payments, timeout, Environment.system());
+  }
+
+  public SeatSteps steps() {
+    return new SeatSteps(seats, timeout);
   }
 }

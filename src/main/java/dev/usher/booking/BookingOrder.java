@@ -13,6 +13,7 @@ import dev.usher.seats.proto.RefuseBooking;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.StandingRequest;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -20,11 +21,14 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * A {@link BookingCoordinator.BookingRequest} without its session. Requests with equal orders are
- * repetitions of each other. The payment method is part of the order: after a decline, another card
- * needs a new request id (G4, G7), and the hold stays for it (G5).
+ * What a buyer orders. Requests with equal orders are repetitions of each other. The payment method
+ * is part of the order: after a decline, another card needs a new request id (G4, G7), and the hold
+ * stays for it (G5).
  *
- * @param seatIds sorted, so that orders with the same seats are equal
+ * @param bookingId see {@link ResourceIds#bookingId}
+ * @param seatIds are sorted, so that orders with the same seats are equal; none with {@code holdId}
+ * @param paymentMethodId may be empty if the total is 0
+ * @param expectedTotalMinor if given, another price is refused with PRICE_CHANGED
  * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
  * @param byStaff see {@code CommitBooking.by_staff}
  * @param standing places that follow {@code seatIds}, also in {@code kindIds}
@@ -45,7 +49,16 @@ public record BookingOrder(
     String promoKey) {
   /** A saga that an earlier release saved has no kinds, standing places or promo code. */
   public BookingOrder {
+    var sorted = seatIds.stream().sorted().toList();
     kindIds = Objects.requireNonNullElse(kindIds, List.of());
+    if (!kindIds.isEmpty()) {
+      kindIds =
+          Stream.concat(
+                  sorted.stream().map(seatIds::indexOf).map(kindIds::get),
+                  kindIds.stream().skip(sorted.size()))
+              .toList();
+    }
+    seatIds = sorted;
     standing = Objects.requireNonNullElse(standing, List.of());
     promoKey = Objects.requireNonNullElse(promoKey, "");
   }
@@ -207,31 +220,8 @@ public record BookingOrder(
     }
   }
 
-  public static BookingOrder of(BookingCoordinator.BookingRequest request) {
-    var seatIds = request.seatIds().stream().sorted().toList();
-    var kinds = request.kindIds();
-    return new BookingOrder(
-        request.userId(),
-        ResourceIds.bookingId(request.userId(), request.requestId()),
-        request.eventId(),
-        seatIds,
-        request.holdId(),
-        request.paymentMethodId(),
-        request.expectedTotalMinor(),
-        request.expectedCurrency(),
-        kinds.isEmpty()
-            ? List.of()
-            : Stream.concat(
-                    seatIds.stream().map(request.seatIds()::indexOf).map(kinds::get),
-                    kinds.stream().skip(seatIds.size()))
-                .toList(),
-        request.byStaff(),
-        request.standing(),
-        request.promoKey());
-  }
-
   public String name() {
-    return BookingRefusals.bookingName(eventId, bookingId);
+    return BookingName.of(eventId, bookingId);
   }
 
   /** The command that books the seats, without the money. */

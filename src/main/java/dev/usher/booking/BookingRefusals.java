@@ -4,7 +4,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
-import dev.usher.ticket.BookingName;
 import java.time.Duration;
 
 /** Refusals of bookings that are decided before the log: by the preflight check or the payment. */
@@ -13,10 +12,6 @@ public final class BookingRefusals {
   private static final String THROTTLED = "PAYMENT_THROTTLED";
 
   private BookingRefusals() {}
-
-  public static String bookingName(String eventId, String bookingId) {
-    return BookingName.of(eventId, bookingId);
-  }
 
   static Refusal notFound(String name) {
     return of(ErrorReason.RESOURCE_NOT_FOUND.name(), "There is no " + name + ".", "name", name);

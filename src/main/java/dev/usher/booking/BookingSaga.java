@@ -40,7 +40,19 @@ public final class BookingSaga {
    * @param timeout until this caller gets a reply; the saga continues afterwards
    */
   record Book(BookingRequest request, Duration timeout, ActorRef<Result> replyTo)
-      implements Command {}
+      implements Command {
+    BookingOrder order() {
+      return request.order();
+    }
+
+    boolean isAnsweredAt(SagaStep step) {
+      var waitFor = request.waitFor();
+      return step.isLast()
+          || step.awaitsBuyer()
+          || step.isAfterResult()
+          || (step.kind() == StepKind.CAPTURE && waitFor == BookingRecord.State.STATE_COMMITTED);
+    }
+  }
 
   /** Resumes a saga that was saved in the journal. Ignored if this one is already running. */
   record Resume(BookingIntent intent) implements Command {}
@@ -57,21 +69,6 @@ public final class BookingSaga {
   private record Suspend() implements Command {}
 
   private record Stop() implements Command {}
-
-  /** A caller's message, and the order in it. */
-  private record Caller(Book book, BookingOrder order) {
-    Caller(Book book) {
-      this(book, BookingOrder.of(book.request()));
-    }
-
-    boolean isAnsweredAt(SagaStep step) {
-      var waitFor = book.request().waitFor();
-      return step.isLast()
-          || step.awaitsBuyer()
-          || step.isAfterResult()
-          || (step.kind() == StepKind.CAPTURE && waitFor == BookingRecord.State.STATE_COMMITTED);
-    }
-  }
 
   /**
    * Timeouts of sagas.
@@ -106,7 +103,7 @@ public final class BookingSaga {
   private final Consumer<ActorRef<Command>> onEnd;
 
   /** The callers that wait for the result. */
-  private final Map<ActorRef<Result>, Caller> callers = new LinkedHashMap<>();
+  private final Map<ActorRef<Result>, Book> callers = new LinkedHashMap<>();
 
   /** Whether the journal has this saga. */
   private boolean saved;
@@ -142,14 +139,13 @@ public final class BookingSaga {
         command ->
             switch (command) {
               case Book book -> {
-                var caller = new Caller(book);
                 var first =
                     flow.check(
-                        caller.order(),
+                        book.order(),
                         book.request().interactive(),
                         book.request().cardUse(),
                         book.timeout());
-                addCaller(caller, first);
+                addCaller(book, first);
                 yield start(first);
               }
               case Resume(var intent) -> {
@@ -197,7 +193,7 @@ public final class BookingSaga {
         command ->
             switch (command) {
               case Book book -> {
-                addCaller(new Caller(book), last);
+                addCaller(book, last);
                 yield Behaviors.same();
               }
               case Stop stop -> Behaviors.stopped();
@@ -220,7 +216,7 @@ public final class BookingSaga {
   /** Handles the commands that {@code pausing} and {@code executing} treat alike. */
   private Behavior<Command> duringStep(SagaStep step, Command command) {
     switch (command) {
-      case Book book -> addCaller(new Caller(book), step);
+      case Book book -> addCaller(book, step);
       case CallerTimedOut(var caller) -> reply(caller, step);
       // A saga that waits for its buyer stays: a suspended one would miss the provider's events.
       case Suspend suspend when step.awaitsBuyer() -> scheduleSuspend();
@@ -283,8 +279,8 @@ public final class BookingSaga {
     timers.startSingleTimer(new Suspend(), flow.settings().maxActiveDuration());
   }
 
-  private void addCaller(Caller caller, SagaStep step) {
-    var replyTo = caller.book().replyTo();
+  private void addCaller(Book caller, SagaStep step) {
+    var replyTo = caller.replyTo();
     if (callers.size() == MAX_CALLERS) {
       replyTo.tell(
           new Unavailable(
@@ -295,7 +291,7 @@ public final class BookingSaga {
     if (caller.isAnsweredAt(step)) {
       reply(replyTo, step);
     } else {
-      timers.startSingleTimer(replyTo, new CallerTimedOut(replyTo), caller.book().timeout());
+      timers.startSingleTimer(replyTo, new CallerTimedOut(replyTo), caller.timeout());
     }
   }
 

@@ -3,11 +3,13 @@ package dev.usher.booking;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingOrder.BookingIntent;
 import dev.usher.booking.SagaStep.StepKind;
+import dev.usher.booking.tender.CardTender;
 import dev.usher.environment.Backoff;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatOutcome.Applied;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.Refusal;
@@ -35,7 +37,7 @@ final class RefusalSteps {
 
   private final OrderSteps steps;
   private final BookingOrder order;
-  private final PendingSettlementExecutor settlements;
+  private final CardTender card;
   private final Backoff backoff;
   private final Function<BookingRecord, SagaStep> ifBooked;
 
@@ -44,12 +46,12 @@ final class RefusalSteps {
    */
   RefusalSteps(
       OrderSteps steps,
-      PendingSettlementExecutor settlements,
+      CardTender card,
       Backoff backoff,
       Function<BookingRecord, SagaStep> ifBooked) {
     this.steps = steps;
     this.order = steps.order();
-    this.settlements = settlements;
+    this.card = card;
     this.backoff = backoff;
     this.ifBooked = ifBooked;
   }
@@ -109,11 +111,14 @@ final class RefusalSteps {
     if (intent.isFree()) {
       return steps.end(new Refused(refusal));
     }
-    var paymentId = intent.paymentId().isEmpty() ? booking.getPaymentId() : intent.paymentId();
+    var paymentId =
+        intent.paymentId().isEmpty() ? BookingPayments.idAtProvider(booking) : intent.paymentId();
     if (paymentId.isEmpty()) {
       return findRefused(intent, refusal, Duration.ZERO);
     }
-    boolean isVoided = paymentId.equals(booking.getPaymentId()) && !booking.getVoidPending();
+    boolean isVoided =
+        paymentId.equals(BookingPayments.idAtProvider(booking))
+            && !BookingPayments.awaitsVoid(booking);
     return isVoided ? steps.end(new Refused(refusal)) : voidPayment(paymentId, refusal);
   }
 
@@ -153,13 +158,12 @@ final class RefusalSteps {
         BookingRecord.newBuilder()
             .setEventId(order.eventId())
             .setBookingId(order.bookingId())
-            .setPaymentId(paymentId)
             .build();
     return steps.step(
         StepKind.VOID,
         new Refused(refusal),
         Duration.ZERO,
-        () -> settlements.voidAuthorization(booking),
+        () -> card.voidAndRecord(booking, paymentId),
         settled -> steps.end(new Refused(refusal)));
   }
 

@@ -10,6 +10,7 @@ import dev.usher.environment.trace.TraceContext;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -83,8 +84,8 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
 
   @Override
   public CompletionStage<Result> book(BookingRequest request, Duration timeout) {
-    if (!request.kindIds().isEmpty()
-        && !ClusterFeature.TICKET_LINES.isOn(seats.groupOf(request.eventId()))) {
+    if (!request.order().kindIds().isEmpty()
+        && !ClusterFeature.TICKET_LINES.isOn(seats.groupOf(request.order().eventId()))) {
       return done(NOT_READY);
     }
     var sagaTimeout =
@@ -120,7 +121,7 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
         new AtomicReference<>(
             done(new Unavailable("OVERLOADED", "This node has too many bookings in progress.")));
     send(
-        ResourceIds.bookingId(request.userId(), request.requestId()),
+        request.order().bookingId(),
         saga ->
             result.set(
                 AskPattern.ask(
@@ -214,7 +215,7 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
 
   @Override
   public CompletionStage<BookingRecord> refund(BookingRecord booking) {
-    return booking.getVoidPending() || booking.getRefundPending()
+    return BookingPayments.awaitsVoid(booking) || BookingPayments.awaitsRefund(booking)
         ? settlements.settle(booking).thenApply(settled -> settled.orElse(booking))
         : CompletableFuture.completedFuture(booking);
   }

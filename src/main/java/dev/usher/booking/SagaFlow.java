@@ -18,9 +18,9 @@ import dev.usher.booking.PreflightCheck.SavedSagaExists;
 import dev.usher.booking.RefusalSteps.Reserved;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.booking.SagaStore.SavedSaga;
+import dev.usher.booking.tender.CardTender;
 import dev.usher.environment.Environment;
 import dev.usher.payment.DeclineLimiter;
-import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.CardUse;
@@ -99,9 +99,8 @@ public final class SagaFlow {
   private static final Duration MIN_HOLD_TIME = Duration.ofMinutes(1);
 
   private final BookingDependencies backend;
-  private final PaymentProvider payments;
+  private final CardTender card;
   private final PreflightCheck preflight;
-  private final PendingSettlementExecutor settlements;
   private final SavedCards cards;
   private final SagaStore store;
   private final DeclineLimiter declines;
@@ -120,9 +119,8 @@ public final class SagaFlow {
       SagaSettings settings,
       LongSupplier wallClock) {
     this.backend = backend;
-    this.payments = backend.payments();
+    this.card = settlements.card();
     this.preflight = new PreflightCheck(backend, wallClock);
-    this.settlements = settlements;
     this.cards = new SavedCards(backend);
     this.store = store;
     this.declines = declines;
@@ -197,7 +195,7 @@ public final class SagaFlow {
     Saga(BookingOrder order) {
       this.order = order;
       this.steps = new OrderSteps(order, backend);
-      this.refusals = new RefusalSteps(steps, settlements, settings.backoff(), this::repeat);
+      this.refusals = new RefusalSteps(steps, card, settings.backoff(), this::repeat);
       this.paymentUnknown = new PaymentUnknown(order.eventId(), order.bookingId());
     }
 
@@ -364,7 +362,7 @@ public final class SagaFlow {
           StepKind.AUTHORIZE,
           paymentUnknown,
           Duration.ZERO,
-          () -> payments.authorize(authorizationRequest(intent)),
+          () -> card.reserve(authorizationRequest(intent)),
           outcome ->
               switch (outcome) {
                 case Authorized(var paymentId) -> commit(intent.withPayment(paymentId, ""));
@@ -662,7 +660,7 @@ public final class SagaFlow {
           StepKind.CAPTURE,
           new Booked(booking),
           Duration.ZERO,
-          () -> settlements.capture(booking),
+          () -> card.take(booking),
           settled ->
               settled.map(this::afterBooked).orElseGet(() -> steps.end(new Booked(booking))));
     }

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toMap;
 
 import com.google.common.collect.ImmutableListMultimap;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingOrder;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.TurnCheck;
 import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
@@ -22,6 +23,7 @@ import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.HouseSettings;
 import dev.usher.error.ErrorReason;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
@@ -124,16 +126,18 @@ public record ActionExecutor(
   private static BookingCoordinator.BookingRequest request(
       ChatClient.Turn turn, DialogueAction.Book book) {
     return new BookingCoordinator.BookingRequest(
-        turn.user(),
-        book.requestId(),
-        book.eventId(),
-        List.of(),
-        book.holdId(),
-        book.paymentMethodId(),
-        OptionalLong.of(book.totalMinor()),
-        book.currency(),
+        new BookingOrder(
+            turn.userId(),
+            ResourceIds.bookingId(turn.userId(), book.requestId()),
+            book.eventId(),
+            List.of(),
+            book.holdId(),
+            book.paymentMethodId(),
+            OptionalLong.of(book.totalMinor()),
+            book.currency()),
         true,
-        BookingRecord.State.STATE_CONFIRMED);
+        BookingRecord.State.STATE_CONFIRMED,
+        CardUse.SAVED);
   }
 
   private static BookingCoordinator.CancellationRequest request(

@@ -58,7 +58,9 @@ public enum ClusterFeature {
   DIVIDED_REFUNDS(ClusterVersion.V6),
   /** A lost dispute counts with what the bank has kept. */
   CORRECTED_LOSSES(ClusterVersion.V6),
-  RECEIPT_BUYERS(ClusterVersion.V6);
+  RECEIPT_BUYERS(ClusterVersion.V6),
+  /** Any booking can have several payments, not only one of the counter. */
+  PAYMENT_ROWS(ClusterVersion.V6);
 
   private final int since;
 

@@ -3,7 +3,6 @@ package dev.usher.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
@@ -186,16 +185,18 @@ public final class BookingFixture implements AutoCloseable {
   static BookingRequest paying(
       String name, String requestId, String paymentMethodId, String holdId, String... seatIds) {
     return new BookingRequest(
-        TestPrincipal.customer(name),
-        requestId,
-        EVENT,
-        List.of(seatIds),
-        holdId,
-        paymentMethodId,
-        OptionalLong.empty(),
-        "",
+        new BookingOrder(
+            name,
+            ResourceIds.bookingId(name, requestId),
+            EVENT,
+            List.of(seatIds),
+            holdId,
+            paymentMethodId,
+            OptionalLong.empty(),
+            ""),
         false,
-        State.STATE_CONFIRMED);
+        State.STATE_CONFIRMED,
+        CardUse.SAVED);
   }
 
   static BookingRequest withExpectedTotal(
@@ -207,28 +208,34 @@ public final class BookingFixture implements AutoCloseable {
   /** The same order for another event. */
   public static BookingRequest at(String eventId, BookingRequest request) {
     return new BookingRequest(
-        request.buyer(),
-        request.requestId(),
-        eventId,
-        request.seatIds(),
-        request.holdId(),
-        request.paymentMethodId(),
-        request.expectedTotalMinor(),
-        request.expectedCurrency(),
+        new BookingOrder(
+            request.order().userId(),
+            request.order().bookingId(),
+            eventId,
+            request.order().seatIds(),
+            request.order().holdId(),
+            request.order().paymentMethodId(),
+            request.order().expectedTotalMinor(),
+            request.order().expectedCurrency()),
         request.interactive(),
-        request.waitFor());
+        request.waitFor(),
+        CardUse.SAVED);
   }
 
   static BookingRequest interactive(BookingRequest request) {
     return copy(
-        request, request.expectedTotalMinor(), request.expectedCurrency(), true, request.waitFor());
+        request,
+        request.order().expectedTotalMinor(),
+        request.order().expectedCurrency(),
+        true,
+        request.waitFor());
   }
 
   static BookingRequest waitingFor(State state, BookingRequest request) {
     return copy(
         request,
-        request.expectedTotalMinor(),
-        request.expectedCurrency(),
+        request.order().expectedTotalMinor(),
+        request.order().expectedCurrency(),
         request.interactive(),
         state);
   }
@@ -240,16 +247,18 @@ public final class BookingFixture implements AutoCloseable {
       boolean interactive,
       State waitFor) {
     return new BookingRequest(
-        request.buyer(),
-        request.requestId(),
-        request.eventId(),
-        request.seatIds(),
-        request.holdId(),
-        request.paymentMethodId(),
-        expectedTotalMinor,
-        expectedCurrency,
+        new BookingOrder(
+            request.order().userId(),
+            request.order().bookingId(),
+            request.order().eventId(),
+            request.order().seatIds(),
+            request.order().holdId(),
+            request.order().paymentMethodId(),
+            expectedTotalMinor,
+            expectedCurrency),
         interactive,
-        waitFor);
+        waitFor,
+        CardUse.SAVED);
   }
 
   /** The state of the booking in a result that must be {@link Booked}. */

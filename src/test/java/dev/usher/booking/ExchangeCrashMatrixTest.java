@@ -13,6 +13,8 @@ import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.HeldProposals;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.booking.recovery.ExchangeRecovery;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -122,7 +124,7 @@ class ExchangeCrashMatrixTest {
   void row29ValueIsHandedBackOnce(int steps, boolean wakesUp) {
     await(otherNode.run(ORDER));
     returnNewTickets();
-    stoppingNode.handBack(booking(NEW));
+    new TicketTender(new SeatSteps(stopping.seats, TIMEOUT)).refund(booking(NEW));
     stopAfter(steps, HAND_BACK);
 
     settle(NEW);

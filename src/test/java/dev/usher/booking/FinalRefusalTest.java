@@ -164,17 +164,21 @@ class FinalRefusalTest {
 
   private static BookingRequest withNewCard(BookingRequest r, CardUse use) {
     return new BookingRequest(
-        r.buyer(),
-        r.requestId(),
-        r.eventId(),
-        r.seatIds(),
-        r.holdId(),
-        r.paymentMethodId(),
-        r.expectedTotalMinor(),
-        r.expectedCurrency(),
+        new BookingOrder(
+            r.order().userId(),
+            r.order().bookingId(),
+            r.order().eventId(),
+            r.order().seatIds(),
+            r.order().holdId(),
+            r.order().paymentMethodId(),
+            r.order().expectedTotalMinor(),
+            r.order().expectedCurrency(),
+            List.of(),
+            false,
+            List.of(),
+            ""),
         r.interactive(),
         r.waitFor(),
-        use,
-        List.of());
+        use);
   }
 }

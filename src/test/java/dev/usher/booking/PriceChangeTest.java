@@ -59,18 +59,22 @@ class PriceChangeTest {
 
   private static BookingRequest ofKinds(BookingRequest request, String... kindIds) {
     return new BookingRequest(
-        request.buyer(),
-        request.requestId(),
-        request.eventId(),
-        request.seatIds(),
-        request.holdId(),
-        request.paymentMethodId(),
-        request.expectedTotalMinor(),
-        request.expectedCurrency(),
+        new BookingOrder(
+            request.order().userId(),
+            request.order().bookingId(),
+            request.order().eventId(),
+            request.order().seatIds(),
+            request.order().holdId(),
+            request.order().paymentMethodId(),
+            request.order().expectedTotalMinor(),
+            request.order().expectedCurrency(),
+            List.of(kindIds),
+            false,
+            List.of(),
+            ""),
         request.interactive(),
         request.waitFor(),
-        request.cardUse(),
-        List.of(kindIds));
+        request.cardUse());
   }
 
   /** The provider answers when it gets another authorization. */

@@ -63,21 +63,22 @@ class PromoCodeOrderTest {
 
   private static BookingRequest with(String promoKey, boolean hasCard, BookingRequest order) {
     return new BookingRequest(
-        order.buyer(),
-        order.requestId(),
-        HAMLET,
-        order.seatIds(),
-        "",
-        hasCard ? order.paymentMethodId() : "",
-        order.expectedTotalMinor(),
-        "",
+        new BookingOrder(
+            order.order().userId(),
+            order.order().bookingId(),
+            HAMLET,
+            order.order().seatIds(),
+            "",
+            hasCard ? order.order().paymentMethodId() : "",
+            order.order().expectedTotalMinor(),
+            "",
+            List.of(),
+            false,
+            List.of(),
+            promoKey),
         false,
         order.waitFor(),
-        order.cardUse(),
-        List.of(),
-        List.of(),
-        false,
-        promoKey);
+        order.cardUse());
   }
 
   @Test

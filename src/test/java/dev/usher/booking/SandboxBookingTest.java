@@ -73,7 +73,7 @@ class SandboxBookingTest {
     var request = paying("ann", "r1", card, "", "a-1");
     var beforeTheCrash =
         new BookingOrder.BookingIntent(
-            BookingOrder.of(request),
+            request.order(),
             new BookingOrder.Price(PRICE - 100, "EUR"),
             fixture.nowMs.get(),
             request.interactive(),

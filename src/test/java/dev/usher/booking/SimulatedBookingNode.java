@@ -1,6 +1,5 @@
 package dev.usher.booking;
 
-import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingSaga.SagaSettings;
@@ -190,21 +189,22 @@ final class SimulatedBookingNode {
   void book(BookingOrder order, CardUse cardUse, Consumer<Result> caller) {
     var request =
         new BookingRequest(
-            TestPrincipal.customer(order.userId()),
-            REQUEST_ID,
-            order.eventId(),
-            order.seatIds(),
-            order.holdId(),
-            order.paymentMethodId(),
-            order.expectedTotalMinor(),
-            order.expectedCurrency(),
+            new BookingOrder(
+                order.userId(),
+                ResourceIds.bookingId(order.userId(), REQUEST_ID),
+                order.eventId(),
+                order.seatIds(),
+                order.holdId(),
+                order.paymentMethodId(),
+                order.expectedTotalMinor(),
+                order.expectedCurrency(),
+                List.of(),
+                false,
+                List.of(),
+                ""),
             true,
             BookingRecord.State.STATE_CONFIRMED,
-            cardUse,
-            List.of(),
-            List.of(),
-            false,
-            "");
+            cardUse);
     callers.put(order, caller);
     process.execute(
         () -> bookings.book(request, TIMEOUT).thenAccept(result -> answer(caller, result)));

@@ -61,21 +61,22 @@ class StandingOrderTest {
   private Result book(BookingRequest seats, int places, String... kindIds) {
     var request =
         new BookingRequest(
-            seats.buyer(),
-            seats.requestId(),
-            "gig",
-            seats.seatIds(),
-            "",
-            seats.paymentMethodId(),
-            seats.expectedTotalMinor(),
-            "",
+            new BookingOrder(
+                seats.order().userId(),
+                seats.order().bookingId(),
+                "gig",
+                seats.order().seatIds(),
+                "",
+                seats.order().paymentMethodId(),
+                seats.order().expectedTotalMinor(),
+                "",
+                List.of(kindIds),
+                false,
+                List.of(new BookingOrder.Places("yard", places, "")),
+                ""),
             false,
             seats.waitFor(),
-            CardUse.SAVED,
-            List.of(kindIds),
-            List.of(new BookingOrder.Places("yard", places, "")),
-            false,
-            "");
+            CardUse.SAVED);
     return node.book(request, BookingFixture.TIMEOUT).toCompletableFuture().join();
   }
 

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingOrder;
+import dev.usher.booking.ResourceIds;
 import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.seats.proto.BookingRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,16 +33,18 @@ class ActionExecutorTest {
     var anna = TestPrincipal.customer("anna");
     var request =
         new BookingCoordinator.BookingRequest(
-            anna,
-            requestId,
-            "jazz",
-            List.of("A-1"),
-            "",
-            "",
-            OptionalLong.of(0),
-            "GBP",
+            new BookingOrder(
+                anna.userId(),
+                ResourceIds.bookingId(anna.userId(), requestId),
+                "jazz",
+                List.of("A-1"),
+                "",
+                "",
+                OptionalLong.of(0),
+                "GBP"),
             false,
-            BookingRecord.State.STATE_CONFIRMED);
+            BookingRecord.State.STATE_CONFIRMED,
+            CardUse.SAVED);
     var booked =
         (BookingCoordinator.Booked) fixture.bookings.commit(request).toCompletableFuture().join();
     var id = booked.booking().getBookingId();

@@ -2,8 +2,11 @@ package dev.usher.chat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingOrder;
+import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.TestExchanges;
+import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
@@ -344,16 +347,20 @@ final class ChatFixture {
             .join();
     var request =
         new BookingCoordinator.BookingRequest(
-            TestPrincipal.customer("other-" + seatIds.getFirst()),
-            "other-" + eventId + seatIds,
-            eventId,
-            seatIds,
-            "",
-            "pm_other",
-            OptionalLong.of(total),
-            "GBP",
+            new BookingOrder(
+                TestPrincipal.customer("other-" + seatIds.getFirst()).userId(),
+                ResourceIds.bookingId(
+                    TestPrincipal.customer("other-" + seatIds.getFirst()).userId(),
+                    "other-" + eventId + seatIds),
+                eventId,
+                seatIds,
+                "",
+                "pm_other",
+                OptionalLong.of(total),
+                "GBP"),
             false,
-            BookingRecord.State.STATE_CONFIRMED);
+            BookingRecord.State.STATE_CONFIRMED,
+            CardUse.SAVED);
     var result = bookings.commit(request).toCompletableFuture().join();
     if (!(result instanceof BookingCoordinator.Booked)) {
       throw new AssertionError("not booked: " + result);
@@ -369,16 +376,18 @@ final class ChatFixture {
             .join();
     var request =
         new BookingCoordinator.BookingRequest(
-            TestPrincipal.customer(userId),
-            "checkout",
-            hold.getEventId(),
-            List.of(),
-            hold.getHoldId(),
-            "pm_new",
-            OptionalLong.of(hold.getTotalMinor()),
-            hold.getCurrency(),
+            new BookingOrder(
+                userId,
+                ResourceIds.bookingId(userId, "checkout"),
+                hold.getEventId(),
+                List.of(),
+                hold.getHoldId(),
+                "pm_new",
+                OptionalLong.of(hold.getTotalMinor()),
+                hold.getCurrency()),
             true,
-            BookingRecord.State.STATE_CONFIRMED);
+            BookingRecord.State.STATE_CONFIRMED,
+            CardUse.SAVED);
     bookings.book(request, TIMEOUT).toCompletableFuture().join();
   }
 

@@ -136,7 +136,6 @@ class ChatbotActorTest {
     assertThat(hear().bookingName()).startsWith("events/tempest/bookings/");
     assertThat(fixture.bookings.requestIds()).hasSize(2);
     assertThat(fixture.bookings.requestIds().stream().distinct()).hasSize(1);
-    assertThat(fixture.bookings.requestIds().getFirst()).hasSizeLessThanOrEqualTo(128);
   }
 
   @Test

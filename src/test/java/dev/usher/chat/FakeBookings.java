@@ -3,7 +3,6 @@ package dev.usher.chat;
 import static java.util.Objects.requireNonNull;
 
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.ResourceIds;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.BookingRecord;
@@ -47,6 +46,7 @@ final class FakeBookings implements BookingCoordinator {
   }
 
   /** The request ids of all calls so far. */
+  // Of an order, the booking id that follows from its request id.
   synchronized List<String> requestIds() {
     return List.copyOf(requestIds);
   }
@@ -92,12 +92,14 @@ final class FakeBookings implements BookingCoordinator {
 
   @Override
   public synchronized CompletionStage<Result> book(BookingRequest request, Duration timeout) {
-    requestIds.add(request.requestId());
+    requestIds.add(request.order().bookingId());
     notifyAll();
     if (nextAddress != null) {
       begin(request, nextAddress);
     }
-    return unfinished != null && waiting != null && waiting.requestId().equals(request.requestId())
+    return unfinished != null
+            && waiting != null
+            && waiting.order().bookingId().equals(request.order().bookingId())
         ? CompletableFuture.completedFuture(unfinished)
         : answer(() -> commit(request));
   }
@@ -130,8 +132,8 @@ final class FakeBookings implements BookingCoordinator {
     waiting = request;
     unfinished =
         address.isEmpty()
-            ? new PaymentUnknown(request.eventId(), order.getBookingId())
-            : new Authorizing(request.eventId(), order.getBookingId(), address);
+            ? new PaymentUnknown(request.order().eventId(), order.getBookingId())
+            : new Authorizing(request.order().eventId(), order.getBookingId(), address);
   }
 
   synchronized void approveWaiting() {
@@ -178,7 +180,7 @@ final class FakeBookings implements BookingCoordinator {
   }
 
   CompletionStage<Result> commit(BookingRequest request) {
-    if (request.paymentMethodId().equals("pm_poor")) {
+    if (request.order().paymentMethodId().equals("pm_poor")) {
       return CompletableFuture.completedFuture(declined("insufficient_funds"));
     }
     var order = order(request);
@@ -189,16 +191,16 @@ final class FakeBookings implements BookingCoordinator {
   }
 
   private static CommitBooking order(BookingRequest request) {
-    String bookingId = ResourceIds.bookingId(request.userId(), request.requestId());
-    long total = request.expectedTotalMinor().orElseThrow();
+    String bookingId = request.order().bookingId();
+    long total = request.order().expectedTotalMinor().orElseThrow();
     return CommitBooking.newBuilder()
-        .setEventId(request.eventId())
+        .setEventId(request.order().eventId())
         .setBookingId(bookingId)
-        .setUserId(request.userId())
-        .addAllSeatIds(request.seatIds())
-        .setHoldId(request.holdId())
+        .setUserId(request.order().userId())
+        .addAllSeatIds(request.order().seatIds())
+        .setHoldId(request.order().holdId())
         .setTotalMinor(total)
-        .setCurrency(request.expectedCurrency())
+        .setCurrency(request.order().expectedCurrency())
         .setPaymentId(total == 0 ? "" : "pi_" + bookingId)
         .build();
   }

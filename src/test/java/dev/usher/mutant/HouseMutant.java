@@ -40,23 +40,23 @@ enum HouseMutant {
       "seats.state.CreditHandlerTest"),
   A_REFUND_FORGETS_A_LOST_DISPUTE(
       "seats/booking/BookingMoney",
-      "- refundedOrPending(booking) - sum(booking, State.STATE_DISPUTE_LOST);",
-      "- refundedOrPending(booking);",
+      "- Exchanges.carriedOut(booking) - sum(booking, State.STATE_DISPUTE_LOST);",
+      "- Exchanges.carriedOut(booking);",
       "seats.state.ReversalHandlerTest"),
   EXCHANGED_TICKETS_ARE_REFUNDED_TOO(
       "seats/booking/BookingMoney",
-      "- Exchanges.carriedOut(booking) - outstandingMinor(booking)",
-      "- outstandingMinor(booking)",
+      "- writtenOff(booking) - Exchanges.carriedOut(booking)",
+      "- writtenOff(booking)",
       "seats.state.ExchangeHandlerTest"),
   A_CAPTURE_IS_RECORDED_TWICE(
-      "seats/sale/BookingTransitions",
-      "if (booking.getCapturedMinor() == capturedMinor) {",
+      "seats/core/BookingTransitions",
+      "if (BookingPayments.takenAtProvider(booking) == capturedMinor) {",
       "if (false) {",
       "seats.state.BookingSettlementTest"),
   A_REJECTED_BOOKING_IS_NOT_VOIDED(
       "seats/sale/BookingRejections",
-      ".setVoidPending(!order.getPaymentId().isEmpty())",
-      "",
+      "PaymentRules.reject(record, order.getPaymentId()); boolean",
+      "boolean",
       "seats.state.CommitBookingHandlerTest"),
   ALL_REFUNDS_OF_A_BOOKING_SHARE_A_KEY(
       "payment/stripe/StripeProvider",

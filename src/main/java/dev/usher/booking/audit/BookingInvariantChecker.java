@@ -1,16 +1,18 @@
 package dev.usher.booking.audit;
 
-import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -122,8 +124,7 @@ public final class BookingInvariantChecker {
         input.payments().size(),
         input.bookings().size(),
         input.bookedSeats().size(),
-        (int)
-            input.bookings().stream().filter(BookingInvariantChecker::hasPendingSettlement).count(),
+        (int) input.bookings().stream().filter(BookingPayments::hasPendingSettlement).count(),
         input.pendingSagas().size(),
         List.copyOf(differences),
         0);
@@ -198,7 +199,7 @@ public final class BookingInvariantChecker {
                           UNRECOGNIZED ->
                           false;
                     })
-            .filter(found -> found.getPaymentId().equals(payment.paymentId()))
+            .filter(found -> BookingPayments.idAtProvider(found).equals(payment.paymentId()))
             .isPresent();
     if (!everSold && payment.capturedMinor() > payment.refundedMinor()) {
       add(
@@ -212,8 +213,8 @@ public final class BookingInvariantChecker {
     boolean used =
         input.pendingSagas().contains(payment.bookingId())
             || booking
-                .filter(found -> found.getPaymentId().equals(payment.paymentId()))
-                .filter(BookingInvariantChecker::hasPendingSettlement)
+                .filter(found -> BookingPayments.idAtProvider(found).equals(payment.paymentId()))
+                .filter(BookingPayments::hasPendingSettlement)
                 .isPresent();
     if (!used) {
       add(Promise.NOTHING_LEFT_RESERVED, payment.bookingName(), payment.paymentId() + " is open");
@@ -222,7 +223,9 @@ public final class BookingInvariantChecker {
 
   /** No commit may name a declined payment (G5), not even one that was refused. */
   private void checkDeclined(Payment payment, Optional<BookingRecord> booking) {
-    if (booking.filter(found -> found.getPaymentId().equals(payment.paymentId())).isPresent()) {
+    if (booking
+        .filter(found -> BookingPayments.idAtProvider(found).equals(payment.paymentId()))
+        .isPresent()) {
       add(
           Promise.DECLINED_MEANS_NOTHING,
           payment.bookingName(),
@@ -256,11 +259,11 @@ public final class BookingInvariantChecker {
     input.payments().forEach(payment -> payments.put(payment.paymentId(), payment));
     bookings.forEach(
         (name, booking) -> {
-          var payment = Optional.ofNullable(payments.get(booking.getPaymentId()));
+          var payment = Optional.ofNullable(payments.get(BookingPayments.idAtProvider(booking)));
           differences.addAll(LedgerInvariantChecker.checkMoney(booking));
           differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
           BookingMoney.open(booking).forEach(reversal -> reportOpen(name, booking, reversal));
-          if (booking.getRefundPending() && booking.getRefundFailed()) {
+          if (BookingMoney.hasFailedOwnRefund(booking)) {
             add(
                 Promise.MONEY_ADDS_UP,
                 name,
@@ -268,10 +271,12 @@ public final class BookingInvariantChecker {
                     + BookingMoney.owed(booking)
                     + "; see usher settlement list");
           }
-          if (booking.hasCounter()) {
+          boolean isOnlyAtCounter =
+              booking.hasCounter() && BookingPayments.idAtProvider(booking).isEmpty();
+          if (isOnlyAtCounter) {
             differences.addAll(CounterInvariantChecker.check(booking));
           }
-          if (booking.getCreateTimeMillis() < input.sinceMs() || booking.hasCounter()) {
+          if (booking.getCreateTimeMillis() < input.sinceMs() || isOnlyAtCounter) {
             return;
           }
           switch (booking.getState()) {
@@ -290,16 +295,13 @@ public final class BookingInvariantChecker {
 
   private void checkConfirmed(String name, BookingRecord booking, Optional<Payment> payment) {
     long captured = payment.map(Payment::capturedMinor).orElse(0L);
-    if (captured != booking.getTotalMinor() || booking.getCapturedMinor() != captured) {
+    long share = BookingPayments.shareOfProvider(booking);
+    long recorded = BookingPayments.takenAtProvider(booking);
+    if (captured != share || recorded != captured) {
       add(
           Promise.CONFIRMED_MEANS_PAID,
           name,
-          "total "
-              + booking.getTotalMinor()
-              + ", recorded "
-              + booking.getCapturedMinor()
-              + ", at the provider "
-              + captured);
+          "total " + share + ", recorded " + recorded + ", at the provider " + captured);
     }
     long refunded = payment.map(Payment::refundedMinor).orElse(0L);
     if (refunded != BookingMoney.refundedOrPending(booking)) {
@@ -333,7 +335,7 @@ public final class BookingInvariantChecker {
 
   private void checkCancelled(String name, BookingRecord booking, Optional<Payment> payment) {
     long refunded = payment.map(Payment::refundedMinor).orElse(0L);
-    if (hasPendingSettlement(booking)) {
+    if (BookingPayments.hasPendingSettlement(booking)) {
       // The provider may be ahead of the log, but not behind it.
       long recorded = BookingMoney.refundedOrPending(booking);
       if (refunded < recorded) {
@@ -346,14 +348,15 @@ public final class BookingInvariantChecker {
     }
     boolean open = payment.filter(p -> p.state() == PaymentState.AUTHORIZED).isPresent();
     if (open
-        || BookingMoney.refundable(booking) > BookingMoney.value(booking)
-        || refunded > booking.getCapturedMinor()
+        || BookingMoney.refundable(booking) - CounterMoney.payoutDue(booking)
+            > BookingMoney.value(booking)
+        || refunded > BookingPayments.takenAtProvider(booking)
         || BookingMoney.refundedOrPending(booking) != refunded) {
       add(
           Promise.MONEY_ADDS_UP,
           name,
           "captured "
-              + booking.getCapturedMinor()
+              + BookingPayments.takenAtProvider(booking)
               + ", recorded as refunded "
               + BookingMoney.refundedOrPending(booking)
               + ", at the provider "
@@ -363,7 +366,8 @@ public final class BookingInvariantChecker {
           Promise.MONEY_ADDS_UP,
           name,
           "paid back twice: captured %s, written off %s, and refunded at the provider %s; close it with usher settlement write-off"
-              .formatted(booking.getCapturedMinor(), booking.getWrittenOffMinor(), refunded));
+              .formatted(
+                  BookingPayments.taken(booking), BookingMoney.writtenOff(booking), refunded));
     }
   }
 
@@ -404,11 +408,7 @@ public final class BookingInvariantChecker {
   }
 
   static String bookingName(BookingRecord booking) {
-    return BookingRefusals.bookingName(booking.getEventId(), booking.getBookingId());
-  }
-
-  static boolean hasPendingSettlement(BookingRecord booking) {
-    return booking.getCapturePending() || booking.getVoidPending() || booking.getRefundPending();
+    return BookingName.of(booking.getEventId(), booking.getBookingId());
   }
 
   private void add(Promise promise, String name, String description) {
@@ -434,7 +434,7 @@ public final class BookingInvariantChecker {
         problems.add("redeemed, but its booking is " + booking.getState());
       }
       long refunded =
-          Math.max(booking.getRefundedMinor(), payment.map(Payment::refundedMinor).orElse(0L));
+          Math.max(BookingMoney.refunded(booking), payment.map(Payment::refundedMinor).orElse(0L));
       // Once all tickets are returned, finance is not asked about refunds that staff have made.
       boolean isReturned = booking.getState() == State.STATE_CANCELLED && !returned.isEmpty();
       long reviewed =

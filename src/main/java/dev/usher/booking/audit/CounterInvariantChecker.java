@@ -5,6 +5,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.till.ShiftTable;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.counter.ShiftTotalsTable;
 import dev.usher.seats.proto.BookingRecord;
@@ -34,12 +35,13 @@ final class CounterInvariantChecker {
   static List<Difference> check(BookingRecord booking) {
     var name = BookingInvariantChecker.bookingName(booking);
     var differences = new ArrayList<Difference>();
-    long paid = CounterMoney.sum(booking.getCounter().getPaymentsList());
+    long paid = CounterMoney.sum(BookingPayments.of(booking));
     boolean isConfirmed = booking.getState() == BookingRecord.State.STATE_CONFIRMED;
-    if (paid != booking.getCapturedMinor() || (isConfirmed && paid < BookingMoney.value(booking))) {
+    if (paid != BookingPayments.taken(booking)
+        || (isConfirmed && paid < BookingMoney.value(booking))) {
       var description =
           "worth %s, recorded %s, paid at the counter %s"
-              .formatted(BookingMoney.value(booking), booking.getCapturedMinor(), paid);
+              .formatted(BookingMoney.value(booking), BookingPayments.taken(booking), paid);
       differences.add(new Difference(Promise.CONFIRMED_MEANS_PAID, name, description));
     }
     long paidBack =
@@ -47,7 +49,7 @@ final class CounterInvariantChecker {
             .filter(refund -> refund.getState() == RefundRecord.State.STATE_MADE)
             .mapToLong(RefundRecord::getAmountMinor)
             .sum();
-    if (paidBack != booking.getRefundedMinor() || BookingMoney.surplus(booking) < 0) {
+    if (paidBack != BookingMoney.refunded(booking) || BookingMoney.surplus(booking) < 0) {
       var description =
           "paid %s, worth %s, due %s, paid back %s, recorded as refunded %s"
               .formatted(
@@ -55,7 +57,7 @@ final class CounterInvariantChecker {
                   BookingMoney.value(booking),
                   BookingMoney.due(booking),
                   paidBack,
-                  booking.getRefundedMinor());
+                  BookingMoney.refunded(booking));
       differences.add(new Difference(Promise.MONEY_ADDS_UP, name, description));
     }
     return differences;

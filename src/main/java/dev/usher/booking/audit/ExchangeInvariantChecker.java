@@ -45,8 +45,7 @@ public final class ExchangeInvariantChecker {
       match(pair);
     }
     if (booking.getCounter().hasOrigin()) {
-      var pair =
-          new Pair(booking.getCounter().getOrigin().getOldBooking(), Exchanges.refOf(booking));
+      var pair = new Pair(Exchanges.oldBooking(booking), Exchanges.refOf(booking));
       received.put(
           pair,
           new Received(

@@ -1,12 +1,11 @@
 package dev.usher.booking.audit;
 
-import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.ledger.TicketLines;
@@ -22,6 +21,7 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -72,8 +72,9 @@ final class LedgerInvariantChecker {
                         || each.getState() == ReversalRecord.State.STATE_REFUND_SUCCEEDED)
             .toList();
     for (var refund : booking.getRefundsList()) {
-      if (refund.getState() != RefundRecord.State.STATE_PENDING
-          && refund.getState() != RefundRecord.State.STATE_MADE) {
+      if (BookingPayments.methodOf(refund) != MoneyMovement.Method.METHOD_CARD
+          || (refund.getState() != RefundRecord.State.STATE_PENDING
+              && refund.getState() != RefundRecord.State.STATE_MADE)) {
         continue;
       }
       var made =
@@ -100,7 +101,7 @@ final class LedgerInvariantChecker {
       List<BookingRecord> bookings, List<LedgerRecord> records, Set<String> changed) {
     Map<String, List<LedgerRecord>> byBooking = new HashMap<>();
     for (var record : records) {
-      var name = BookingRefusals.bookingName(record.getEvent().getEventId(), record.getBookingId());
+      var name = BookingName.of(record.getEvent().getEventId(), record.getBookingId());
       byBooking.computeIfAbsent(name, key -> new ArrayList<>()).add(record);
     }
     var differences = new ArrayList<Difference>();
@@ -151,11 +152,7 @@ final class LedgerInvariantChecker {
     compare(
         Promise.LEDGER_ADDS_UP,
         "money kept",
-        booking.getCapturedMinor()
-            - booking.getRefundedMinor()
-            - booking.getWrittenOffMinor()
-            - Exchanges.carriedOut(booking)
-            - BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST),
+        BookingMoney.kept(booking),
         records.stream()
             .flatMap(record -> record.getMoneyList().stream())
             .mapToLong(MoneyMovement::getAmountMinor)

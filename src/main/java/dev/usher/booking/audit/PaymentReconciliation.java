@@ -2,13 +2,12 @@ package dev.usher.booking.audit;
 
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
-import dev.usher.booking.ReversalRecorder;
 import dev.usher.booking.audit.BookingInvariantChecker.AuditInput;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.booking.audit.BookingInvariantChecker.Report;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
-import dev.usher.booking.recovery.OrphanAuthorizationCleanup.BookingName;
+import dev.usher.booking.tender.ReversalRecorder;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Found;
@@ -21,6 +20,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.KeptScan;
@@ -28,6 +28,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.ReceiptNumber;
 import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.ticket.BookingName;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ public final class PaymentReconciliation {
     this.timeout = backend.timeout();
     this.sagas = sagas;
     this.orphans = orphans;
-    this.reversals = new ReversalRecorder(backend);
+    this.reversals = new ReversalRecorder(backend.payments(), backend.steps());
     this.directory = directory;
     this.threads = backend.environment().virtualThreads();
   }
@@ -434,7 +435,7 @@ public final class PaymentReconciliation {
       file.add(booking);
       exchanges.add(booking);
       bookingCount++;
-      if (BookingInvariantChecker.hasPendingSettlement(booking)) {
+      if (BookingPayments.hasPendingSettlement(booking)) {
         pendingSettlementCount++;
       }
     }

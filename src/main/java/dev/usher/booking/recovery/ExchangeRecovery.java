@@ -1,8 +1,11 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.booking.exchange.ExchangeSaga;
+import dev.usher.booking.tender.ClaimRecovery;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import dev.usher.environment.Backoff;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.refund.ExchangeLocks;
 import java.time.Duration;
@@ -11,7 +14,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/** Decides the exchanges whose tickets stay locked, on the leader of those tickets' group. */
+/**
+ * Finds tickets that stay locked for {@link ClaimRecovery}, on the leader of those tickets' group.
+ */
 public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
   /** For this long a repeated call can still make the sale. */
   public static final Duration MAX_LOCK_AGE = Duration.ofSeconds(60);
@@ -63,8 +68,9 @@ public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
 
   @Override
   public CompletionStage<Boolean> complete(ExchangeLock lock) {
-    return new ExchangeSaga(seats, TIMEOUT)
-        .decide(lock.getOldBooking(), lock.getNewBooking())
-        .thenApply(old -> true);
+    var log = new SeatSteps(seats, TIMEOUT);
+    return new ClaimRecovery(new TicketTender(log), log)
+        .fenceAndEnd(lock.getNewBooking(), Exchanges.name(lock.getOldBooking()))
+        .thenApply(ClaimRecovery.End::isFinal);
   }
 }

@@ -14,6 +14,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import java.time.Duration;
@@ -145,8 +146,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
   }
 
   private static boolean isMoneyOpen(BookingRecord booking) {
-    return booking.getCapturePending()
-        || booking.getVoidPending()
+    return BookingPayments.isUndecided(booking)
         || BookingMoney.due(booking) > 0
         || BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN);
   }

@@ -5,51 +5,35 @@ import static java.util.stream.Collectors.toSet;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
 import dev.usher.booking.PendingSagaReader.PendingSaga;
+import dev.usher.booking.tender.CardTender;
+import dev.usher.booking.tender.ClaimRecovery;
+import dev.usher.booking.tender.ClaimRecovery.End;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
-import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.Fence;
-import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Voids authorizations that no booking will use (G6). A fence in the log comes first, so that a
- * late commit is refused; if the commit is earlier in the log, the booking keeps its authorization.
- * Authorizations of pending sagas are left alone. Stages never fail.
+ * Finds authorizations that no booking may use (G6) for {@link ClaimRecovery}. Authorizations of
+ * pending sagas are left alone. Stages never fail.
  */
 public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
-  /** The ids in the name of a booking. */
-  public record BookingName(String eventId, String bookingId) {
-    private static final Pattern PATTERN = Pattern.compile("events/([^/]+)/bookings/([^/]+)");
-
-    /** Empty if a payment's {@code bookingName} is not that of a booking. */
-    public static Optional<BookingName> parse(String name) {
-      var ids = PATTERN.matcher(name);
-      return ids.matches()
-          ? Optional.of(new BookingName(ids.group(1), ids.group(2)))
-          : Optional.empty();
-    }
-  }
-
   private static final Logger log = LoggerFactory.getLogger(OrphanAuthorizationCleanup.class);
 
   private static final int MAX_WATCHED_SAGAS = 10_000;
 
   private final SeatGroups seats;
   private final PaymentProvider payments;
-  private final Duration timeout;
+  private final ClaimRecovery claims;
   private final PendingSagaReader sagas;
   private final Timing timing;
   private final Duration minAge;
@@ -80,7 +64,7 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
     this.schedule = schedule;
     this.seats = backend.seats();
     this.payments = backend.payments();
-    this.timeout = backend.timeout();
+    this.claims = new ClaimRecovery(new CardTender(payments, backend.steps()), backend.steps());
     this.sagas = sagas;
     this.timing = timing;
     this.minAge = minAge;
@@ -153,73 +137,33 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
         .thenCompose(
             pending ->
                 pending
-                    ? CompletableFuture.completedFuture(Optional.empty())
-                    : findOrFence(name.get().eventId(), name.get().bookingId()))
-        .thenCompose(
-            booking ->
-                booking.isEmpty() || isUsedBy(booking.get(), payment)
-                    ? CompletableFuture.completedFuture(false)
-                    : voidAuthorization(payment))
+                    ? CompletableFuture.completedStage(End.UNDECIDED)
+                    : end(name.get(), payment.paymentId()))
+        .thenApply(end -> note(payment, end))
         .exceptionally(failure -> false);
   }
 
-  private CompletionStage<Optional<BookingRecord>> findOrFence(String eventId, String bookingId) {
-    return seats
-        .groupOf(eventId)
-        .read(view -> view.booking(eventId, bookingId), timeout)
+  /** Reads first, so that a capture that stays pending does not cost a fence at each search. */
+  private CompletionStage<End> end(BookingName name, String paymentId) {
+    return claims
+        .log()
+        .read(name.eventId(), name.bookingId())
         .thenCompose(
             known ->
                 known.isPresent()
-                    ? CompletableFuture.completedFuture(known)
-                    : fence(eventId, bookingId));
+                    ? claims.end(known.get(), paymentId)
+                    : claims.fenceAndEnd(
+                        Exchanges.ref(name.eventId(), name.bookingId()), paymentId));
   }
 
-  /**
-   * Returns the booking after the fence, which may be committed; empty if the outcome is unknown.
-   */
-  private CompletionStage<Optional<BookingRecord>> fence(String eventId, String bookingId) {
-    var command =
-        SeatCommand.newBuilder()
-            .setFence(Fence.newBuilder().setEventId(eventId).setBookingId(bookingId))
-            .build();
-    return seats
-        .propose("fence/" + bookingId, command, timeout)
-        .thenApply(
-            outcome ->
-                outcome instanceof SeatOutcome.Applied applied
-                    ? Optional.of(applied.done().getBooking())
-                    : Optional.empty());
-  }
-
-  private CompletionStage<Boolean> voidAuthorization(Payment payment) {
-    return payments
-        .voidAuthorization(payment.paymentId(), payment.bookingId())
-        .thenApply(
-            outcome -> {
-              boolean isVoided = outcome instanceof Settled;
-              if (isVoided) {
-                schedule.voided();
-              } else {
-                schedule.failed();
-              }
-              log.info(
-                  "booking={} orphan-authorization={}",
-                  payment.bookingName(),
-                  isVoided ? "voided" : "open");
-              return isVoided;
-            });
-  }
-
-  static boolean isUsedBy(BookingRecord booking, Payment payment) {
-    if (!booking.getPaymentId().equals(payment.paymentId())) {
-      return false;
+  private boolean note(Payment payment, End end) {
+    if (end == End.RELEASED) {
+      schedule.voided();
+      log.info("booking={} orphan-authorization=voided", payment.bookingName());
+    } else if (end == End.FAILED) {
+      schedule.failed();
+      log.info("booking={} orphan-authorization=open", payment.bookingName());
     }
-    return switch (booking.getState()) {
-      case STATE_COMMITTED, STATE_CONFIRMED -> true;
-      case STATE_CANCELLED, STATE_FENCED, STATE_REJECTED, STATE_RELEASED, STATE_RESERVED ->
-          booking.getVoidPending();
-      case STATE_UNSPECIFIED, UNRECOGNIZED ->
-          throw new IllegalStateException("booking " + booking.getBookingId() + " has no state");
-    };
+    return end.isFinal();
   }
 }

@@ -1,7 +1,7 @@
 package dev.usher.booking.recovery;
 
 import dev.usher.booking.BookingDependencies;
-import dev.usher.booking.ReversalRecorder;
+import dev.usher.booking.tender.ReversalRecorder;
 import dev.usher.environment.Backoff;
 import dev.usher.payment.Reversal.Kind;
 import dev.usher.seats.SeatGroups;
@@ -68,7 +68,7 @@ public final class ReversalRecovery implements RecoveryTask<String> {
    */
   public ReversalRecovery(BookingDependencies backend, LongSupplier wallClock) {
     this.seats = backend.seats();
-    this.recorder = new ReversalRecorder(backend);
+    this.recorder = new ReversalRecorder(backend.payments(), backend.steps());
     this.wallClock = wallClock;
     this.threads = backend.environment().virtualThreads();
   }

@@ -1,13 +1,15 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.PendingSettlementExecutor;
+import dev.usher.booking.tender.SeatSteps;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,7 +66,7 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
   @Override
   public Duration grace(BookingRecord booking) {
     var live = liveNodes.get();
-    return isUrgent(booking)
+    return BookingPayments.isUndecided(booking)
             || !isDivided(seats.groupOf(booking.getEventId()), live)
             || isOwn(key(booking), live)
         ? timing.grace()
@@ -103,7 +105,7 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
   private static List<BookingRecord> refunds(
       SeatGroupView view, Predicate<String> except, int limit) {
     return view.pendingSettlements(except, limit).stream()
-        .filter(booking -> !isUrgent(booking))
+        .filter(booking -> !BookingPayments.isUndecided(booking))
         .toList();
   }
 
@@ -112,10 +114,6 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
     Stream.concat(first.stream(), second.stream())
         .forEach(booking -> byKey.put(key(booking), booking));
     return List.copyOf(byKey.values());
-  }
-
-  private static boolean isUrgent(BookingRecord booking) {
-    return booking.getCapturePending() || booking.getVoidPending();
   }
 
   /** Nodes of earlier releases leave all refunds to the leader. */
@@ -146,18 +144,17 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
 
   @Override
   public String key(BookingRecord booking) {
-    return BookingRefusals.bookingName(booking.getEventId(), booking.getBookingId());
+    return BookingName.of(booking.getEventId(), booking.getBookingId());
   }
 
   @Override
   public CompletionStage<Boolean> complete(BookingRecord booking) {
-    if (isUrgent(booking)) {
+    if (BookingPayments.isUndecided(booking)) {
       return settle(booking);
     }
     // A replica that lags may show a refund that finance has since paid another way.
-    return seats
-        .groupOf(booking.getEventId())
-        .read(view -> view.booking(booking.getEventId(), booking.getBookingId()), READ_TIMEOUT)
+    return new SeatSteps(seats, READ_TIMEOUT)
+        .read(booking.getEventId(), booking.getBookingId())
         .thenCompose(
             current -> current.map(this::settle).orElse(CompletableFuture.completedStage(true)));
   }

@@ -17,6 +17,7 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -51,14 +52,13 @@ record MyBookingsHandler(
 
   private DialogueReply describeNewest(OwnBooking own) {
     var booking = own.booking();
-    String captured = formatter.money(booking.getCapturedMinor(), booking.getCurrency());
+    long charged = BookingPayments.takenAtProvider(booking);
+    String captured = formatter.money(charged, booking.getCurrency());
     return formatter.reply(
         ReplyId.PAYMENT_STATUS,
         formatter.date(booking.getCreateTimeMillis(), formatter.zoneOf(own.event())),
         line(own),
-        booking.getCapturedMinor() == 0 || booking.hasCounter()
-            ? ""
-            : formatter.text(ReplyId.CHARGED, captured) + " ");
+        charged == 0 ? "" : formatter.text(ReplyId.CHARGED, captured) + " ");
   }
 
   /** Unfinished payments come last: "cancel the first" counts bookings. */
@@ -237,9 +237,9 @@ record MyBookingsHandler(
 
   /** What has become of the money of a booking that was just cancelled. */
   private String refund(BookingRecord booking, long quotedMinor) {
-    if (booking.getCapturedMinor() == 0) {
+    if (BookingPayments.taken(booking) == 0) {
       // Its capture may be under way.
-      return booking.getTotalMinor() == 0 || booking.hasCounter()
+      return BookingPayments.shareOfProvider(booking) == 0
           ? ""
           : formatter.text(ReplyId.REFUND_UNKNOWN);
     }
@@ -249,7 +249,8 @@ record MyBookingsHandler(
     String due = formatter.money(BookingMoney.due(booking), booking.getCurrency());
     // Refunds for tickets that were returned earlier are not this cancellation's.
     String refunded =
-        formatter.money(Math.min(quotedMinor, booking.getRefundedMinor()), booking.getCurrency());
+        formatter.money(
+            Math.min(quotedMinor, BookingMoney.refunded(booking)), booking.getCurrency());
     return switch (cancelledState(booking)) {
       case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
       case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, due);
@@ -411,8 +412,8 @@ record MyBookingsHandler(
 
   private String withRefunds(String plainState, BookingRecord booking) {
     String state = plainState;
-    if (booking.getRefundedMinor() > 0) {
-      String refunded = formatter.money(booking.getRefundedMinor(), booking.getCurrency());
+    if (BookingMoney.refunded(booking) > 0) {
+      String refunded = formatter.money(BookingMoney.refunded(booking), booking.getCurrency());
       state = formatter.text(ReplyId.STATE_PARTLY_REFUNDED, state, refunded);
     }
     if (BookingMoney.hasFailedRefund(booking)) {
@@ -435,12 +436,12 @@ record MyBookingsHandler(
     if (BookingMoney.ticketBlock(booking).equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
       return ReplyId.STATE_DISPUTED;
     }
-    if (BookingMoney.hasFailedRefund(booking) || booking.getWrittenOffMinor() > 0) {
+    if (BookingMoney.hasFailedRefund(booking) || BookingMoney.writtenOff(booking) > 0) {
       return ReplyId.STATE_REFUND_FAILED;
     }
     if (BookingMoney.due(booking) > 0) {
       return ReplyId.STATE_REFUND_PENDING;
     }
-    return booking.getRefundedMinor() > 0 ? ReplyId.STATE_REFUNDED : ReplyId.STATE_CANCELLED;
+    return BookingMoney.refunded(booking) > 0 ? ReplyId.STATE_REFUNDED : ReplyId.STATE_CANCELLED;
   }
 }

@@ -22,6 +22,7 @@ import dev.usher.seats.MailView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -30,6 +31,7 @@ import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
@@ -258,6 +260,7 @@ public final class BookingProtoMapper {
   private static Booking.Builder booking(BookingRecord record, Booking.State state) {
     var eventId = record.getEventId();
     var currency = record.getCurrency();
+    var paymentId = BookingPayments.idAtProvider(record);
     var message =
         Booking.newBuilder()
             .setName(ResourceNames.booking(eventId, record.getBookingId()))
@@ -265,10 +268,9 @@ public final class BookingProtoMapper {
             .setState(state)
             .setUser(ResourceNames.user(record.getUserId()))
             .setTotal(MoneyCodec.toProto(record.getTotalMinor(), currency))
-            .setCaptured(MoneyCodec.toProto(record.getCapturedMinor(), currency))
-            .setRefunded(MoneyCodec.toProto(record.getRefundedMinor(), currency))
-            .setPayment(
-                record.getPaymentId().isEmpty() ? "" : ResourceNames.payment(record.getPaymentId()))
+            .setCaptured(MoneyCodec.toProto(BookingPayments.taken(record), currency))
+            .setRefunded(MoneyCodec.toProto(BookingMoney.refunded(record), currency))
+            .setPayment(paymentId.isEmpty() ? "" : ResourceNames.payment(paymentId))
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
             .setHold(holdName(eventId, record.getHoldId()))
             .setPromoCode(record.getPromoSpelling())
@@ -284,13 +286,21 @@ public final class BookingProtoMapper {
           .ifPresent(action -> message.setCancelReason(action.getReason()));
     }
     record.getLinesList().forEach(line -> message.addLines(line(eventId, currency, line)));
+    for (var row : BookingPayments.rows(record)) {
+      message
+          .addPaymentsBuilder()
+          .setNumber(row.number())
+          .setMethod(method(row.money().getMethod()))
+          .setAmount(MoneyCodec.toProto(row.money().getAmountMinor(), currency))
+          .setState(row.state());
+    }
     record.getRefundsList().forEach(refund -> message.addRefunds(refund(currency, refund)));
     record.getReceiptsList().forEach(receipt -> message.addReceipts(receipt(currency, receipt)));
     if (record.hasCounter()) {
       message.setCounter(counter(record));
     }
     if (record.getCounter().hasOrigin()) {
-      message.setExchangedFrom(Exchanges.name(record.getCounter().getOrigin().getOldBooking()));
+      message.setExchangedFrom(Exchanges.name(Exchanges.oldBooking(record)));
     }
     record.getExchangesList().forEach(exchange -> message.addExchanges(exchange(record, exchange)));
     message.setExchanged(Exchanges.isExchanged(record));
@@ -303,10 +313,10 @@ public final class BookingProtoMapper {
   private static CounterDetails counter(BookingRecord record) {
     var currency = record.getCurrency();
     var details = CounterDetails.newBuilder().setLapsed(record.getCounter().getLapsed());
-    for (var payment : record.getCounter().getPaymentsList()) {
+    for (var payment : BookingPayments.of(record)) {
       details
           .addPaymentsBuilder()
-          .setMethod(payment.getMethod().name().replace("METHOD_", "").toLowerCase(Locale.ROOT))
+          .setMethod(method(payment.getMethod()))
           .setAmount(MoneyCodec.toProto(payment.getAmountMinor(), currency));
     }
     if (record.getState() == BookingRecord.State.STATE_RESERVED) {
@@ -318,6 +328,10 @@ public final class BookingProtoMapper {
       details.setPayoutDue(MoneyCodec.toProto(CounterMoney.payoutDue(record), currency));
     }
     return details.build();
+  }
+
+  private static String method(MoneyMovement.Method method) {
+    return method.name().replace("METHOD_", "").toLowerCase(Locale.ROOT);
   }
 
   private static BookingExchange.Builder exchange(BookingRecord record, ExchangeRecord exchange) {
@@ -345,6 +359,7 @@ public final class BookingProtoMapper {
     var message =
         Refund.newBuilder()
             .setNumber(refund.getNumber())
+            .setMethod(method(BookingPayments.methodOf(refund)))
             .setAmount(MoneyCodec.toProto(refund.getAmountMinor(), currency))
             .setState(
                 switch (refund.getState()) {

@@ -9,6 +9,7 @@ import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingOrder;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
@@ -64,15 +65,14 @@ final class BookingRpcHandler {
   }
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
-    var order = parseOrder(in, call);
-    return buyers.tryCode(order.promoKey(), call, () -> book(order, in, call));
+    var request = parseOrder(in, call);
+    return buyers.tryCode(request.order().promoKey(), call, () -> book(request, in, call));
   }
 
   private CompletionStage<Booking> book(
-      BookingCoordinator.BookingRequest order, CreateBookingRequest in, CallContext call) {
-    var bookingId = ResourceIds.bookingId(call.userId(), order.requestId());
+      BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
     return buyers
-        .order(in, bookingId, call, () -> bookings.book(order, call.timeout()))
+        .order(in, request.order().bookingId(), call, () -> bookings.book(request, call.timeout()))
         .thenCompose(
             result -> {
               if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
@@ -128,21 +128,22 @@ final class BookingRpcHandler {
     // Before the card is authorized.
     ApiErrors.requireSupported(hasLines || (promoKey.isEmpty() && in.getStandingCount() == 0));
     return new BookingCoordinator.BookingRequest(
-        call.principal(),
-        requestId,
-        eventId,
-        seatIds,
-        holdId,
-        paymentMethod,
-        expected.map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
-        expected.map(MoneyCodec.Amount::currency).orElse(""),
+        new BookingOrder(
+            call.userId(),
+            ResourceIds.bookingId(call.userId(), requestId),
+            eventId,
+            seatIds,
+            holdId,
+            paymentMethod,
+            expected.map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
+            expected.map(MoneyCodec.Amount::currency).orElse(""),
+            kindIds,
+            hasLines && call.has(Role.BOX_OFFICE),
+            standing,
+            promoKey),
         in.getInteractive(),
         waitFor,
-        cardUse(in),
-        kindIds,
-        standing,
-        hasLines && call.has(Role.BOX_OFFICE),
-        promoKey);
+        cardUse(in));
   }
 
   /** Required unless the total is 0, which the saga finds out. */

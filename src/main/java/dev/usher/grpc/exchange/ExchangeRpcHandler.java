@@ -13,6 +13,7 @@ import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.ExchangeSaga.Exchanged;
+import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
@@ -33,6 +34,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.exchange.ExchangePrice;
@@ -230,7 +232,7 @@ public record ExchangeRpcHandler(
   }
 
   private CompletionStage<Exchanged> asApiError(Throwable failure, CallContext call) {
-    if (failure.getCause() instanceof ExchangeSaga.StepException step) {
+    if (failure.getCause() instanceof SeatSteps.StepException step) {
       // Throws, since the step was not applied.
       ApiErrors.requireApplied(step.outcome(), call.seats().groupOf(step.eventId()).leader());
     }
@@ -262,12 +264,10 @@ public record ExchangeRpcHandler(
 
   /** What the old booking will owe at the counter once its tickets are returned. */
   private static long laterPayout(BookingRecord old, ExchangePrice price) {
-    return !old.hasCounter()
-        ? 0
-        : CounterMoney.refunds(old, price.refundMinor()).stream()
-            .filter(refund -> refund.getState() == RefundRecord.State.STATE_AT_COUNTER)
-            .mapToLong(RefundRecord.Builder::getAmountMinor)
-            .sum();
+    return BookingPayments.divide(old, price.refundMinor()).stream()
+        .filter(refund -> refund.getState() == RefundRecord.State.STATE_AT_COUNTER)
+        .mapToLong(RefundRecord.Builder::getAmountMinor)
+        .sum();
   }
 
   private static ExchangeSums sums(

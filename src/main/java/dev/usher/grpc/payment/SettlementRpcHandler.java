@@ -11,6 +11,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
@@ -49,12 +50,12 @@ public final class SettlementRpcHandler {
 
   private static List<PendingSettlement> toMessages(BookingRecord booking) {
     var found = new ArrayList<PendingSettlement>();
-    if (booking.getCapturePending()) {
-      found.add(message(booking, Kind.KIND_CAPTURE, booking.getTotalMinor()));
-    } else if (booking.getRefundPending() || BookingMoney.hasFailedRefund(booking)) {
+    if (BookingPayments.awaitsCapture(booking)) {
+      found.add(message(booking, Kind.KIND_CAPTURE, BookingPayments.shareOfProvider(booking)));
+    } else if (BookingPayments.awaitsRefund(booking) || BookingMoney.hasFailedRefund(booking)) {
       found.addAll(refunds(booking));
-    } else if (booking.getVoidPending()) {
-      found.add(message(booking, Kind.KIND_VOID, booking.getTotalMinor()));
+    } else if (BookingPayments.awaitsVoid(booking)) {
+      found.add(message(booking, Kind.KIND_VOID, BookingPayments.shareOfProvider(booking)));
     }
     if (BookingMoney.owedByStaff(booking) == 0
         && BookingMoney.open(booking).stream()
@@ -114,7 +115,7 @@ public final class SettlementRpcHandler {
         .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
         .setKind(kind)
         .setAmount(MoneyCodec.toProto(minor, booking.getCurrency()))
-        .setPayment(ResourceNames.payment(booking.getPaymentId()))
+        .setPayment(ResourceNames.payment(BookingPayments.idAtProvider(booking)))
         .build();
   }
 

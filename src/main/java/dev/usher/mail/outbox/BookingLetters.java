@@ -12,6 +12,7 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
@@ -105,7 +106,7 @@ final class BookingLetters {
 
   private Letter tickets() {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
-    long paid = papers.booking().getCapturedMinor();
+    long paid = BookingPayments.taken(papers.booking());
     letter
         .button(words.say("tickets.button"), link)
         .facts(

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.ReversalRecord.State;
@@ -40,22 +41,51 @@ public final class BookingMoney {
         : 0;
   }
 
+  /** The refunds that are made, by any method. */
+  public static long refunded(BookingRecordOrBuilder booking) {
+    return booking.getRefundedMinor();
+  }
+
+  public static long refundedAtProvider(BookingRecordOrBuilder booking) {
+    return refunded(booking)
+        - booking.getRefundsList().stream()
+            .filter(
+                refund ->
+                    refund.getState() == RefundRecord.State.STATE_MADE
+                        && BookingPayments.methodOf(refund) != MoneyMovement.Method.METHOD_CARD)
+            .mapToLong(RefundRecord::getAmountMinor)
+            .sum();
+  }
+
   /** Refunds that the provider has completed or accepted. */
   public static long refundedOrPending(BookingRecordOrBuilder booking) {
-    return booking.getRefundedMinor() + sum(booking, State.STATE_REFUND_PENDING);
+    return refundedAtProvider(booking) + sum(booking, State.STATE_REFUND_PENDING);
   }
 
   /** What the provider can still refund. */
   public static long leftAtProvider(BookingRecordOrBuilder booking) {
-    return booking.getCapturedMinor()
+    return BookingPayments.takenAtProvider(booking)
         - refundedOrPending(booking)
+        - sum(booking, State.STATE_DISPUTE_LOST);
+  }
+
+  /** What finance has paid back outside Usher. */
+  public static long writtenOff(BookingRecordOrBuilder booking) {
+    return booking.getWrittenOffMinor();
+  }
+
+  /** The sum of the money in the booking's records (G13). */
+  public static long kept(BookingRecordOrBuilder booking) {
+    return BookingPayments.taken(booking)
+        - refunded(booking)
+        - writtenOff(booking)
+        - Exchanges.carriedOut(booking)
         - sum(booking, State.STATE_DISPUTE_LOST);
   }
 
   /** What the buyer has paid and has not got back in any way, new tickets included. */
   public static long refundable(BookingRecordOrBuilder booking) {
-    return Math.max(
-        0, leftAtProvider(booking) - booking.getWrittenOffMinor() - Exchanges.carriedOut(booking));
+    return Math.max(0, kept(booking) - sum(booking, State.STATE_REFUND_PENDING));
   }
 
   /**
@@ -64,9 +94,8 @@ public final class BookingMoney {
    * credited.
    */
   public static long surplus(BookingRecordOrBuilder booking) {
-    return leftAtProvider(booking)
-        - booking.getWrittenOffMinor()
-        - Exchanges.carriedOut(booking)
+    return kept(booking)
+        - sum(booking, State.STATE_REFUND_PENDING)
         - outstandingMinor(booking)
         - Math.min(value(booking), booking.getCapturedMinor());
   }
@@ -111,7 +140,12 @@ public final class BookingMoney {
 
   /** Whether a refund has failed, so that staff have to pay the buyer another way. */
   public static boolean hasFailedRefund(BookingRecordOrBuilder booking) {
-    return (booking.getRefundPending() && booking.getRefundFailed()) || owedByStaff(booking) > 0;
+    return hasFailedOwnRefund(booking) || owedByStaff(booking) > 0;
+  }
+
+  /** The same for the refunds that Usher has sent. */
+  public static boolean hasFailedOwnRefund(BookingRecordOrBuilder booking) {
+    return booking.getRefundPending() && booking.getRefundFailed();
   }
 
   /** Why the tickets of a confirmed booking do not admit; empty if they do. */
@@ -165,7 +199,8 @@ public final class BookingMoney {
 
   /** Whether money that was written off has also been refunded at the provider. */
   public static boolean isPaidBackTwice(BookingRecordOrBuilder booking) {
-    return refundedOrPending(booking) + booking.getWrittenOffMinor() > booking.getCapturedMinor();
+    return refunded(booking) + sum(booking, State.STATE_REFUND_PENDING) + writtenOff(booking)
+        > booking.getCapturedMinor();
   }
 
   /** Whether a refund at the provider is one of the booking's, by number and amount. */

@@ -54,34 +54,4 @@ public final class CounterMoney {
         .mapToLong(RefundRecord::getAmountMinor)
         .sum();
   }
-
-  /**
-   * Divides an amount that becomes due into refunds, without numbers. Money from an exchange goes
-   * back first, and is due like that of a card; the rest is owed at the counter.
-   */
-  public static List<RefundRecord.Builder> refunds(BookingRecordOrBuilder booking, long minor) {
-    var payments = booking.getCounter().getPaymentsList();
-    long exchanged =
-        sum(payments.stream().filter(each -> each.getMethod() == Method.METHOD_EXCHANGE).toList());
-    long handedBack =
-        booking.getRefundsList().stream()
-            .filter(each -> each.getMethod() == Method.METHOD_EXCHANGE)
-            .filter(each -> each.getState() != State.STATE_REPLACED)
-            .mapToLong(RefundRecord::getAmountMinor)
-            .sum();
-    long back = Math.min(minor, exchanged - handedBack);
-    var atTill =
-        payments.stream()
-            .map(MoneyMovement::getMethod)
-            .filter(CounterMoney::isAtTill)
-            .findFirst()
-            .orElse(Method.METHOD_CASH);
-    return List.of(
-        refund(Method.METHOD_EXCHANGE, back, State.STATE_DUE),
-        refund(atTill, minor - back, State.STATE_AT_COUNTER));
-  }
-
-  private static RefundRecord.Builder refund(Method method, long minor, State state) {
-    return RefundRecord.newBuilder().setMethod(method).setAmountMinor(minor).setState(state);
-  }
 }

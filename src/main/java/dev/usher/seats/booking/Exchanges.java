@@ -27,6 +27,11 @@ public final class Exchanges {
     return ref(booking.getEventId(), booking.getBookingId());
   }
 
+  /** Without ids unless an exchange has made the booking. */
+  public static BookingRef oldBooking(BookingRecordOrBuilder booking) {
+    return booking.getCounter().getOrigin().getOldBooking();
+  }
+
   public static String name(BookingRef booking) {
     return BookingName.of(booking.getEventId(), booking.getBookingId());
   }
@@ -76,18 +81,12 @@ public final class Exchanges {
 
   /** What old tickets have paid of a booking. */
   public static long carriedIn(BookingRecordOrBuilder booking) {
-    return booking.getCounter().getPaymentsList().stream()
-        .filter(payment -> payment.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE)
-        .mapToLong(MoneyMovement::getAmountMinor)
-        .sum();
+    return BookingPayments.sum(booking, MoneyMovement.Method.METHOD_EXCHANGE::equals);
   }
 
   /** A new booking's refunds to the old one that are in this state. */
   public static List<RefundRecord> handBacks(
       BookingRecordOrBuilder booking, RefundRecord.State state) {
-    return booking.getRefundsList().stream()
-        .filter(refund -> refund.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE)
-        .filter(refund -> refund.getState() == state)
-        .toList();
+    return BookingPayments.refunds(booking, MoneyMovement.Method.METHOD_EXCHANGE, state);
   }
 }

@@ -1,6 +1,7 @@
 package dev.usher.seats.catalog;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.EventTable.LiveEvent;
@@ -92,7 +93,7 @@ final class CatalogDeleteHandler {
         boolean wasRefused =
             booking.getState() == BookingRecord.State.STATE_REJECTED
                 || booking.getState() == BookingRecord.State.STATE_FENCED;
-        if (!wasRefused || !booking.getPaymentId().isEmpty()) {
+        if (!wasRefused || !BookingPayments.idAtProvider(booking).isEmpty()) {
           return true;
         }
       }

@@ -1,7 +1,9 @@
 package dev.usher.seats.core;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView.SoldBooking;
@@ -26,7 +28,9 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.TreeMap;
@@ -371,7 +375,37 @@ public final class BookingArchive {
     private static final int HEX_ID_BYTES = 17;
     private static final HexFormat HEX = HexFormat.of();
 
+    /**
+     * The fields of a booking that have another form in a block, or that no settled booking has.
+     */
+    private static final Set<String> NOT_COPIED =
+        Set.of(
+            ("event_id booking_id user_id hold_id state seat_ids lines redemptions currency"
+                    + " captured_minor capture_pending void_pending refund_pending attempt_end")
+                .split(" "));
+
+    private record SameField(FieldDescriptor ofBooking, FieldDescriptor archived) {}
+
+    /** All others. One that a block has no room for stops the archiving, rather than being lost. */
+    private static final List<SameField> COPIED =
+        BookingRecord.getDescriptor().getFields().stream()
+            .filter(field -> !NOT_COPIED.contains(field.getName()))
+            .map(Codec::sameField)
+            .toList();
+
     private Codec() {}
+
+    private static SameField sameField(FieldDescriptor field) {
+      var archived = ArchivedBooking.getDescriptor().findFieldByName(field.getName());
+      return new SameField(field, Objects.requireNonNull(archived, "not archived: " + field));
+    }
+
+    private static void copy(
+        Message from, FieldDescriptor source, Message.Builder to, FieldDescriptor target) {
+      if (source.isRepeated() ? from.getRepeatedFieldCount(source) > 0 : from.hasField(source)) {
+        to.setField(target, from.getField(source));
+      }
+    }
 
     static ArchivedBooking encode(EventTable.LiveEvent event, Sold sold) {
       var booking = sold.booking();
@@ -379,27 +413,9 @@ public final class BookingArchive {
           ArchivedBooking.newBuilder()
               .setBookingId(encodeId(booking.getBookingId()))
               .setUserId(encodeId(booking.getUserId()))
-              .setPaymentId(booking.getPaymentId())
-              .setTotalMinor(booking.getTotalMinor())
               .setUncapturedMinor(booking.getTotalMinor() - booking.getCapturedMinor())
-              .setRefundedMinor(booking.getRefundedMinor())
-              .setCreateTimeMillis(booking.getCreateTimeMillis())
-              .setOrderDigest(booking.getOrderDigest())
-              .setRefundFailed(booking.getRefundFailed())
-              .setWrittenOffMinor(booking.getWrittenOffMinor())
-              .addAllStaffActions(booking.getStaffActionsList())
-              .addAllReversals(booking.getReversalsList())
-              .setPriceList(booking.getPriceList())
-              .addAllKindIds(booking.getKindIdsList())
-              .addAllRefunds(booking.getRefundsList())
-              .addAllReceipts(booking.getReceiptsList())
-              .addAllIssues(booking.getIssuesList())
-              .addAllExchanges(booking.getExchangesList())
-              .setInLedger(booking.getInLedger())
-              .setPromoId(booking.getPromoId())
-              .setPromoSpelling(booking.getPromoSpelling())
-              .setSoldRevision(sold.soldRevision())
-              .setRevision(booking.getRevision());
+              .setSoldRevision(sold.soldRevision());
+      COPIED.forEach(field -> copy(booking, field.ofBooking(), archived, field.archived()));
       switch (booking.getState()) {
         case STATE_CONFIRMED -> {}
         case STATE_CANCELLED -> archived.setCancelled(true);
@@ -420,9 +436,7 @@ public final class BookingArchive {
       if (!booking.getHoldId().isEmpty()) {
         archived.setHoldId(encodeId(booking.getHoldId()));
       }
-      if (booking.hasCounter()) {
-        archived.setCounter(booking.getCounter());
-      }
+
       if (booking.getRedemptionsCount() > 0) {
         encodeRedemptions(booking, archived);
       }
@@ -473,38 +487,18 @@ public final class BookingArchive {
               .setEventId(event.id())
               .setBookingId(decodeId(archived.getBookingId()))
               .setUserId(decodeId(archived.getUserId()))
-              .setPaymentId(archived.getPaymentId())
               .setState(
                   archived.getCancelled()
                       ? State.STATE_CANCELLED
                       : archived.getReleased() ? State.STATE_RELEASED : State.STATE_CONFIRMED)
-              .setTotalMinor(archived.getTotalMinor())
               .setCurrency(event.currency())
               .setCapturedMinor(archived.getTotalMinor() - archived.getUncapturedMinor())
-              .setRefundedMinor(archived.getRefundedMinor())
-              .setOrderDigest(archived.getOrderDigest())
-              .setRefundFailed(archived.getRefundFailed())
-              .setWrittenOffMinor(archived.getWrittenOffMinor())
-              .addAllStaffActions(archived.getStaffActionsList())
-              .setCreateTimeMillis(archived.getCreateTimeMillis())
-              .addAllReversals(archived.getReversalsList())
-              .setPriceList(archived.getPriceList())
-              .addAllKindIds(archived.getKindIdsList())
-              .addAllLines(archived.getLinesList())
-              .addAllRefunds(archived.getRefundsList())
-              .addAllReceipts(archived.getReceiptsList())
-              .addAllIssues(archived.getIssuesList())
-              .addAllExchanges(archived.getExchangesList())
-              .setInLedger(archived.getInLedger())
-              .setPromoId(archived.getPromoId())
-              .setPromoSpelling(archived.getPromoSpelling())
-              .setRevision(archived.getRevision());
+              .addAllLines(archived.getLinesList());
+      COPIED.forEach(field -> copy(archived, field.archived(), booking, field.ofBooking()));
       if (!archived.getHoldId().isEmpty()) {
         booking.setHoldId(decodeId(archived.getHoldId()));
       }
-      if (archived.hasCounter()) {
-        booking.setCounter(archived.getCounter());
-      }
+
       for (int position : archived.getSeatsList()) {
         booking.addSeatIds(event.plan().seat(position).getSeatId());
       }

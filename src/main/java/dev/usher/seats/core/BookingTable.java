@@ -8,6 +8,7 @@ import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingArchive.Sold;
@@ -148,7 +149,7 @@ public final class BookingTable {
     return new ResourceKey(booking.getEventId(), booking.getBookingId());
   }
 
-  /** A booking of an order, without its seats and state. */
+  /** A booking of an order, without its seats, payments and state. */
   public static BookingRecord.Builder newRecord(long index, long timeMs, CommitBooking order) {
     return BookingRecord.newBuilder()
         .setEventId(order.getEventId())
@@ -156,14 +157,9 @@ public final class BookingTable {
         .setUserId(order.getUserId())
         .setTotalMinor(order.getTotalMinor())
         .setCurrency(order.getCurrency())
-        .setPaymentId(order.getPaymentId())
         .setOrderDigest(order.getOrderDigest())
         .setCreateTimeMillis(timeMs)
         .setRevision(index);
-  }
-
-  public static boolean hasPendingSettlement(BookingRecord booking) {
-    return booking.getCapturePending() || booking.getVoidPending() || booking.getRefundPending();
   }
 
   public static IllegalStateException missingState(ResourceKey key) {
@@ -377,14 +373,15 @@ public final class BookingTable {
     var before = findRow(keyOf(booking)).orElse(null);
     var key = before == null ? sharedKeyOf(booking) : before.key();
     long purgeMs =
-        isSold(booking) || hasPendingSettlement(booking)
+        isSold(booking) || BookingPayments.hasPendingSettlement(booking)
             ? NEVER
             : timeMs + SeatLimits.REFUSED_BOOKING_RETENTION.toMillis();
     var openBefore = before == null ? OpenState.NONE : before.open();
     long soldRevision = before == null ? 0 : before.soldRevision();
     long pendingSince = openBefore.pendingSinceRevision();
     boolean isNewlySold = soldRevision == 0 && isSold(booking);
-    boolean isPending = hasPendingSettlement(booking) || booking.getState() == State.STATE_RESERVED;
+    boolean isPending =
+        BookingPayments.hasPendingSettlement(booking) || booking.getState() == State.STATE_RESERVED;
     long since = pendingSince == 0 ? booking.getRevision() : pendingSince;
     long sinceMs = pendingSinceMs(before, booking, timeMs);
     var open = new OpenState(refusal, purgeMs, isPending ? since : 0, sinceMs);
@@ -515,7 +512,7 @@ public final class BookingTable {
   }
 
   private static long pendingSinceMs(@Nullable Row before, BookingRecord booking, long timeMs) {
-    if (!hasPendingSettlement(booking)) {
+    if (!BookingPayments.hasPendingSettlement(booking)) {
       return 0;
     }
     return before != null

@@ -2,7 +2,10 @@ package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -42,13 +45,15 @@ public final class Bookkeeper {
     void recorded(long timeMs, LedgerRecord record, BookingRecord before, BookingRecord after);
   }
 
+  private final GroupVersion version;
   private final EventTable events;
   private final BookingTable bookings;
   private final Ledger ledger;
   private final List<RecordObserver> recordObservers = new ArrayList<>();
   private final List<Consumer<BookingRecord>> observers = new ArrayList<>();
 
-  Bookkeeper(EventTable events, BookingTable bookings, Ledger ledger) {
+  Bookkeeper(GroupVersion version, EventTable events, BookingTable bookings, Ledger ledger) {
+    this.version = version;
     this.events = events;
     this.bookings = bookings;
     this.ledger = ledger;
@@ -134,14 +139,37 @@ public final class Bookkeeper {
     return event.plan().seat(event.plan().requirePosition(seatId)).getCategory();
   }
 
-  /** Stores a booking that was just committed, with its lines. A free one is sold at once. */
-  public BookingRecord commit(long index, long timeMs, BookingRecord committed) {
-    var booking = upgraded(committed);
-    return store(
-        index,
-        timeMs,
-        booking.toBuilder(),
-        booking.getState() == State.STATE_CONFIRMED ? List.of(sale(booking)) : List.of());
+  /**
+   * The sale behind every entrance. The booking is COMMITTED while a payment at the provider waits
+   * for its capture, and otherwise CONFIRMED at once.
+   *
+   * @param draft has its seats
+   * @param payments add up to its value
+   * @param cause says who sells
+   */
+  public BookingRecord sell(
+      long index,
+      long timeMs,
+      BookingRecord.Builder draft,
+      List<MoneyMovement> payments,
+      LedgerRecord.Builder cause) {
+    PaymentRules.reserve(draft.setState(State.STATE_COMMITTED), payments, version);
+    var booking = upgraded(draft.build());
+    return booking.getCapturePending()
+        ? put(index, timeMs, booking.toBuilder())
+        : confirm(index, timeMs, booking, cause);
+  }
+
+  /** Takes all payments of a committed booking. */
+  BookingRecord confirm(
+      long index, long timeMs, BookingRecord booking, LedgerRecord.Builder cause) {
+    var payments = BookingPayments.of(booking);
+    var paid = PaymentRules.take(booking.toBuilder(), CounterMoney.sum(payments));
+    cause.setType(Type.TYPE_SALE).addAllLines(saleLines(booking)).addAllMoney(payments);
+    if (booking.getCounter().hasOrigin()) {
+      cause.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
+    }
+    return put(index, timeMs, booking, paid.setState(State.STATE_CONFIRMED), List.of(cause));
   }
 
   /** Stores a change that the ledger does not record. */
@@ -239,16 +267,6 @@ public final class Bookkeeper {
         .build();
   }
 
-  /** The record of a booking that is confirmed now. */
-  public LedgerRecord.Builder sale(BookingRecord booking) {
-    var record = record(Type.TYPE_SALE).setActor(LedgerRecord.Actor.ACTOR_BUYER);
-    return addMoney(
-        record.addAllLines(saleLines(booking)),
-        Method.METHOD_CARD,
-        booking.getTotalMinor(),
-        booking.getPaymentId());
-  }
-
   private List<LedgerLine> saleLines(BookingRecord booking) {
     return booking.getLinesList().stream()
         .filter(line -> !line.getReturned())
@@ -278,6 +296,10 @@ public final class Bookkeeper {
   public static LedgerRecord.Builder record(Type type, int refundNumber, long amountMinor) {
     return record(type)
         .setRefund(LedgerRefund.newBuilder().setNumber(refundNumber).setAmountMinor(amountMinor));
+  }
+
+  public static LedgerRecord.Builder byBuyer() {
+    return LedgerRecord.newBuilder().setActor(LedgerRecord.Actor.ACTOR_BUYER);
   }
 
   public static LedgerRecord.Builder byStaff(LedgerRecord.Builder record, StaffAction staff) {

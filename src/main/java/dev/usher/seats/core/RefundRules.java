@@ -1,8 +1,10 @@
 package dev.usher.seats.core;
 
 import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
@@ -49,7 +51,7 @@ public final class RefundRules {
     long left = BookingMoney.leftAtProvider(booking);
     long failed = failedMinor;
     for (var refund : booking.getRefundsBuilderList()) {
-      if (refund.getState() == State.STATE_DUE && refund.getAmountMinor() > left) {
+      if (isDueAtProvider(refund) && refund.getAmountMinor() > left) {
         refund.setState(State.STATE_REPLACED);
       }
     }
@@ -59,16 +61,10 @@ public final class RefundRules {
         failed += refund.getAmountMinor();
       }
     }
-    add(
-        booking,
-        timeMs,
-        byCard(Math.min(failed, BookingMoney.surplus(booking)), State.STATE_FAILED));
+    var notSent = RefundRecord.newBuilder().setState(State.STATE_FAILED);
+    add(booking, timeMs, notSent.setAmountMinor(Math.min(failed, BookingMoney.surplus(booking))));
     long due = Math.max(0, BookingMoney.surplus(booking));
-    if (booking.hasCounter()) {
-      CounterMoney.refunds(booking, due).forEach(refund -> add(booking, timeMs, refund));
-    } else {
-      add(booking, timeMs, byCard(due, State.STATE_DUE));
-    }
+    BookingPayments.divide(booking, due).forEach(refund -> add(booking, timeMs, refund));
     var outstanding = BookingMoney.outstanding(booking);
     booking
         .setRefundPending(
@@ -76,8 +72,17 @@ public final class RefundRules {
         .setRefundFailed(outstanding.stream().anyMatch(r -> r.getState() == State.STATE_FAILED));
   }
 
-  private static RefundRecord.Builder byCard(long minor, State state) {
-    return RefundRecord.newBuilder().setAmountMinor(minor).setState(state);
+  private static boolean isDueAtProvider(RefundRecord.Builder refund) {
+    return refund.getState() == State.STATE_DUE
+        && refund.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED;
+  }
+
+  /** Marks one of the booking's refunds as made without the provider, and returns its record. */
+  public static LedgerRecord.Builder make(
+      BookingRecord.Builder booking, RefundRecord.Builder refund) {
+    long minor = refund.setState(State.STATE_MADE).getAmountMinor();
+    booking.setRefundedMinor(booking.getRefundedMinor() + minor);
+    return Bookkeeper.record(LedgerRecord.Type.TYPE_REFUND_MADE, refund.getNumber(), minor);
   }
 
   private static void add(BookingRecord.Builder booking, long timeMs, RefundRecord.Builder refund) {
@@ -153,7 +158,7 @@ public final class RefundRules {
   private static void renew(BookingRecord.Builder booking) {
     long left = BookingMoney.leftAtProvider(booking);
     booking.getRefundsBuilderList().stream()
-        .filter(refund -> refund.getState() == State.STATE_DUE && refund.getAmountMinor() == left)
+        .filter(refund -> isDueAtProvider(refund) && refund.getAmountMinor() == left)
         .forEach(refund -> refund.setState(State.STATE_REPLACED));
   }
 

@@ -40,7 +40,7 @@ public record SeatCore(
         events,
         bookings,
         ledger,
-        new Bookkeeper(events, bookings, ledger));
+        new Bookkeeper(version, events, bookings, ledger));
   }
 
   public void setVersion(int number) {

@@ -3,6 +3,7 @@ package dev.usher.seats.core;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Comparator;
@@ -62,7 +63,7 @@ public final class SettlementIndex {
    */
   void indexPending(long sinceRevision, ResourceKey key, BookingRecord booking) {
     var pending = new Pending(sinceRevision, key);
-    if (BookingTable.hasPendingSettlement(booking)) {
+    if (BookingPayments.hasPendingSettlement(booking)) {
       settlements.add(pending);
     } else {
       settlements.remove(pending);

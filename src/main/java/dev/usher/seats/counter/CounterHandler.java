@@ -6,10 +6,10 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
@@ -274,17 +274,11 @@ final class CounterHandler implements CounterView {
       List<MoneyMovement> offered,
       ShiftRef shift,
       StaffAction.Builder staff) {
-    var unpaid = booking.build();
+
     var payments =
         shifts.count(shift, CounterMoney.completed(offered, BookingMoney.value(booking)));
-    booking.setState(State.STATE_CONFIRMED).setCapturedMinor(CounterMoney.sum(payments));
-    booking.getCounterBuilder().addAllPayments(payments);
-    var sale = Bookkeeper.byStaff(books.sale(unpaid), staff.build()).clearMoney();
-    if (unpaid.getCounter().hasOrigin()) {
-      sale.setExchangeBooking(Exchanges.name(unpaid.getCounter().getOrigin().getOldBooking()));
-    }
-    return SeatResults.done(
-        books.put(index, timeMs, unpaid, booking, List.of(sale.addAllMoney(payments))));
+    var cause = Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff.build());
+    return SeatResults.done(books.sell(index, timeMs, booking, payments, cause));
   }
 
   SeatResult pay(long index, long timeMs, PayBooking command) {
@@ -371,16 +365,10 @@ final class CounterHandler implements CounterView {
     var records = new ArrayList<LedgerRecord.Builder>();
     for (var refund : paid.getRefundsBuilderList()) {
       if (refund.getState() == RefundRecord.State.STATE_AT_COUNTER) {
-        long minor = refund.getAmountMinor();
-        var money = command.getMoney().toBuilder().setAmountMinor(-minor).build();
-        refund
-            .setState(RefundRecord.State.STATE_MADE)
-            .setMethod(money.getMethod())
-            .setPayoutId(command.getRequestId());
-        paid.setRefundedMinor(paid.getRefundedMinor() + minor);
-        var made = Bookkeeper.record(LedgerRecord.Type.TYPE_REFUND_MADE, refund.getNumber(), minor);
+        var money = command.getMoney().toBuilder().setAmountMinor(-refund.getAmountMinor()).build();
+        refund.setMethod(money.getMethod()).setPayoutId(command.getRequestId());
         records.add(
-            Bookkeeper.byStaff(made, staff)
+            Bookkeeper.byStaff(RefundRules.make(paid, refund), staff)
                 .addAllMoney(shifts.count(command.getShift(), List.of(money))));
       }
     }

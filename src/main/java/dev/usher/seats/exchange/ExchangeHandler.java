@@ -3,6 +3,7 @@ package dev.usher.seats.exchange;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -226,7 +227,8 @@ record ExchangeHandler(
         .addRefundNumbers(command.getRefundNumber())
         .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
     // It cannot be refused, so finance pays what the provider's page of refunds has no room for.
-    boolean isFull = !booking.hasCounter() && !BookingStatus.hasRoomForRefund(booking);
+    boolean isFull =
+        BookingPayments.takenAtProvider(booking) > 0 && !BookingStatus.hasRoomForRefund(booking);
     RefundRules.balance(changed, timeMs, isFull ? minor : 0);
     var record = Bookkeeper.record(Type.TYPE_HAND_BACK);
     for (var due :
@@ -247,14 +249,10 @@ record ExchangeHandler(
       return SeatResults.done(booking);
     }
     var changed = booking.toBuilder();
-    long minor =
-        RefundRules.find(changed, number)
-            .orElseThrow()
-            .setState(RefundRecord.State.STATE_MADE)
-            .getAmountMinor();
-    RefundRules.balance(changed.setRefundedMinor(booking.getRefundedMinor() + minor), timeMs, 0);
-    var record = Bookkeeper.record(Type.TYPE_REFUND_MADE, number, minor);
-    withValue(record, booking.getCounter().getOrigin().getOldBooking(), -minor);
+    var refund = RefundRules.find(changed, number).orElseThrow();
+    var record = RefundRules.make(changed, refund);
+    RefundRules.balance(changed, timeMs, 0);
+    withValue(record, Exchanges.oldBooking(booking), -refund.getAmountMinor());
     return SeatResults.done(books.put(index, timeMs, booking, changed, List.of(record)));
   }
 

@@ -2,12 +2,14 @@ package dev.usher.seats.refund;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.PaymentRules;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
@@ -176,10 +178,7 @@ public final class CreditHandler {
               || (!command.hasStaff() && !booking.getUserId().equals(command.getUserId()))) {
             return Bookkeeper.notFound(key);
           }
-          var cause =
-              command.hasStaff()
-                  ? byStaff(command.getStaff())
-                  : LedgerRecord.newBuilder().setActor(Actor.ACTOR_BUYER);
+          var cause = command.hasStaff() ? byStaff(command.getStaff()) : Bookkeeper.byBuyer();
           if (command.getSeatIdsCount() == 0 && !BookingStatus.hasSeats(booking)) {
             return then.apply(plan(timeMs, booking, line -> line, cause));
           }
@@ -428,17 +427,16 @@ public final class CreditHandler {
     if (!books.hasLedger() && BookingStatus.hasSeats(before)) {
       // There are no lines yet, and the only change is a cancellation.
       freed.addAll(before.getSeatIdsList());
-      after.setRefundPending(BookingMoney.refundable(before) > 0);
     }
     giveUp(timeMs, after, freed, record);
     if (summary.getSeatIdsCount() > 0) {
       RefundRules.balance(after, timeMs, 0);
     }
     if (after.getRefundsCount() > before.getRefundsCount()) {
-      // At the counter it may be two: one for money from an exchange, one for the rest.
+      // There may be one for each way to pay.
       var last = after.getRefundsList().getLast();
       long minor =
-          before.hasCounter()
+          BookingPayments.taken(before) > BookingPayments.takenAtProvider(before)
               ? BookingMoney.due(after) - BookingMoney.due(before)
               : last.getAmountMinor();
       record.setRefund(LedgerRefund.newBuilder().setNumber(last.getNumber()).setAmountMinor(minor));
@@ -469,10 +467,7 @@ public final class CreditHandler {
     if (!left.isEmpty()) {
       return;
     }
-    booking
-        .setState(State.STATE_CANCELLED)
-        .setVoidPending(booking.getCapturePending())
-        .setCapturePending(false);
+    PaymentRules.release(booking.setState(State.STATE_CANCELLED));
     if (cause.getActor() != Actor.ACTOR_BUYER) {
       booking.addStaffActions(
           StaffAction.newBuilder()

@@ -4,6 +4,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.CancellationPage;
 import dev.usher.seats.SeatGroupView.CancellationPreview;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.catalog.EventUpdateHandler;
@@ -238,8 +239,8 @@ public final class EventCancellationHandler {
     if (BookingStatus.hasSeats(before)) {
       sums.setTicketCount(sums.getTicketCount() + before.getSeatIdsCount());
     }
-    if (before.getCapturePending()) {
-      sums.setVoidedMinor(sums.getVoidedMinor() + before.getTotalMinor());
+    if (BookingPayments.awaitsCapture(before)) {
+      sums.setVoidedMinor(sums.getVoidedMinor() + BookingPayments.shareOfProvider(before));
     }
   }
 }

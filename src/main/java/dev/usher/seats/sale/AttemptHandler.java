@@ -229,7 +229,7 @@ public final class AttemptHandler {
         name);
   }
 
-  /** Empty if the command is for {@link BookingTransitions#fence}. */
+  /** Empty if the command is for {@code BookingTransitions.fence}. */
   Optional<SeatResult> fence(long index, long timeMs, Fence command) {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     return attempts

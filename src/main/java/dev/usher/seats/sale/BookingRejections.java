@@ -1,7 +1,9 @@
 package dev.usher.seats.sale;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.core.PaymentRules;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
@@ -74,8 +76,8 @@ public final class BookingRejections {
         BookingTable.newRecord(index, timeMs, order)
             .addAllSeatIds(
                 attempt.<List<String>>map(PaymentAttempt::getSeatIdsList).orElse(seatIds))
-            .setState(State.STATE_REJECTED)
-            .setVoidPending(!order.getPaymentId().isEmpty());
+            .setState(State.STATE_REJECTED);
+    PaymentRules.reject(record, order.getPaymentId());
     boolean isCancelled = refusal.getReason().equals(ErrorReason.PAYMENT_CANCELLED.name());
     if (isCancelled || attempt.isPresent()) {
       record.setAttemptEnd(
@@ -122,22 +124,21 @@ public final class BookingRejections {
   BookingRecord addPendingVoid(
       long index, long timeMs, BookingRecord existing, CommitBooking order) {
     if (order.getPaymentId().isEmpty()
-        || order.getPaymentId().equals(existing.getPaymentId())
-        || BookingTable.hasPendingSettlement(existing)
-        || existing.getCapturedMinor() > 0) {
+        || order.getPaymentId().equals(BookingPayments.idAtProvider(existing))
+        || BookingPayments.hasPendingSettlement(existing)
+        || BookingPayments.taken(existing) > 0) {
       return existing;
     }
-    var booking =
+    var record =
         existing.toBuilder()
             .setUserId(order.getUserId())
-            .setPaymentId(order.getPaymentId())
             .setTotalMinor(order.getTotalMinor())
             .setCurrency(order.getCurrency())
             .setOrderDigest(
                 isUnpriced(existing) ? order.getOrderDigest() : existing.getOrderDigest())
-            .setVoidPending(true)
-            .setRevision(index)
-            .build();
+            .setRevision(index);
+    PaymentRules.reject(record, order.getPaymentId());
+    var booking = record.build();
     bookings.put(booking, timeMs);
     return booking;
   }

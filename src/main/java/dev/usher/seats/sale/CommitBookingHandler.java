@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -22,6 +23,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
@@ -342,15 +344,13 @@ public final class CommitBookingHandler {
     if (!command.getHoldId().isEmpty()) {
       holds.table().remove(new ResourceKey(command.getEventId(), command.getHoldId()));
     }
-    boolean free = command.getTotalMinor() == 0;
+
     var committed =
         BookingTable.newRecord(index, timeMs, command)
             .setHoldId(holds.endsForGood() ? command.getHoldId() : "")
             .addAllSeatIds(accepted.seatIds())
             .setPriceList(accepted.price().list())
-            .addAllKindIds(accepted.price().kindIds())
-            .setState(free ? State.STATE_CONFIRMED : State.STATE_COMMITTED)
-            .setCapturePending(!free);
+            .addAllKindIds(accepted.price().kindIds());
     var promo = accepted.price().promo();
     if (!promo.getKey().isEmpty()) {
       // The lines of other bookings follow from the price list.
@@ -360,7 +360,11 @@ public final class CommitBookingHandler {
           .addAllLines(accepted.price().lines());
       holds.codes().countSale(command.getEventId(), promo, accepted.seatIds().size());
     }
-    var booking = books.commit(index, timeMs, committed.build());
+    List<MoneyMovement> payments =
+        command.getTotalMinor() == 0
+            ? List.of()
+            : List.of(BookingPayments.byCard(command.getTotalMinor(), command.getPaymentId()));
+    var booking = books.sell(index, timeMs, committed, payments, Bookkeeper.byBuyer());
     attempts.remove(AttemptTable.keyOf(command));
     for (var rival : attempts.ofHold(AttemptTable.holdOf(command), command.getUserId())) {
       rejections.end(index, timeMs, rival, SeatResults.holdBooked(booking, index));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.booking.BookingFixture;
 import dev.usher.booking.BookingFixtureExtension;
-import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingTestData;
 import dev.usher.booking.BookingTestNode;
 import dev.usher.booking.FakePaymentProvider;
@@ -56,7 +55,7 @@ class PaymentReconciliationTest {
 
   @Test
   void anAuthorizationWithoutABookingIsFoundAndRepaired() {
-    var order = BookingOrder.of(order("ann", "r1", "a-1"));
+    var order = order("ann", "r1", "a-1").order();
     BookingFixture.await(fixture.authorize(order));
 
     assertThat(run(false).differences())
@@ -69,7 +68,7 @@ class PaymentReconciliationTest {
   @ParameterizedTest
   @ValueSource(longs = {30_000, 60_010})
   void anAuthorizationIsPendingWhileItsSagaMayRunAndUntilTheNextCleanup(long nowMs) {
-    var order = BookingOrder.of(order("ann", "r1", "a-1"));
+    var order = order("ann", "r1", "a-1").order();
     BookingFixture.await(fixture.authorize(order));
     reconciliation =
         new PaymentReconciliation(
@@ -87,7 +86,7 @@ class PaymentReconciliationTest {
 
   @Test
   void aCaptureWithoutABookingIsFoundAndNotRepaired() {
-    var order = BookingOrder.of(order("ann", "r1", "a-1"));
+    var order = order("ann", "r1", "a-1").order();
     BookingFixture.await(fixture.authorize(order));
     BookingFixture.await(fixture.payments.capture("pi_0", order.bookingId()));
 

@@ -328,7 +328,7 @@ public class PaymentRecoveryTest {
   @Test
   void aBookingIsNotConfirmedWithThePaymentOfAnother() {
     node.book(order("bob", "r1", "a-2"));
-    var order = BookingOrder.of(order("ann", "r1", "a-1"));
+    var order = order("ann", "r1", "a-1").order();
     var payment = fixture.fakeProvider.payments().getFirst();
     node.commit(order, payment.paymentId());
 
@@ -370,7 +370,7 @@ public class PaymentRecoveryTest {
 
   /** Leaves an authorization as a saga does that crashes between T3 and T4. */
   private BookingOrder authorizeAndCrash(String name, String requestId, String seatId) {
-    var order = BookingOrder.of(order(name, requestId, seatId));
+    var order = order(name, requestId, seatId).order();
     assertThat(BookingFixture.await(fixture.authorize(order))).isInstanceOf(Authorized.class);
     return order;
   }

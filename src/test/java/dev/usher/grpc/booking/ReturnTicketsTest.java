@@ -14,6 +14,7 @@ import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.BookingLine;
+import dev.usher.api.booking.v1.BookingPayment;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.CreditTicketsResponse;
@@ -86,6 +87,21 @@ class ReturnTicketsTest {
               assertThat(receipt.getAmount()).isEqualTo(eur(5000));
               assertThat(receipt.getCreditNote()).isFalse();
             });
+  }
+
+  @Test
+  void aCardIsOnePaymentThatStaysTakenAfterARefund() {
+    var returned = giveBack(returning("a-2"), ALICE).getBooking();
+
+    assertThat(returned.getPaymentsList())
+        .containsExactly(
+            BookingPayment.newBuilder()
+                .setNumber(1)
+                .setMethod("card")
+                .setAmount(booked.getTotal())
+                .setState(BookingPayment.State.STATE_TAKEN)
+                .build());
+    assertThat(returned.getRefunds(0).getMethod()).isEqualTo("card");
   }
 
   @Test

@@ -31,7 +31,8 @@ import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.exchange.v1.ExchangeSums;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
-import dev.usher.booking.exchange.ExchangeSaga;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.replica.ClusterVersion;
@@ -150,8 +151,8 @@ class ExchangeServiceTest {
             .readStale(view -> view.pendingSettlements(10))
             .toCompletableFuture()
             .join();
-    new ExchangeSaga(books.edge.seats, EdgeFixture.TIMEOUT)
-        .handBack(pending.getFirst())
+    new TicketTender(new SeatSteps(books.edge.seats, EdgeFixture.TIMEOUT))
+        .refund(pending.getFirst())
         .toCompletableFuture()
         .join();
 

@@ -9,6 +9,7 @@ import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -100,7 +101,7 @@ class CounterProperties {
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
     long value = booking.getState() == State.STATE_RESERVED ? 0 : BookingMoney.value(booking);
     long refunds = booking.getRefundsList().stream().mapToLong(RefundRecord::getAmountMinor).sum();
-    assertThat(CounterMoney.sum(booking.getCounter().getPaymentsList()))
+    assertThat(CounterMoney.sum(BookingPayments.of(booking)))
         .isEqualTo(booking.getCapturedMinor())
         .isEqualTo(value + refunds + Exchanges.carriedOut(booking));
     var records = group.view().ledger().ofBooking(EVENT, booking.getBookingId());

@@ -9,6 +9,8 @@ import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.HeldProposals;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.booking.recovery.ExchangeRecovery;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
@@ -238,7 +240,7 @@ class ExchangeProperties {
           assertThat(at(booking.getEventId(), payOut)).isInstanceOf(SeatOutcome.Applied.class);
         }
         if (booking.getRefundPending() && booking.hasCounter()) {
-          saga.handBack(booking);
+          new TicketTender(new SeatSteps(network.seats, TIMEOUT)).refund(booking);
         } else if (booking.getRefundPending()) {
           var made =
               booking.getRefundsList().stream()

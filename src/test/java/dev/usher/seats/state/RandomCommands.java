@@ -7,6 +7,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -230,7 +231,7 @@ final class RandomCommands {
           choose
               .booking(
                   booking ->
-                      BookingTable.hasPendingSettlement(booking)
+                      BookingPayments.hasPendingSettlement(booking)
                           || !BookingMoney.open(booking).isEmpty())
               .map(booking -> SeatGroupStateFixture.writtenOff(booking.getBookingId()));
 

@@ -11,6 +11,7 @@ import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatBlock;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.BookingTable;
@@ -104,7 +105,7 @@ class SeatGroupStateProperties {
       bookings(group).forEach(SeatGroupStateProperties::assertMoneyAddsUp);
       assertThat(group.view().pendingSettlements(1000))
           .containsExactlyInAnyOrderElementsOf(
-              bookings(group).stream().filter(BookingTable::hasPendingSettlement).toList());
+              bookings(group).stream().filter(BookingPayments::hasPendingSettlement).toList());
     }
   }
 

@@ -4,9 +4,9 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
-import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CancelBooking;
@@ -198,7 +198,7 @@ class SeatTicketProperties {
     assertThat(booking.getRefundedMinor())
         .as("refunded only at the provider")
         .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
-    assertThat(BookingTable.hasPendingSettlement(booking)).isFalse();
+    assertThat(BookingPayments.hasPendingSettlement(booking)).isFalse();
   }
 
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)

@@ -1,17 +1,11 @@
-package dev.usher.seats.sale;
+package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.core.BookingTable;
-import dev.usher.seats.core.Bookkeeper;
-import dev.usher.seats.core.GroupVersion;
-import dev.usher.seats.core.RefundRules;
-import dev.usher.seats.core.SeatCommandChecks;
-import dev.usher.seats.core.SeatResourceName;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
-import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
@@ -40,7 +34,7 @@ import java.util.Optional;
  * The booking keeps its state and its seats. What is refunded follows from the reversals, and what
  * is owed from {@link RefundRules}.
  */
-final class ReversalHandler {
+public final class ReversalHandler {
   /** Far above any payment, and low enough that no sum overflows. */
   private static final long MAX_AMOUNT = Long.MAX_VALUE / (4 * SeatLimits.MAX_REVERSALS);
 
@@ -50,12 +44,12 @@ final class ReversalHandler {
   private final GroupVersion version;
   private final Bookkeeper books;
 
-  ReversalHandler(Bookkeeper books, GroupVersion version) {
+  public ReversalHandler(Bookkeeper books, GroupVersion version) {
     this.version = version;
     this.books = books;
   }
 
-  SeatResult record(long index, long timeMs, RecordReversals command) {
+  public SeatResult record(long index, long timeMs, RecordReversals command) {
     if (!books.hasLedger()) {
       return Bookkeeper.noLedger();
     }
@@ -84,8 +78,7 @@ final class ReversalHandler {
       }
     }
     if (booking.getPaymentId().equals(command.getPaymentId())
-        && booking.getCapturedMinor() > 0
-        && !booking.hasCounter()) {
+        && BookingPayments.takenAtProvider(booking) > 0) {
       return Optional.empty();
     }
     return Optional.of(
@@ -106,19 +99,19 @@ final class ReversalHandler {
     command.getReversalsList().forEach(reversal -> merge(merged, reversal));
     long refunded = BookingMoney.sum(merged, State.STATE_REFUND_SUCCEEDED);
     long accepted = refunded + BookingMoney.sum(merged, State.STATE_REFUND_PENDING);
+    long known = BookingMoney.refundedAtProvider(booking);
     // A refund that RecordRefund has recorded as a sum is missing from an earlier read.
-    boolean isStale =
-        accepted + BookingMoney.sum(merged, State.STATE_REFUND_FAILED) < booking.getRefundedMinor();
+    boolean isStale = accepted + BookingMoney.sum(merged, State.STATE_REFUND_FAILED) < known;
     if (isStale || merged.getReversalsList().equals(booking.getReversalsList())) {
       return SeatResults.done(booking);
     }
     if (merged.getReversalsCount() > SeatLimits.MAX_REVERSALS) {
       return SeatResults.refused(tooMany().orElseThrow());
     }
-    if (accepted > booking.getCapturedMinor()) {
+    if (accepted > BookingPayments.takenAtProvider(booking)) {
       return SeatResults.refused(BookingTransitions.refundExceedsCapture(booking, accepted));
     }
-    merged.setRefundedMinor(refunded);
+    merged.setRefundedMinor(booking.getRefundedMinor() - known + refunded);
     var records = follow(booking, merged);
     RefundRules.balance(merged, timeMs, 0);
     return SeatResults.done(books.put(index, timeMs, booking, merged, records));
@@ -129,7 +122,7 @@ final class ReversalHandler {
       BookingRecord before, BookingRecord.Builder merged) {
     var records = new ArrayList<LedgerRecord.Builder>();
     // The ledger already has the refunds that were recorded as a sum.
-    long asSum = before.getReversalsCount() == 0 ? before.getRefundedMinor() : 0;
+    long asSum = before.getReversalsCount() == 0 ? BookingMoney.refundedAtProvider(before) : 0;
     for (int i = 0; i < merged.getReversalsCount(); i++) {
       var reversal = merged.getReversals(i);
       var known =

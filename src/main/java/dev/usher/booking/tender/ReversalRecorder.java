@@ -1,4 +1,4 @@
-package dev.usher.booking;
+package dev.usher.booking.tender;
 
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Found;
@@ -6,19 +6,18 @@ import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.Reversal;
 import dev.usher.payment.Reversal.Kind;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RecordReversals;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
-import java.time.Duration;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +27,8 @@ import org.slf4j.LoggerFactory;
  * Idempotent. Stages fail with an {@link UnrecordedException}, or with the replica's exception when
  * a group has no leader. Safe for any thread.
  */
-public final class ReversalRecorder {
+public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
   private static final Logger LOG = LoggerFactory.getLogger(ReversalRecorder.class);
-  private static final Pattern BOOKING = Pattern.compile("events/([^/]+)/bookings/([^/]+)");
 
   /**
    * A page of the provider's list.
@@ -50,19 +48,9 @@ public final class ReversalRecorder {
     }
   }
 
-  private final PaymentProvider payments;
-  private final SeatGroups seats;
-  private final Duration timeout;
-
-  public ReversalRecorder(BookingDependencies backend) {
-    this.payments = backend.payments();
-    this.seats = backend.seats();
-    this.timeout = backend.timeout();
-  }
-
   /** False while a seat group has members of a release that cannot record reversals. */
   public boolean isSupported() {
-    return ClusterFeature.REVERSALS.isOn(seats.all());
+    return ClusterFeature.REVERSALS.isOn(steps.seats().all());
   }
 
   /** Records the reversals of a payment, if it is a booking's. Makes two requests. */
@@ -84,7 +72,7 @@ public final class ReversalRecorder {
    * @param withDisputes false saves a request
    */
   CompletionStage<BookingRecord> record(BookingRecord booking, boolean withDisputes) {
-    var paymentId = booking.getPaymentId();
+    var paymentId = BookingPayments.idAtProvider(booking);
     return (withDisputes ? readAll(paymentId) : read(Kind.REFUND, paymentId))
         .thenCompose(read -> record(booking, read));
   }
@@ -122,10 +110,11 @@ public final class ReversalRecorder {
         RecordReversals.newBuilder()
             .setEventId(booking.getEventId())
             .setBookingId(booking.getBookingId())
-            .setPaymentId(booking.getPaymentId())
+            .setPaymentId(BookingPayments.idAtProvider(booking))
             .addAllReversals(read.stream().map(ReversalRecorder::toRecord).toList());
-    return seats
-        .propose("", SeatCommand.newBuilder().setRecordReversals(command).build(), timeout)
+    return steps
+        .seats()
+        .propose("", SeatCommand.newBuilder().setRecordReversals(command).build(), steps.timeout())
         .thenApply(
             outcome -> {
               if (!(outcome instanceof SeatOutcome.Applied applied)) {
@@ -175,24 +164,18 @@ public final class ReversalRecorder {
 
   /** Empty unless the log has the payment as captured, or is about to. */
   private CompletionStage<Optional<BookingRecord>> bookingOf(Reversal reversal) {
-    var ids = BOOKING.matcher(reversal.bookingName());
-    if (!ids.matches()) {
-      return noBooking();
-    }
-    var eventId = ids.group(1);
-    var bookingId = ids.group(2);
-    return seats
-        .groupOf(eventId)
-        .read(view -> view.booking(eventId, bookingId), timeout)
+    return BookingName.parse(reversal.bookingName())
+        .map(name -> steps.read(name.eventId(), name.bookingId()))
+        .orElseGet(ReversalRecorder::noBooking)
         .thenApply(
             booking ->
                 booking
-                    .filter(found -> found.getPaymentId().equals(reversal.paymentId()))
+                    .filter(
+                        found -> BookingPayments.idAtProvider(found).equals(reversal.paymentId()))
                     .filter(
                         found ->
-                            found.getCapturedMinor() > 0
-                                || found.getCapturePending()
-                                || found.getVoidPending()));
+                            BookingPayments.taken(found) > 0
+                                || BookingPayments.isUndecided(found)));
   }
 
   private static CompletionStage<Optional<BookingRecord>> noBooking() {
@@ -204,7 +187,7 @@ public final class ReversalRecorder {
       // Before cluster version 5 the log had only the sum of the refunds.
       return reversal.state() == Reversal.State.REFUND_SUCCEEDED
           && reversal.sequence() > 0
-          && reversal.amountMinor() <= booking.getRefundedMinor();
+          && reversal.amountMinor() <= BookingMoney.refundedAtProvider(booking);
     }
     var read = toRecord(reversal);
     return booking.getReversalsList().stream()

@@ -1,16 +1,9 @@
-package dev.usher.seats.sale;
+package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.core.BookingTable;
-import dev.usher.seats.core.Bookkeeper;
-import dev.usher.seats.core.EventTable;
-import dev.usher.seats.core.RefundRules;
-import dev.usher.seats.core.SeatCommandChecks;
-import dev.usher.seats.core.SeatCore;
-import dev.usher.seats.core.SeatResourceName;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
-import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -35,7 +28,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Transitions of a booking after {@link CommitBookingHandler}, up to its settlement. {@code
+ * Transitions of a booking after {@code CommitBookingHandler}, up to its settlement. {@code
  * CreditHandler} cancels it.
  *
  * <pre>
@@ -47,20 +40,20 @@ import java.util.stream.IntStream;
  * Captures, voids and refunds are recorded in every state: the provider has already made them, and
  * refusing the command would not undo that.
  */
-final class BookingTransitions {
+public final class BookingTransitions {
   private final EventTable events;
   private final BookingTable bookings;
   private final Bookkeeper books;
   private final ReversalHandler reversals;
 
-  BookingTransitions(SeatCore core, ReversalHandler reversals) {
+  public BookingTransitions(SeatCore core, ReversalHandler reversals) {
     this.events = core.events();
     this.bookings = core.bookings();
     this.books = core.books();
     this.reversals = reversals;
   }
 
-  SeatResult recordCapture(long index, long timeMs, RecordCapture command) {
+  public SeatResult recordCapture(long index, long timeMs, RecordCapture command) {
     if (command.getCapturedMinor() < 0) {
       return SeatResults.refused(SeatResults.malformed("captured_minor", "must not be negative"));
     }
@@ -71,7 +64,8 @@ final class BookingTransitions {
 
   private SeatResult recordCapture(
       long index, long timeMs, BookingRecord booking, long capturedMinor) {
-    if (capturedMinor != booking.getTotalMinor()) {
+    long share = BookingPayments.shareOfProvider(booking);
+    if (capturedMinor != share) {
       return SeatResults.refused(
           SeatResults.refusal(
               ErrorReason.CAPTURE_MISMATCH,
@@ -80,40 +74,30 @@ final class BookingTransitions {
                   + " minor units for "
                   + nameOf(booking)
                   + ", but its total is "
-                  + booking.getTotalMinor()
+                  + share
                   + ".",
               "captured",
               Long.toString(capturedMinor),
               "total",
-              Long.toString(booking.getTotalMinor())));
+              Long.toString(share)));
     }
-    if (booking.getCapturedMinor() == capturedMinor) {
+    if (BookingPayments.takenAtProvider(booking) == capturedMinor) {
       return SeatResults.done(booking);
     }
-    var captured =
-        booking.toBuilder()
-            .setCapturedMinor(capturedMinor)
-            .setCapturePending(false)
-            .setVoidPending(false);
-    var record =
+    return SeatResults.done(
         switch (booking.getState()) {
-          case STATE_COMMITTED -> {
-            captured.setState(State.STATE_CONFIRMED);
-            yield books.sale(booking);
-          }
+          case STATE_COMMITTED -> books.confirm(index, timeMs, booking, Bookkeeper.byBuyer());
           // It was made before the cancellation, release or refusal was known: refund it (G9).
           case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED -> {
+            var captured = PaymentRules.take(booking.toBuilder(), capturedMinor);
             balance(captured.setRefundPending(true), timeMs, 0);
-            yield Bookkeeper.addMoney(
-                Bookkeeper.record(Type.TYPE_LATE_PAYMENT),
-                Method.METHOD_CARD,
-                capturedMinor,
-                booking.getPaymentId());
+            var record = Bookkeeper.record(Type.TYPE_LATE_PAYMENT);
+            Bookkeeper.addMoney(record, Method.METHOD_CARD, capturedMinor, booking.getPaymentId());
+            yield books.put(index, timeMs, booking, captured, List.of(record));
           }
           case STATE_CONFIRMED, STATE_RESERVED, STATE_UNSPECIFIED, UNRECOGNIZED ->
               throw new IllegalStateException(nameOf(booking) + " is confirmed without a capture");
-        };
-    return SeatResults.done(books.put(index, timeMs, booking, captured, List.of(record)));
+        });
   }
 
   /** Before cluster version 5 a booking has only the flags. */
@@ -124,7 +108,7 @@ final class BookingTransitions {
   }
 
   /** Applies them in the order of their keys, by which {@link BookingTable} is restored. */
-  SeatResult recordCaptures(long index, long timeMs, RecordCaptures command) {
+  public SeatResult recordCaptures(long index, long timeMs, RecordCaptures command) {
     var captures = command.getCapturesList();
     var results = new SeatResult[captures.size()];
     IntStream.range(0, results.length)
@@ -140,7 +124,7 @@ final class BookingTransitions {
     return new ResourceKey(command.getEventId(), command.getBookingId());
   }
 
-  SeatResult recordVoid(long index, long timeMs, RecordVoid command) {
+  public SeatResult recordVoid(long index, long timeMs, RecordVoid command) {
     return change(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
@@ -162,7 +146,7 @@ final class BookingTransitions {
         });
   }
 
-  SeatResult recordRefund(long index, long timeMs, RecordRefund command) {
+  public SeatResult recordRefund(long index, long timeMs, RecordRefund command) {
     if (command.getRefundedMinor() < 0) {
       return SeatResults.refused(SeatResults.malformed("refunded_minor", "must not be negative"));
     }
@@ -227,7 +211,7 @@ final class BookingTransitions {
   }
 
   /** The bank has returned a refund: it is pending again, and the provider cannot make it. */
-  SeatResult recordFailedRefund(long index, long timeMs, RecordFailedRefund command) {
+  public SeatResult recordFailedRefund(long index, long timeMs, RecordFailedRefund command) {
     return changePaidOnline(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking ->
@@ -256,7 +240,7 @@ final class BookingTransitions {
   }
 
   /** Ends a pending void or refund that cannot be made. */
-  SeatResult writeOff(long index, long timeMs, WriteOffSettlement command) {
+  public SeatResult writeOff(long index, long timeMs, WriteOffSettlement command) {
     return change(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
@@ -301,7 +285,7 @@ final class BookingTransitions {
   }
 
   /** The capture failed permanently: frees the seats. */
-  SeatResult release(long index, long timeMs, ReleaseUnpaid command) {
+  public SeatResult release(long index, long timeMs, ReleaseUnpaid command) {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     return change(
         key,
@@ -320,7 +304,7 @@ final class BookingTransitions {
   }
 
   /** The state of the returned booking shows whether the fence or the commit came first. */
-  SeatResult fence(long index, long timeMs, Fence command) {
+  public SeatResult fence(long index, long timeMs, Fence command) {
     var malformed =
         SeatCommandChecks.ids(
             "event_id", command.getEventId(), "booking_id", command.getBookingId());
@@ -347,10 +331,14 @@ final class BookingTransitions {
     return books.withBooking(key, change);
   }
 
-  /** The provider has no payment of a booking made at the counter. */
+  /** Refuses a booking of the counter of which the provider has no payment. */
   private SeatResult changePaidOnline(ResourceKey key, Function<BookingRecord, SeatResult> change) {
     return change(
-        key, booking -> booking.hasCounter() ? Bookkeeper.notFound(key) : change.apply(booking));
+        key,
+        booking ->
+            booking.hasCounter() && booking.getPaymentId().isEmpty()
+                ? Bookkeeper.notFound(key)
+                : change.apply(booking));
   }
 
   private SeatResult release(long index, long timeMs, BookingRecord booking) {

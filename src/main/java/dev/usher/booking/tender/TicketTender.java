@@ -1,0 +1,84 @@
+package dev.usher.booking.tender;
+
+import dev.usher.api.booking.v1.BookingPayment;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.EndLock;
+import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Pays with the tickets of an old booking (G16). A claim is a lock on them, and is known by that
+ * booking's name.
+ */
+public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, BookingRecord> {
+  @Override
+  public CompletionStage<BookingRecord> reserve(ExchangeCommand lock) {
+    return apply(lock.getBooking(), lock.toBuilder());
+  }
+
+  @Override
+  public CompletionStage<Optional<BookingRecord>> take(BookingRecord booking) {
+    return endLock(
+        Exchanges.oldBooking(booking),
+        booking,
+        EndLock.newBuilder().setCarriedMinor(Exchanges.carriedIn(booking)));
+  }
+
+  @Override
+  public CompletionStage<Optional<BookingRecord>> release(BookingRecord booking, String claim) {
+    var old = BookingName.parse(claim).orElseThrow();
+    return endLock(Exchanges.ref(old.eventId(), old.bookingId()), booking, EndLock.newBuilder());
+  }
+
+  private CompletionStage<Optional<BookingRecord>> endLock(
+      BookingRef old, BookingRecord booking, EndLock.Builder end) {
+    end.setNewBooking(Exchanges.refOf(booking));
+    return apply(old, ExchangeCommand.newBuilder().setEndLock(end)).thenApply(Optional::of);
+  }
+
+  /**
+   * Hands value back to the old booking, which then owes it to the buyer. Ends the lock first, in
+   * case the exchange stopped after its sale.
+   */
+  @Override
+  public CompletionStage<Optional<BookingRecord>> refund(BookingRecord booking) {
+    var refunded = take(booking).thenApply(old -> booking);
+    for (var refund : Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE)) {
+      refunded = refunded.thenCompose(before -> handBack(booking, refund));
+    }
+    return refunded.thenApply(Optional::of);
+  }
+
+  private CompletionStage<BookingRecord> handBack(BookingRecord booking, RefundRecord refund) {
+    var accept = ExchangeCommand.newBuilder();
+    accept
+        .getAcceptHandBackBuilder()
+        .setNewBooking(Exchanges.refOf(booking))
+        .setRefundNumber(refund.getNumber())
+        .setAmountMinor(refund.getAmountMinor());
+    var made = ExchangeCommand.newBuilder();
+    made.getRecordHandBackBuilder().setRefundNumber(refund.getNumber());
+    return apply(Exchanges.oldBooking(booking), accept)
+        .thenCompose(old -> apply(Exchanges.refOf(booking), made));
+  }
+
+  @Override
+  public BookingPayment.State stateOf(BookingRecord booking, String claim) {
+    return Exchanges.name(Exchanges.oldBooking(booking)).equals(claim)
+        ? BookingPayments.state(booking, Method.METHOD_EXCHANGE)
+        : BookingPayment.State.STATE_RELEASED;
+  }
+
+  private CompletionStage<BookingRecord> apply(BookingRef booking, ExchangeCommand.Builder step) {
+    return log.apply(
+        SeatCommand.newBuilder().setExchange(step.setBooking(booking)), booking.getEventId());
+  }
+}
