@@ -1,5 +1,6 @@
 package dev.usher.document;
 
+import dev.usher.directory.HouseTranslations;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.proto.BookingRecord;
@@ -68,8 +69,27 @@ public record BookingPapers(
    */
   public record SeatPart(String label, String value) {}
 
+  /** With its texts in the reader's language. */
   public EventRecord event() {
-    return stored.event();
+    var event = stored.event().toBuilder();
+    event.setDisplayName(words.translated(event.getDisplayName()));
+    var venue = event.getVenueBuilder();
+    venue
+        .setDisplayName(words.translated(venue.getDisplayName()))
+        .setAccessibility(words.translated(venue.getAccessibility()))
+        .setParking(words.translated(venue.getParking()));
+    if (event.hasCancellation()) {
+      event
+          .getCancellationBuilder()
+          .setReason(words.translated(event.getCancellation().getReason()));
+    }
+    return event.build();
+  }
+
+  /** For receipts, which stay as they were issued. */
+  public BookingPapers untranslated() {
+    return new BookingPapers(
+        house, words.with(HouseTranslations.NONE), stored, zone, codes, receipts);
   }
 
   public BookingRecord booking() {
@@ -142,7 +162,7 @@ public record BookingPapers(
   }
 
   public String kind(String displayName) {
-    return displayName.isEmpty() ? words.say("ticket.full") : displayName;
+    return displayName.isEmpty() ? words.say("ticket.full") : words.translated(displayName);
   }
 
   /** Until when the buyer can return tickets. */

@@ -2,6 +2,7 @@ package dev.usher.document;
 
 import com.google.protobuf.ByteString;
 import dev.usher.directory.HouseSettings;
+import dev.usher.directory.HouseTranslations;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,14 +27,24 @@ public record Letterhead(
     String sender,
     String replyTo,
     String shopUrl,
-    String language) {
+    String language,
+    HouseTranslations translations) {
 
   public static final int DEFAULT_COLOR = 0x9c1c4a;
 
   /** For a house without settings. */
   public static Letterhead plain(String sender, String shopUrl) {
     return new Letterhead(
-        "Usher", ByteString.EMPTY, DEFAULT_COLOR, List.of(), List.of(), sender, "", shopUrl, "en");
+        "Usher",
+        ByteString.EMPTY,
+        DEFAULT_COLOR,
+        List.of(),
+        List.of(),
+        sender,
+        "",
+        shopUrl,
+        "en",
+        HouseTranslations.NONE);
   }
 
   /**
@@ -52,7 +63,8 @@ public record Letterhead(
         house.getMailSender().isEmpty() ? defaults.sender() : house.getMailSender(),
         house.getContactEmail(),
         house.getShopUri().isEmpty() ? defaults.shopUrl() : house.getShopUri(),
-        settings.languageCode());
+        settings.languageCode(),
+        settings.translations());
   }
 
   private static List<String> lines(String... texts) {
@@ -64,12 +76,16 @@ public record Letterhead(
    * reply may quote the link.
    */
   public Letterhead withoutReplyTo() {
-    return new Letterhead(name, logo, color, seller, contact, sender, "", shopUrl, language);
+    return new Letterhead(
+        name, logo, color, seller, contact, sender, "", shopUrl, language, translations);
   }
 
   /** In the buyer's language if there are words for it, and else in the house's. */
   public Wording wordsFor(String buyersLanguage) {
-    return Wording.find(buyersLanguage).or(() -> Wording.find(language)).orElse(Wording.ENGLISH);
+    return Wording.find(buyersLanguage)
+        .or(() -> Wording.find(language))
+        .orElse(Wording.ENGLISH)
+        .with(translations);
   }
 
   /** Black or white, whichever has more contrast with the accent (WCAG 2). */

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 public record SeatWording(Wording words, PlanSeat seat) {
   public List<SeatPart> parts() {
     var parts = new ArrayList<SeatPart>();
-    parts.add(new SeatPart(words.say("seat.section"), seat.getSection()));
+    parts.add(new SeatPart(words.say("seat.section"), words.translated(seat.getSection())));
     parts.add(part("seat.row", seat.getRow(), seat.getRowLabel()));
     parts.add(part("seat.seat", seat.getNumber(), seat.getSeatLabel()));
     if (seat.getRow().isEmpty() && seat.getNumber().isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.usher.document;
 
+import dev.usher.directory.HouseTranslations;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
@@ -37,8 +38,16 @@ public final class Wording {
 
   private final Locale locale;
   private final Map<String, String> words;
+  private final HouseTranslations translations;
+
+  private Wording(Wording plain, HouseTranslations translations) {
+    this.locale = plain.locale;
+    this.words = plain.words;
+    this.translations = translations;
+  }
 
   private Wording(Locale locale) {
+    this.translations = HouseTranslations.NONE;
     this.locale = locale;
     var name = "/document/words-" + locale.getLanguage() + ".properties";
     var file = new Properties();
@@ -60,6 +69,15 @@ public final class Wording {
 
   public String language() {
     return locale.getLanguage();
+  }
+
+  public Wording with(HouseTranslations ofHouse) {
+    return new Wording(this, ofHouse);
+  }
+
+  /** A text that the house has written, in this language if the house has translated it. */
+  public String translated(String original) {
+    return translations.find(language(), original).orElse(original);
   }
 
   Set<String> keys() {

@@ -104,8 +104,11 @@ public final class AccountMails implements AutoCloseable {
         "join",
         to,
         (house, words) ->
-            new Letter(house, words, words.say("join.subject", Wording.isolated(eventName)))
-                .heading(eventName)
+            new Letter(
+                    house,
+                    words,
+                    words.say("join.subject", Wording.isolated(words.translated(eventName))))
+                .heading(words.translated(eventName))
                 .paragraph(words.say("join.text", words.dayAndTime(start)))
                 .button(words.say("join.button"), link)
                 .note(words.say("join.note", words.duration(validFor))));
@@ -161,8 +164,11 @@ public final class AccountMails implements AutoCloseable {
           letter.paragraph(words.say(kind + ".text"));
           for (var booking : listed) {
             letter
-                .subheading(booking.eventName())
-                .paragraph(words.dayAndTime(booking.start()) + "\n" + booking.venueName())
+                .subheading(words.translated(booking.eventName()))
+                .paragraph(
+                    words.dayAndTime(booking.start())
+                        + "\n"
+                        + words.translated(booking.venueName()))
                 .button(words.say("find.button", booking.number()), booking.link());
           }
           return letter.note(words.say("link.private"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.usher.directory.HouseTranslations;
 import dev.usher.document.Letterhead;
 import dev.usher.mail.AccountMails.Addressee;
 import dev.usher.mail.transport.MailTransport;
@@ -61,7 +62,8 @@ class AccountMailsTest {
             "t@example.org",
             "",
             "https://x.test",
-            "en");
+            "en",
+            HouseTranslations.NONE);
     var start = ZonedDateTime.parse("2027-03-05T19:30+01:00[Europe/Berlin]");
     try (var named = new AccountMails(Optional.of(server.relay()), () -> house)) {
       await(
@@ -100,7 +102,8 @@ class AccountMailsTest {
             "t@example.org",
             "organizer@example.org",
             "https://x.test",
-            "en");
+            "en",
+            HouseTranslations.NONE);
     try (var named = new AccountMails(Optional.of(server.relay()), () -> house)) {
       await(named.resetPassword(BUYER, "/r", HOUR));
     }

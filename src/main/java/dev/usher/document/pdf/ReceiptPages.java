@@ -38,7 +38,7 @@ final class ReceiptPages {
 
   ReceiptPages(PdfSheet sheet, BookingPapers papers, ReceiptDocument receipt) {
     this.sheet = sheet;
-    this.papers = papers;
+    this.papers = papers.untranslated();
     this.words = papers.words();
     this.receipt = receipt;
     this.title = words.say(receipt.isCreditNote() ? "credit-note" : "receipt", receipt.number());

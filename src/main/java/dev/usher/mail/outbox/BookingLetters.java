@@ -359,7 +359,7 @@ final class BookingLetters {
         " · ",
         papers.seatName(ticket.getSeatId()),
         papers.access(ticket.getSeatId()),
-        ticket.getKindDisplayName(),
+        words.translated(ticket.getKindDisplayName()),
         ticket.getNeedsProof() ? words.say("ticket.proof") : "");
   }
 }

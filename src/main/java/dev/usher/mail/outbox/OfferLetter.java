@@ -43,14 +43,17 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
     var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(zone);
     var end = Instant.ofEpochMilli(hold.getExpireTimeMillis()).atZone(zone);
     var subject =
-        words.say("offer.subject", Wording.isolated(event.displayName()), words.date(start));
+        words.say(
+            "offer.subject",
+            Wording.isolated(words.translated(event.displayName())),
+            words.date(start));
     var seatNames =
         seats.stream()
             .map(seat -> new SeatWording(words, seat))
             .map(seat -> BookingPapers.join(" · ", seat.name(), seat.access()))
             .collect(Collectors.joining("\n"));
     return new Letter(house, words, subject)
-        .heading(words.say("offer.heading", event.displayName()))
+        .heading(words.say("offer.heading", words.translated(event.displayName())))
         .paragraph(
             words.count("offer.text", seats.size())
                 + " "
@@ -59,7 +62,7 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
         .facts(
             List.of(
                 new Fact(words.say("event.when"), words.dayAndTime(start)),
-                new Fact(words.say("event.where"), event.venueDisplayName()),
+                new Fact(words.say("event.where"), words.translated(event.venueDisplayName())),
                 new Fact(words.count("tickets", seats.size()), seatNames),
                 new Fact(
                     words.say("total"), words.money(hold.getTotalMinor(), hold.getCurrency()))))

@@ -34,12 +34,15 @@ record TurnMailer(SeatGroups seats, JobMailer mailer) {
     var words = house.wordsFor(user.language());
     var first = events.getFirst();
     var letter =
-        new Letter(house, words, words.say("turn.subject", Wording.isolated(first.displayName())))
+        new Letter(
+                house,
+                words,
+                words.say("turn.subject", Wording.isolated(words.translated(first.displayName()))))
             .heading(words.say("turn.heading"))
             .paragraph(words.say("turn.text", words.time(at(first, turn.endMs()))));
     for (var event : events) {
       letter
-          .subheading(event.displayName())
+          .subheading(words.translated(event.displayName()))
           .paragraph(words.dayAndTime(at(event, event.startTimeMs())))
           .button(words.say("turn.button"), "/events/" + event.eventId());
     }

@@ -41,7 +41,7 @@ record WishLetters(SeatGroupView.Event event, WishRecord wish, int place) {
       return Optional.of(
           begin("cancelled", house, words, start)
               .paragraph(words.say("cancelled.wish", words.dayAndTime(start)))
-              .quote(event.row().getCancellation().getReason())
+              .quote(words.translated(event.row().getCancellation().getReason()))
               .button(words.say("programme.button"), "/"));
     }
     boolean isMove = job.getKind() == MailJob.Kind.KIND_MOVED;
@@ -61,7 +61,7 @@ record WishLetters(SeatGroupView.Event event, WishRecord wish, int place) {
             .facts(
                 List.of(
                     new Fact(words.say("event.when"), words.dayAndTime(start)),
-                    new Fact(words.say("event.where"), event.venueDisplayName()),
+                    new Fact(words.say("event.where"), words.translated(event.venueDisplayName())),
                     new Fact(
                         words.say("tickets.many"), Integer.toString(wish.getTerms().getCount())),
                     new Fact(words.say("wish.place"), place == 0 ? "" : Integer.toString(place))))
@@ -69,7 +69,7 @@ record WishLetters(SeatGroupView.Event event, WishRecord wish, int place) {
   }
 
   private Letter begin(String kind, Letterhead house, Wording words, ZonedDateTime start) {
-    var name = event.displayName();
+    var name = words.translated(event.displayName());
     return new Letter(
             house, words, words.say(kind + ".subject", Wording.isolated(name), words.date(start)))
         .heading(words.say(kind + ".heading", name));

@@ -332,13 +332,16 @@ class BookingLettersTest {
 
     var own = box.call(PDF, request, BookingPdf.getDefaultInstance(), ALICE);
     giveBack("F-1");
+    box.translateIntoGerman();
     var german =
         box.call(PDF, request.setLanguage("de"), BookingPdf.getDefaultInstance(), BOX_OFFICE);
 
     assertThat(own.getFileName()).isEqualTo("tickets-" + box.booking(1).getNumber() + ".pdf");
     assertThat(own.getTicketCount()).isEqualTo(2);
     assertThat(TestPdfs.text(german.getContent()))
-        .contains("Karte 1 von 1", "Beleg", "Stornobeleg");
+        .contains("Karte 1 von 1", "Beleg", "Stornobeleg")
+        .as("the ticket is translated, and the receipt is not")
+        .containsSubsequence("Der Prinz", "Parkett", "Hamlet", "Stalls, Reihe F");
     assertThat(box.edge.client.callExpectingError("usher." + PDF, request.build(), BOB).reason())
         .isEqualTo("RESOURCE_NOT_FOUND");
   }

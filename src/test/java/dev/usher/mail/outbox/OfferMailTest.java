@@ -70,7 +70,11 @@ class OfferMailTest {
   void aGermanHouseWritesGerman() {
     box.setHouse(House.newBuilder().setDisplayName("Bühne").setLanguageCode("de"));
 
-    assertThat(onlyMail().text()).contains("2 Plätze sind frei geworden", "Reihe F", "67,00");
+    box.translateIntoGerman();
+
+    assertThat(onlyMail().text())
+        .contains(
+            "2 Plätze sind frei geworden", "Parkett, Reihe F", "67,00", "Der Prinz", "Großes Haus");
   }
 
   @Test

@@ -7,6 +7,7 @@ import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.house.v1.House;
+import dev.usher.api.house.v1.SetTranslationsRequest;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.api.mail.v1.GetMailStatusRequest;
 import dev.usher.api.mail.v1.MailStatus;
@@ -41,6 +42,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The real state machines and services, and senders that a test runs turn by turn. Has an event on
@@ -124,6 +126,29 @@ final class OutboxFixture implements AutoCloseable {
         request,
         House.getDefaultInstance(),
         TestAccounts.OPERATOR);
+  }
+
+  void translateIntoGerman() {
+    var request = SetTranslationsRequest.newBuilder().setLanguageCode("de");
+    Map.of(
+            "Hamlet",
+            "Der Prinz",
+            "Stalls",
+            "Parkett",
+            "Student",
+            "Studierende",
+            "Grand Theatre",
+            "Großes Haus",
+            "Step-free entrance on the left.",
+            "Links ist es stufenlos.")
+        .forEach(
+            (original, text) ->
+                request.addTranslationsBuilder().setOriginal(original).setText(text));
+    call(
+        "house.v1.HouseService/SetTranslations",
+        request,
+        House.getDefaultInstance(),
+        TestAccounts.ORGANIZER);
   }
 
   <A extends Message> A call(String method, Message.Builder request, A response, String token) {

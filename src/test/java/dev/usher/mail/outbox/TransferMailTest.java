@@ -86,6 +86,23 @@ class TransferMailTest {
   }
 
   @Test
+  void eachReadsTheHousesTextsInTheirOwnLanguage() {
+    box.translateIntoGerman();
+    send(1, 2, FRIEND, "de");
+
+    var mail = only(FRIEND, "transfer");
+    var ticket = TestPdfs.text(TestPdfs.attachment(mail, ".pdf"));
+    assertThat(List.of(mail.text(), ticket))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("Der Prinz", "Parkett", "Studierende", "Großes Haus")
+                    .doesNotContain("Hamlet", "Stalls"));
+    assertThat(ticket).contains("Links ist es stufenlos.");
+    assertThat(only(BUYER, "sent").text()).contains("Hamlet", "Stalls");
+  }
+
+  @Test
   void theFriendGetsOneMailWithTheNewCodeAndNoPrice() {
     var old = code(1);
     send(1, 2, FRIEND, "de");
