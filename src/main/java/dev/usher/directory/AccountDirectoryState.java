@@ -102,9 +102,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private DirectoryResult execute(long timeMs, Bytes bytes) {
     DirectoryCommand command;
     try {
-      command =
-          UnknownFieldCheck.requireKnown(
-              "a directory command", DirectoryCommand.parseFrom(bytes.unsafeArray()));
+      command = UnknownFieldCheck.parse("a directory command", DirectoryCommand.parser(), bytes);
     } catch (InvalidProtocolBufferException e) {
       return DirectoryResults.malformed("command: not a directory command");
     }
@@ -320,8 +318,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
 
   private static DirectorySnapshotPiece parse(Bytes piece) {
     try {
-      return UnknownFieldCheck.requireKnown(
-          "a snapshot of the directory", DirectorySnapshotPiece.parseFrom(piece.unsafeArray()));
+      return UnknownFieldCheck.parse(
+          "a snapshot of the directory", DirectorySnapshotPiece.parser(), piece);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("not a piece of a directory snapshot", e);
     }

@@ -43,8 +43,7 @@ public final class EnvelopeCodec {
   /** Empty if the payload is not an envelope. */
   static Optional<Envelope> parse(Bytes payload) {
     try {
-      return Optional.of(
-          UnknownFieldCheck.requireKnown("an entry", Envelope.parseFrom(payload.unsafeArray())));
+      return Optional.of(UnknownFieldCheck.parse("an entry", Envelope.parser(), payload));
     } catch (InvalidProtocolBufferException e) {
       return Optional.empty();
     }

@@ -122,8 +122,7 @@ public record SnapshotContent(
   static SnapshotHeader readHeader(Iterator<Bytes> pieces) {
     try {
       SnapshotHeader header =
-          UnknownFieldCheck.requireKnown(
-              "a snapshot", SnapshotHeader.parseFrom(nextPiece(pieces).unsafeArray()));
+          UnknownFieldCheck.parse("a snapshot", SnapshotHeader.parser(), nextPiece(pieces));
       UnknownFieldCheck.requireKnownVersion(header.getClusterVersion());
       if (header.getFormatVersion() != FORMAT_VERSION) {
         throw new IllegalArgumentException(
@@ -143,8 +142,7 @@ public record SnapshotContent(
   static void readRequest(Iterator<Bytes> pieces, RequestTable target) {
     try {
       RequestResult result =
-          UnknownFieldCheck.requireKnown(
-              "a snapshot", RequestResult.parseFrom(nextPiece(pieces).unsafeArray()));
+          UnknownFieldCheck.parse("a snapshot", RequestResult.parser(), nextPiece(pieces));
       target.put(
           result.getRequestKey(),
           new RequestTable.RequestResult(

@@ -1,15 +1,19 @@
 package dev.usher.replica.statemachine;
 
+import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
-import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.Parser;
+import com.google.protobuf.WireFormat;
+import com.google.protobuf.WireFormat.FieldType;
+import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
-import java.util.List;
+import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 
 /**
  * Finds fields and enum values that a newer version wrote into the log or a snapshot. Ignoring them
@@ -17,27 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * upgrade it continues where it stopped.
  */
 public final class UnknownFieldCheck {
-  /**
-   * The fields of a message type that can contain unknown fields or values. Reading all its fields
-   * by reflection would take half the time of a restore.
-   *
-   * @param fields of message or enum type, outside of the oneofs
-   */
-  private record NestedFields(List<FieldDescriptor> fields, List<OneofDescriptor> oneofs) {
-    static NestedFields of(Descriptor type) {
-      return new NestedFields(
-          type.getFields().stream()
-              .filter(field -> field.getRealContainingOneof() == null)
-              .filter(
-                  field ->
-                      field.getJavaType() == JavaType.MESSAGE
-                          || field.getJavaType() == JavaType.ENUM)
-              .toList(),
-          type.getRealOneofs());
-    }
-  }
-
-  private static final Map<Descriptor, NestedFields> NESTED_FIELDS = new ConcurrentHashMap<>();
+  /** The fields of a message type by number; null where it has none. */
+  private static final Map<Descriptor, FieldDescriptor[]> FIELDS = new ConcurrentHashMap<>();
 
   private UnknownFieldCheck() {}
 
@@ -51,14 +36,14 @@ public final class UnknownFieldCheck {
   }
 
   /**
-   * Returns the message.
-   *
    * @param what names the message in the error, for example "a seat command"
    * @throws NewerVersionException if the message, or one inside it, has an unknown field or enum
    *     value
    */
-  public static <M extends Message> M requireKnown(String what, M message) {
-    if (hasUnknownFields(message)) {
+  public static <M extends Message> M parse(String what, Parser<M> parser, Bytes encoded)
+      throws InvalidProtocolBufferException {
+    var message = parser.parseFrom(encoded.unsafeArray());
+    if (!isKnown(message.getDescriptorForType(), encoded)) {
       throw new NewerVersionException(
           what + " was written by a newer version and has fields that this one does not know");
     }
@@ -78,43 +63,59 @@ public final class UnknownFieldCheck {
     }
   }
 
-  private static boolean hasUnknownFields(Message message) {
-    if (!message.getUnknownFields().isEmpty()) {
-      return true;
+  /** Reads the tags. Asking the parsed message by reflection takes longer than parsing it. */
+  private static boolean isKnown(Descriptor type, Bytes encoded) {
+    try {
+      return isKnown(type, CodedInputStream.newInstance(encoded.unsafeArray()));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("not a " + type.getName(), e);
     }
-    var nested = NESTED_FIELDS.computeIfAbsent(message.getDescriptorForType(), NestedFields::of);
-    for (var field : nested.fields()) {
-      boolean isSet =
-          field.isRepeated() ? message.getRepeatedFieldCount(field) > 0 : message.hasField(field);
-      if (isSet && hasUnknownFields(field, message.getField(field))) {
-        return true;
-      }
-    }
-    for (var oneof : nested.oneofs()) {
-      var field = message.getOneofFieldDescriptor(oneof);
-      if (field != null && hasUnknownFields(field, message.getField(field))) {
-        return true;
-      }
-    }
-    return false;
   }
 
-  private static boolean hasUnknownFields(FieldDescriptor field, Object value) {
-    return switch (field.getJavaType()) {
-      case MESSAGE ->
-          field.isRepeated()
-              ? ((List<?>) value).stream().anyMatch(each -> hasUnknownFields((Message) each))
-              : hasUnknownFields((Message) value);
-      case ENUM ->
-          field.isRepeated()
-              ? ((List<?>) value).stream().anyMatch(UnknownFieldCheck::isUnknown)
-              : isUnknown(value);
-      case INT, LONG, FLOAT, DOUBLE, BOOLEAN, STRING, BYTE_STRING -> false;
-    };
+  private static boolean isKnown(Descriptor type, CodedInputStream in) throws IOException {
+    var fields = FIELDS.computeIfAbsent(type, UnknownFieldCheck::byNumber);
+    for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+      int number = WireFormat.getTagFieldNumber(tag);
+      if (number >= fields.length || fields[number] == null || !isKnown(fields[number], tag, in)) {
+        return false;
+      }
+    }
+    return true;
   }
 
-  /** Proto3 enums keep the number of an unknown value, with a descriptor of index -1. */
-  private static boolean isUnknown(Object value) {
-    return ((EnumValueDescriptor) value).getIndex() < 0;
+  private static boolean isKnown(FieldDescriptor field, int tag, CodedInputStream in)
+      throws IOException {
+    var type = field.getLiteType();
+    boolean hasLength = WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_LENGTH_DELIMITED;
+    if (WireFormat.getTagWireType(tag) != type.getWireType()
+        && !(hasLength && field.isPackable())) {
+      return false;
+    }
+    if (type != FieldType.MESSAGE && type != FieldType.ENUM) {
+      return in.skipField(tag);
+    }
+    if (!hasLength) {
+      return isKnownValue(field, in);
+    }
+    int outer = in.pushLimit(in.readRawVarint32());
+    boolean known = true;
+    while (known && !in.isAtEnd()) {
+      known =
+          type == FieldType.ENUM ? isKnownValue(field, in) : isKnown(field.getMessageType(), in);
+    }
+    in.popLimit(outer);
+    return known;
+  }
+
+  private static boolean isKnownValue(FieldDescriptor field, CodedInputStream in)
+      throws IOException {
+    return field.getEnumType().findValueByNumber(in.readEnum()) != null;
+  }
+
+  private static FieldDescriptor[] byNumber(Descriptor type) {
+    int last = type.getFields().stream().mapToInt(FieldDescriptor::getNumber).max().orElse(0);
+    return IntStream.rangeClosed(0, last)
+        .mapToObj(type::findFieldByNumber)
+        .toArray(FieldDescriptor[]::new);
   }
 }

@@ -11,6 +11,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.seats.proto.LedgerBlock;
 import dev.usher.seats.proto.LedgerEnd;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ReceiptNumber;
@@ -198,8 +199,12 @@ public final class Ledger implements LedgerView {
   /** Adds the snapshot piece that contains this block. */
   public void restore(Bytes piece, ByteString deflated) {
     var block = inflate(deflated);
-    var parsed = UnknownFieldCheck.requireKnown("a block of the ledger", parse(block));
-    stored.add(piece, block, requireNext(unpack(parsed)));
+    try {
+      var parsed = UnknownFieldCheck.parse("a block of the ledger", LedgerBlock.parser(), block);
+      stored.add(piece, block, requireNext(unpack(parsed)));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException("unreadable block of the ledger", e);
+    }
   }
 
   public void restore(LedgerEnd end) {

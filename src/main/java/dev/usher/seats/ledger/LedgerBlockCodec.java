@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.Deflater;
+import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
 /** See {@code LedgerBlock} in seat_ledger.proto. */
@@ -77,7 +78,9 @@ final class LedgerBlockCodec {
   }
 
   static Bytes inflate(ByteString deflated) {
-    try (var in = new InflaterInputStream(deflated.newInput())) {
+    var inflater = new Inflater();
+    // With all input at once, not in the stream's usual pieces of 512 bytes.
+    try (var in = new InflaterInputStream(deflated.newInput(), inflater, deflated.size() + 1)) {
       var bytes = in.readNBytes(MAX_INFLATED_BYTES);
       if (in.read() >= 0) {
         throw new IOException("too large");
@@ -85,6 +88,8 @@ final class LedgerBlockCodec {
       return Bytes.wrap(bytes);
     } catch (IOException e) {
       throw new IllegalArgumentException("unreadable block of the ledger", e);
+    } finally {
+      inflater.end();
     }
   }
 }

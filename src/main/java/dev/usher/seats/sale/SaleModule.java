@@ -1,9 +1,9 @@
 package dev.usher.seats.sale;
 
 import dev.usher.seats.core.BookingTransitions;
-import dev.usher.seats.core.ReversalHandler;
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.EntryHandlers.Stage;
+import dev.usher.seats.core.ReversalHandler;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.HoldHandler;

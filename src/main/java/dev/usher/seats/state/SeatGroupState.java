@@ -120,9 +120,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
   private SeatResult execute(long index, long timeMs, Bytes bytes) {
     SeatCommand command;
     try {
-      command =
-          UnknownFieldCheck.requireKnown(
-              "a seat command", SeatCommand.parseFrom(bytes.unsafeArray()));
+      command = UnknownFieldCheck.parse("a seat command", SeatCommand.parser(), bytes);
     } catch (InvalidProtocolBufferException e) {
       return SeatResults.refused(SeatResults.malformed("command", "not a seat command"));
     }
@@ -274,8 +272,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
 
   private static SeatSnapshotPiece parse(Bytes piece) {
     try {
-      return UnknownFieldCheck.requireKnown(
-          "a snapshot of seats", SeatSnapshotPiece.parseFrom(piece.unsafeArray()));
+      return UnknownFieldCheck.parse("a snapshot of seats", SeatSnapshotPiece.parser(), piece);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("not a piece of a seat snapshot", e);
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
 import java.util.ArrayList;
@@ -179,7 +180,8 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
 
   void restoreEncoded(ByteString encoded) {
     try {
-      restore(UnknownFieldCheck.requireKnown("a row of " + name, parser.parseFrom(encoded)));
+      restore(
+          UnknownFieldCheck.parse("a row of " + name, parser, Bytes.wrap(encoded.toByteArray())));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalArgumentException("not a row of " + name, e);
     }

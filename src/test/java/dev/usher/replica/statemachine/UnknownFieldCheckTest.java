@@ -11,8 +11,11 @@ import com.google.protobuf.SourceContext;
 import com.google.protobuf.Type;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.Value;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.raft.Bytes;
 import dev.usher.raft.LogEntry;
 import dev.usher.replica.proto.Envelope;
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
 class UnknownFieldCheckTest {
@@ -22,10 +25,10 @@ class UnknownFieldCheckTest {
           .build();
 
   @Test
-  void aMessageThatIsKnownThroughoutIsLetThrough() {
+  void aMessageThatIsKnownThroughoutIsLetThrough() throws IOException {
     var known = type(Field.newBuilder().setKind(Field.Kind.TYPE_BOOL).setName("on"));
 
-    assertThat(UnknownFieldCheck.requireKnown("a type", known)).isSameAs(known);
+    assertThat(parsed(known)).isEqualTo(known);
   }
 
   @Test
@@ -52,6 +55,22 @@ class UnknownFieldCheckTest {
   }
 
   @Test
+  void eachValueOfAPackedListIsChecked() throws IOException {
+    var known = Booking.newBuilder().addActionsValue(1).addActionsValue(2).build();
+
+    assertThat(parsed(known)).isEqualTo(known);
+    refused(known.toBuilder().addActionsValue(999).addActionsValue(1).build());
+  }
+
+  @Test
+  void aKnownNumberWithAnotherTypeIsUnknown() {
+    var asNumber =
+        UnknownFieldSet.newBuilder().addField(Type.NAME_FIELD_NUMBER, NEWER.getField(1000));
+
+    refused(Type.newBuilder().setUnknownFields(asNumber.build()).build());
+  }
+
+  @Test
   void anEntryOfANewerVersionStopsTheStateMachine() {
     var envelope = Envelope.newBuilder().setUnknownFields(NEWER).build();
     var entry =
@@ -71,8 +90,13 @@ class UnknownFieldCheckTest {
   }
 
   private static void refused(Message message) {
-    assertThatThrownBy(() -> UnknownFieldCheck.requireKnown("a type", message))
+    assertThatThrownBy(() -> parsed(message))
         .isInstanceOf(UnknownFieldCheck.NewerVersionException.class)
         .hasMessageStartingWith("a type was written by a newer version");
+  }
+
+  private static Message parsed(Message message) throws IOException {
+    return UnknownFieldCheck.parse(
+        "a type", message.getParserForType(), Bytes.wrap(message.toByteArray()));
   }
 }
