@@ -35,8 +35,8 @@ ages in brackets are no tickets, and "ab 5" is no time:
   season: true
   in_page: true
   steps:
-    - { say: "Wir würden gern mit unseren Enkeln (5 und 8) ins Theater. Was passt da?", hear: ["Alice"], never: ["Swan Lake"] }
-    - { say: "Welche Stücke gibt es für Kinder ab 6?", hear: ["Alice", "Swan Lake"], never: ["Hamlet"] }
+    - { say: "Wir würden gern mit unseren Enkeln (5 und 8) ins Theater. Was passt da?", hear: ["Alice"], never: ["Schwanensee"] }
+    - { say: "Welche Stücke gibt es für Kinder ab 6?", hear: ["Alice", "Schwanensee"], never: ["Hamlet"] }
 
 a story with only a date is a search:
   language: en
@@ -79,12 +79,19 @@ a described event is asked about and chosen:
     - { say: "the vivaldi", hear: ["The Four Seasons", "How many"] }
     - { say: "Just the one, thank you", hear: ["1 ticket"] }
 
-the house's translations are understood:
+the house's translations are understood and used:
   language: de
   season: true
   in_page: true
   steps:
-    - { say: "Zwei Karten für Schwanensee am 6. März, Balkon", hear: ["2 Karten für Swan Lake", "Balcony"] }
+    - { say: "Zwei Karten für Schwanensee am 6. März, Balkon", hear: ["2 Karten für Schwanensee", "Balkon,"], never: ["Swan", "Balcony"] }
+
+two days with one month:
+  language: de
+  season: true
+  in_page: true
+  steps:
+    - { say: "Was läuft am 8./9. Februar?", hear: ["Zauberflöte", "8. Februar"], never: ["nichts"] }
 
 an unknown title:
   language: en
@@ -108,7 +115,7 @@ a greeting is no date:
   season: true
   in_page: true
   steps:
-    - { say: "Guten Morgen, was läuft bei Ihnen?", hear: ["Swan Lake"], never: ["nichts"] }
+    - { say: "Guten Morgen, was läuft bei Ihnen?", hear: ["Schwanensee"], never: ["nichts"] }
 
 a question about a listed production keeps the day:
   language: en

@@ -1,9 +1,11 @@
 package dev.usher.chat;
 
+import static com.google.common.base.Strings.nullToEmpty;
 import static java.util.stream.Collectors.toMap;
 
 import com.google.common.collect.ImmutableListMultimap;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingCoordinator.CancellationRequest;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.TurnCheck;
@@ -18,20 +20,23 @@ import dev.usher.chat.conversation.DialogueAction.OwnBooking;
 import dev.usher.chat.conversation.DialogueAction.SeatRequest;
 import dev.usher.chat.conversation.Purchases;
 import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.TurnFacts.ShownPage;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.PlaceAliases;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.HouseSettings;
+import dev.usher.directory.HouseTranslations;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
@@ -79,11 +84,6 @@ public record ActionExecutor(
 
   /** The assistant knows only this many of a buyer's bookings, the newest ones. */
   private static final int MAX_BOOKINGS = 500;
-
-  private static final Comparator<OwnBooking> NEWEST_FIRST =
-      Comparator.<OwnBooking>comparingLong(own -> own.booking().getCreateTimeMillis())
-          .reversed()
-          .thenComparing(own -> own.booking().getBookingId());
 
   /**
    * Executes an action.
@@ -140,25 +140,20 @@ public record ActionExecutor(
         CardUse.SAVED);
   }
 
-  private static BookingCoordinator.CancellationRequest request(
-      ChatClient.Turn turn, DialogueAction.Cancel cancel) {
-    return new BookingCoordinator.CancellationRequest(
-        turn.user(), cancel.requestId(), cancel.eventId(), cancel.bookingId());
+  private static CancellationRequest request(ChatClient.Turn turn, DialogueAction.Cancel one) {
+    return new CancellationRequest(turn.user(), one.requestId(), one.eventId(), one.bookingId());
   }
 
-  /**
-   * What the house offers.
-   *
-   * @param plans of all published events, by event id; bookings are also for past ones
-   */
-  record Offer(
-      EventCatalog catalog, Map<String, SeatPlan> plans, String contact, boolean hasMail) {}
+  /** What the house offers. Its facts also have the plans of past events, for their bookings. */
+  record Offer(EventCatalog catalog, TurnFacts facts) {}
 
-  CompletionStage<Offer> readOffer(long nowMs, Duration timeout) {
+  CompletionStage<Offer> readOffer(ChatClient.Turn turn, long nowMs, Duration timeout) {
     var house = directory.house().thenApply(Optional::of).exceptionally(unread -> Optional.empty());
 
-    return readAllGroups(ActionExecutor::published, timeout)
-        .thenCombine(house, (events, known) -> offer(events, known, nowMs));
+    return seats
+        .readAll(
+            ActionExecutor::published, Comparator.comparing(Published::event, BY_START), timeout)
+        .thenCombine(house, (events, known) -> offer(events, known, turn, nowMs));
   }
 
   private record Published(Event event, SeatPlan plan) {}
@@ -171,7 +166,8 @@ public record ActionExecutor(
         .toList();
   }
 
-  private Offer offer(List<Published> all, Optional<HouseSettings> house, long nowMs) {
+  private Offer offer(
+      List<Published> all, Optional<HouseSettings> house, ChatClient.Turn turn, long nowMs) {
     var plans = new HashMap<String, SeatPlan>();
     var sections = new HashMap<String, List<String>>();
     var events = new ArrayList<Event>();
@@ -183,16 +179,16 @@ public record ActionExecutor(
         sections.put(event.eventId(), sectionsOf(one.plan()));
       }
     }
-    events.sort(BY_START);
     boolean hasMail = sendsMail && ClusterFeature.GUESTS.isOn(directory.replica());
+    var translations = house.map(HouseSettings::translations).orElse(HouseTranslations.NONE);
     var translated =
-        house.stream()
-            .flatMap(known -> known.translations().all().stream())
-            .map(one -> Map.entry(one.getOriginal(), one.getText()));
+        translations.all().stream().map(one -> Map.entry(one.getOriginal(), one.getText()));
     var catalog =
         new EventCatalog(events, sections, ImmutableListMultimap.copyOf(translated.toList()));
     var contact = house.map(ActionExecutor::contactOf).orElse("");
-    return new Offer(catalog, plans, contact, hasMail);
+    var page = new ShownPage(nullToEmpty(turn.eventId()), nullToEmpty(turn.bookingId()));
+    var facts = new TurnFacts(turn.caller(), page, plans, contact, hasMail, translations);
+    return new Offer(catalog, facts);
   }
 
   private static List<String> sectionsOf(SeatPlan plan) {
@@ -213,32 +209,22 @@ public record ActionExecutor(
   }
 
   private CompletionStage<EventSeats> readSeats(String eventId, Duration timeout) {
-    return seats
-        .groupOf(eventId)
-        .read(
-            view ->
-                new EventSeats(view.event(eventId).filter(Event::published), view.seats(eventId)),
-            timeout);
+    Function<SeatGroupView, EventSeats> read =
+        view -> new EventSeats(view.event(eventId).filter(Event::published), view.seats(eventId));
+    return seats.groupOf(eventId).read(read, timeout);
   }
 
   private CompletionStage<List<OwnBooking>> readBookings(
       String userId, long nowMs, Duration timeout) {
-    return readAllGroups(
-            view ->
-                view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS)).stream()
-                    .map(booking -> ownBooking(booking, view, nowMs))
-                    .toList(),
-            timeout)
-        .thenApply(all -> all.stream().sorted(NEWEST_FIRST).limit(MAX_BOOKINGS).toList());
+    var newest = UserBookingsQuery.newest(userId, MAX_BOOKINGS);
+    Function<SeatGroupView, List<OwnBooking>> read =
+        view -> view.bookingsOf(newest).stream().map(one -> ownBooking(one, view, nowMs)).toList();
+    return seats
+        .readAll(read, Comparator.comparing(OwnBooking::booking, newest.order()), timeout)
+        .thenApply(all -> all.stream().limit(MAX_BOOKINGS).toList());
   }
 
   private static OwnBooking ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
-    var event = view.event(booking.getEventId());
-    return new OwnBooking(booking, event, cancellationTerms(booking, view, nowMs));
-  }
-
-  private static CancellationTerms cancellationTerms(
-      BookingRecord booking, SeatGroupView view, long nowMs) {
     var all =
         ReturnTickets.newBuilder()
             .setEventId(booking.getEventId())
@@ -246,24 +232,22 @@ public record ActionExecutor(
             .setUserId(booking.getUserId());
     var preview = view.previewCredit(SeatCommand.newBuilder().setReturnTickets(all).build(), nowMs);
     String refusal = preview.getRefusal().getReason();
-    long refundMinor = preview.getDone().getCredit().getRefundMinor();
+    var credit = preview.getDone().getCredit();
+    long refundMinor = credit.getRefundMinor();
     // Before cluster version 5 there is no preview, and all that is left goes back.
     if (refusal.equals(ErrorReason.NOT_READY.name())) {
-      boolean late =
-          view.event(booking.getEventId())
-              .filter(event -> nowMs >= event.refundEndMs())
-              .isPresent();
+      boolean late = !BookingStatus.isInReturnPeriod(booking, view.status(booking).event(), nowMs);
       refusal =
           booking.getRedemptionsCount() > 0
               ? ErrorReason.TICKET_ALREADY_REDEEMED.name()
               : late ? ErrorReason.REFUND_WINDOW_CLOSED.name() : "";
       refundMinor = BookingMoney.refundable(booking);
     }
-    boolean capturing = booking.getState() == BookingRecord.State.STATE_COMMITTED;
-    return new CancellationTerms(
-        refusal,
-        capturing ? booking.getTotalMinor() : refundMinor,
-        preview.getDone().getCredit().getKeptFeeMinor());
+    if (BookingPayments.awaitsCapture(booking)) {
+      refundMinor = BookingPayments.shareOfProvider(booking);
+    }
+    var terms = new CancellationTerms(refusal, refundMinor, credit.getKeptFeeMinor());
+    return new OwnBooking(booking, view.event(booking.getEventId()), terms);
   }
 
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */
@@ -274,7 +258,8 @@ public record ActionExecutor(
     }
     var hold = conversation.hold();
     var bookingId = conversation.pendingRequestId().map(id -> ResourceIds.bookingId(userId, id));
-    return readAllGroups(view -> List.of(purchases(view, userId, hold, bookingId)), timeout)
+    return seats
+        .readEach((group, view) -> purchases(view, userId, hold, bookingId), timeout)
         .thenApply(Purchases::ofGroups);
   }
 
@@ -300,18 +285,6 @@ public record ActionExecutor(
     return new Purchases(unfinished, status.orElse(null), refusal.orElse(null));
   }
 
-  private <T> CompletionStage<List<T>> readAllGroups(
-      Function<SeatGroupView, List<T>> query, Duration timeout) {
-    CompletionStage<List<T>> all = CompletableFuture.completedFuture(List.of());
-    for (Replica<SeatGroupView> group : seats.all()) {
-      all =
-          all.thenCombine(
-              group.read(query, timeout),
-              (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
-    }
-    return all;
-  }
-
   private CompletionStage<List<SavedCard>> readCards(ChatClient.Turn turn, Duration timeout) {
     if (turn.caller() != TurnFacts.Caller.ACCOUNT) {
       return CompletableFuture.completedStage(List.of());
@@ -319,9 +292,7 @@ public record ActionExecutor(
     return directory.read(
         view ->
             view.paymentMethodsOf(turn.userId()).stream()
-                .map(
-                    method ->
-                        new SavedCard(method.paymentMethodId(), method.brand(), method.last4()))
+                .map(card -> new SavedCard(card.paymentMethodId(), card.brand(), card.last4()))
                 .toList(),
         timeout);
   }

@@ -258,7 +258,9 @@ public final class ChatbotActor
     var purchases =
         deps.actions().readPurchases(command.turn().userId(), started.conversation(), timeout);
     await(
-        deps.actions().readOffer(nowMs, timeout).thenCombine(purchases, StateRead::new),
+        deps.actions()
+            .readOffer(command.turn(), nowMs, timeout)
+            .thenCombine(purchases, StateRead::new),
         read -> read);
     return none();
   }

@@ -91,19 +91,13 @@ final class PendingTurn {
     String text = mention.map(PromoCodeMention::rest).orElse(turn().text());
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
-    var page =
-        new TurnFacts.ShownPage(
-            requireNonNullElse(turn().eventId(), ""), requireNonNullElse(turn().bookingId(), ""));
+    var page = offer.facts().page();
     var conversation =
         (turn().eventIsNew() ? before.afterOpening(page.eventId()) : before)
             .withLanguage(choice)
             .withPromoCode(code.isEmpty() ? before.task().promoCode() : code);
     var dialogue =
-        new DialogueManager(
-            pipeline.language(),
-            deps.zone(),
-            turn().inPage(),
-            new TurnFacts(turn().caller(), page, offer.plans(), offer.contact(), offer.hasMail()));
+        new DialogueManager(pipeline.language(), deps.zone(), turn().inPage(), offer.facts());
     turnDialogue = dialogue;
     var first = pipeline.nlu().parse(text, catalog, clusterToday, conversation.context());
     List<String> shown = page.eventId().isEmpty() ? List.of() : List.of(page.eventId());

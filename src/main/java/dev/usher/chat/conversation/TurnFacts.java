@@ -1,5 +1,6 @@
 package dev.usher.chat.conversation;
 
+import dev.usher.directory.HouseTranslations;
 import dev.usher.seats.plan.SeatPlan;
 import java.util.Map;
 
@@ -10,9 +11,14 @@ import java.util.Map;
  * @param contact how buyers reach the box office; empty if the house has not said
  */
 public record TurnFacts(
-    Caller caller, ShownPage page, Map<String, SeatPlan> plans, String contact, boolean hasMail) {
+    Caller caller,
+    ShownPage page,
+    Map<String, SeatPlan> plans,
+    String contact,
+    boolean hasMail,
+    HouseTranslations translations) {
   public static final TurnFacts NONE =
-      new TurnFacts(Caller.ACCOUNT, ShownPage.NONE, Map.of(), "", false);
+      new TurnFacts(Caller.ACCOUNT, ShownPage.NONE, Map.of(), "", false, HouseTranslations.NONE);
 
   /** Who sends a message. */
   public enum Caller {

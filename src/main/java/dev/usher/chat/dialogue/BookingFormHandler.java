@@ -298,7 +298,7 @@ record BookingFormHandler(
       int count = Collections.frequency(hold.getKindIdsList(), kind.getKindId());
       String proof = kind.getNeedsProof() ? " " + formatter.text(ReplyId.KIND_PROOF) : "";
       if (count > 0) {
-        held.add(count + " × " + KindWishes.name(kind) + proof);
+        held.add(count + " × " + formatter.translated(KindWishes.name(kind)) + proof);
       }
     }
     if (!held.isEmpty()) {
@@ -310,7 +310,7 @@ record BookingFormHandler(
     }
     return names.isEmpty()
         ? formatter.text(ReplyId.NO_KINDS, event.displayName())
-        : formatter.text(ReplyId.KINDS_EXIST, formatter.join(names));
+        : formatter.text(ReplyId.KINDS_EXIST, formatter.names(names));
   }
 
   /** Leads to where the kinds are chosen; empty unless a wish for one is still open. */

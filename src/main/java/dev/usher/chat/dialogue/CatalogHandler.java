@@ -121,7 +121,7 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
           keepBookingForm(conversation, form),
           prices.size() == 1
               ? formatter.reply(ReplyId.KIND_PRICES, prices.getFirst())
-              : formatter.reply(ReplyId.KINDS_VARY, formatter.join(kinds)));
+              : formatter.reply(ReplyId.KINDS_VARY, formatter.names(kinds)));
     }
     var offers = events.stream().map(event -> priceLines(event) + event.saleState(input.nowMs()));
     return EventCatalog.isOneProduction(events) && offers.distinct().count() == 1

@@ -80,7 +80,7 @@ record EventList(ReplyFormatter formatter, List<List<Event>> options, long nowMs
 
   private String label(List<Event> dates) {
     var first = dates.getFirst();
-    String title = Characters.printable(first.displayName());
+    String title = Characters.printable(formatter.translated(first.displayName()));
     String start = formatter.shortStart(ReplyId.SHORT_DATE, first);
     if (EventCatalog.isOneProduction(events())) {
       return isOnSale(first) ? start : start + " (" + offer(dates) + ")";

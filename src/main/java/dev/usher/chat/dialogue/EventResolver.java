@@ -99,7 +99,7 @@ record EventResolver(ReplyFormatter formatter, EventFilter eventFilter) {
     var titles = events.stream().map(Event::displayName).distinct().limit(MAX_LINES).toList();
     var reply =
         formatter
-            .reply(asked, list.text(!hasButtons, hasButtons), formatter.join(titles))
+            .reply(asked, list.text(!hasButtons, hasButtons), formatter.names(titles))
             .missing(SlotId.EVENT)
             .withSuggestions(hasButtons ? list.buttons() : formatter.choices(list.lines()));
     return new Respond(

@@ -62,7 +62,10 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
   DialogueReply reply(ReplyId reply, String... values) {
     var suggestions =
         language.suggestions().getOrDefault(reply, List.of()).stream()
-            .map(text -> SuggestedAction.ofText(Placeholders.fill(text, reply.bind(values))))
+            .map(
+                text ->
+                    SuggestedAction.ofText(
+                        Placeholders.fill(text, reply.bind(this::translated, values))))
             .toList();
     var plain =
         new DialogueReply(reply, text(reply, values), List.of(), suggestions, "", List.of());
@@ -89,7 +92,7 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
   String text(ReplyId reply, String... values) {
     String usual = language.replies().getOrDefault(reply, "");
     String sentence = inPage ? language.pageReplies().getOrDefault(reply, usual) : usual;
-    return Placeholders.fill(sentence, reply.bind(values)).strip();
+    return Placeholders.fill(sentence, reply.bind(this::translated, values)).strip();
   }
 
   String describe(IntentId intent) {
@@ -270,6 +273,15 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
   }
 
   /** The name of an event that may no longer be listed. */
+  /** A text that the house has written, as its pages show it in this language. */
+  String translated(String original) {
+    return facts.translations().find(language.id(), original).orElse(original);
+  }
+
+  String names(List<String> originals) {
+    return join(originals.stream().map(this::translated).toList());
+  }
+
   String eventName(Optional<Event> event) {
     return event.map(Event::displayName).orElseGet(() -> text(ReplyId.UNKNOWN_EVENT));
   }
@@ -329,7 +341,9 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
   private String kindLine(KindRecord kind, String currency) {
     var prices =
         kind.getPricesList().stream()
-            .map(price -> price.getCategory() + " " + price(price.getPriceMinor(), currency))
+            .map(
+                price ->
+                    translated(price.getCategory()) + " " + price(price.getPriceMinor(), currency))
             .collect(Collectors.joining(", "));
     return text(
         ReplyId.KIND_LINE,

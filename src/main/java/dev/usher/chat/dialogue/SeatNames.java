@@ -35,7 +35,7 @@ record SeatNames(ReplyFormatter formatter) {
   private String ofRow(List<PlanSeat> seats) {
     var first = seats.getFirst();
     return Characters.printable(
-        Stream.of(first.getSection(), row(first), places(seats))
+        Stream.of(formatter.translated(first.getSection()), row(first), places(seats))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", ")));
   }

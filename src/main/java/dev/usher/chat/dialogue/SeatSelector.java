@@ -66,7 +66,7 @@ record SeatSelector(ReplyFormatter formatter) {
     var section = SeatMatcher.inSection(plan, slots.section());
     if (section.isEmpty()) {
       String asked = slots.section().replace("!", "");
-      String all = formatter.join(SeatMatcher.sections(plan));
+      String all = formatter.names(SeatMatcher.sections(plan));
       var reply = formatter.reply(ReplyId.SECTION_UNKNOWN, event.displayName(), asked, all);
       return ask(SlotId.SECTION, reply);
     }
@@ -248,7 +248,7 @@ record SeatSelector(ReplyFormatter formatter) {
           formatter.reply(
               ReplyId.SEAT_AMBIGUOUS,
               formatter.join(named.ambiguous()),
-              formatter.join(named.sections())));
+              formatter.names(named.sections())));
     }
     var taken = named.seats().stream().filter(seat -> !SeatMatcher.isFree(seat)).toList();
     if (taken.isEmpty()) {

@@ -115,7 +115,10 @@ record VisitorQuestionHandler(
       words.related().stream().filter(question::has).forEach(terms::addAll);
       Predicate<String> answers = sentence -> new PhraseMatcher(sentence, List.of()).has(terms);
       String ofEvent = quote(name, row.getDescription(), answers);
-      String advice = venue.getAccessibility() + "\n" + venue.getParking();
+      String advice =
+          formatter.translated(venue.getAccessibility())
+              + "\n"
+              + formatter.translated(venue.getParking());
       facts.add(ofEvent.isEmpty() ? quote(venue.getDisplayName(), advice, answers) : ofEvent);
     }
     if (question.has(words.about()) && !row.getDescription().isEmpty()) {
@@ -134,7 +137,7 @@ record VisitorQuestionHandler(
         ReplyId.VISITOR_QUOTE,
         name,
         SENTENCE_END
-            .splitAsStream(text)
+            .splitAsStream(formatter.translated(text))
             .filter(wanted)
             .limit(MAX_SENTENCES)
             .collect(Collectors.joining(" ")));

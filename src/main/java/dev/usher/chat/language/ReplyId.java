@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * Every sentence of the assistant, with the variables that its text may use, in the order in which
@@ -287,12 +288,14 @@ public enum ReplyId {
   /**
    * Names the values. Further ones are ignored, so that a shorter reply can take a longer one's.
    */
-  public Map<String, String> bind(String... values) {
+  public Map<String, String> bind(UnaryOperator<String> translator, String... values) {
     var named = new HashMap<String, String>();
     for (int i = 0; i < variables.size(); i++) {
       // Releases stored names with line breaks, which would pass for lines of the reply.
       boolean isName = variables.get(i).matches("event|venue|city|section|category|row");
-      named.put(variables.get(i), isName ? Characters.printable(values[i]) : values[i]);
+      boolean isOfHouse = variables.get(i).matches("event|venue|section|category|kind|text");
+      var value = isOfHouse ? translator.apply(values[i]) : values[i];
+      named.put(variables.get(i), isName ? Characters.printable(value) : value);
     }
     return named;
   }

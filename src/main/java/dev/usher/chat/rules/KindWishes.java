@@ -73,10 +73,16 @@ public record KindWishes(Lexicon lexicon) {
   /** By group, or by the name of a kind that is in none; 0 where the message does not say. */
   Map<String, Integer> counts(TurnInput input) {
     var groups = groups();
-    input.catalog().events().stream()
-        .flatMap(event -> of(event).stream())
-        .map(KindWishes::spelled)
-        .forEach(name -> groups.putIfAbsent(name, name));
+    var catalog = input.catalog();
+    for (var kind :
+        catalog.events().stream()
+            .flatMap(event -> of(event).stream())
+            .map(KindWishes::name)
+            .distinct()
+            .toList()) {
+      var group = groups.getOrDefault(spelled(kind), spelled(kind));
+      catalog.names(kind).forEach(name -> groups.putIfAbsent(spelled(name), group));
+    }
     var wording = input.wording();
     groups.keySet().removeIf(phrase -> phrase.isEmpty() || !wording.has(Set.of(phrase)));
     var counts = new TreeMap<String, Integer>();
@@ -149,7 +155,7 @@ public record KindWishes(Lexicon lexicon) {
     return found.size() == 1 ? Optional.of(found.getFirst().getKindId()) : Optional.empty();
   }
 
-  private static String spelled(KindRecord kind) {
-    return String.join(" ", Tokenizer.words(name(kind)));
+  private static String spelled(String name) {
+    return String.join(" ", Tokenizer.words(name));
   }
 }

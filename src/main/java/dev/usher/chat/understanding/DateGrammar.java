@@ -281,12 +281,16 @@ final class DateGrammar {
 
     private Optional<ParsedDate> between(TokenizedMessage words, int at, LocalDate today) {
       boolean led = words.in(at, dates.betweenWords());
-      if (!led && !(words.at(at + 1).equals("-") && words.number(at, 2).isPresent())) {
+      // "5./6. März" and "5/6 March" are two days; the first has no month of its own.
+      boolean pair = words.at(at + 1).equals("/") || words.gapBefore(at + 1).equals("./");
+      if (!led && !((pair || words.at(at + 1).equals("-")) && words.number(at, 2).isPresent())) {
         return Optional.empty();
       }
       int day = led ? afterArticles(words, at + 1) : at;
-      if (words.number(day, 2).isPresent() && joinsDays(words, day + 1)) {
-        return end(words, day + 2, today)
+      int second = words.gapBefore(day + 1).equals("./") ? day + 1 : day + 2;
+      boolean named = TokenizedMessage.index(dates.months(), words.at(second + 1)) > 0;
+      if (words.number(day, 2).isPresent() && (joinsDays(words, day + 1) || (pair && named))) {
+        return end(words, second, today)
             .filter(last -> last.value().indexOf('/') < 0)
             .map(last -> sinceDay(words.number(day, 2).getAsInt(), last, today));
       }

@@ -32,7 +32,7 @@ public record EventCatalog(
     sections = Map.copyOf(sections);
   }
 
-  Stream<String> names(String original) {
+  public Stream<String> names(String original) {
     return Stream.concat(Stream.of(original), translations.get(original).stream());
   }
 
