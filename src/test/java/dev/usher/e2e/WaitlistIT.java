@@ -64,6 +64,7 @@ class WaitlistIT {
         BookingServiceGrpc.getUnblockSeatsMethod(),
         UnblockSeatsRequest.newBuilder().setParent(event).setSelector(row).build());
     var offer = site + mailedLink(fixture, "offer");
+    assertThat(fixture.mail().await(email, "offer").text()).doesNotContain("Log in");
     tab.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
     tab.reload();
     click(tab, "Decline the offer");

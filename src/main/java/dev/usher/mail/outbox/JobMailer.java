@@ -167,7 +167,7 @@ public record JobMailer(
             : "/events/" + job.getEventId() + "/holds/" + job.getBookingId();
     return () ->
         offer
-            .map(found -> found.write(letterhead, to.language(), papers.clusterZone(), link))
+            .map(found -> found.write(letterhead, to, papers.clusterZone(), link))
             .map(letter -> letter.to(addressOf(to, job), id(job, series)));
   }
 

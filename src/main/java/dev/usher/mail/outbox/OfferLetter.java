@@ -1,5 +1,6 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.SeatWording;
@@ -34,11 +35,8 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
             });
   }
 
-  /**
-   * @param language the reader's
-   */
-  Letter write(Letterhead house, String language, ZoneId clusterZone, String link) {
-    var words = house.wordsFor(language);
+  Letter write(Letterhead house, User reader, ZoneId clusterZone, String link) {
+    var words = house.wordsFor(reader.language());
     var zone = event.zone(clusterZone);
     var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(zone);
     var end = Instant.ofEpochMilli(hold.getExpireTimeMillis()).atZone(zone);
@@ -66,6 +64,6 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
                 new Fact(words.count("tickets", seats.size()), seatNames),
                 new Fact(
                     words.say("total"), words.money(hold.getTotalMinor(), hold.getCurrency()))))
-        .note(words.say("offer.note"));
+        .note((reader.guest() ? "" : words.say("turn.note") + " ") + words.say("offer.note"));
   }
 }

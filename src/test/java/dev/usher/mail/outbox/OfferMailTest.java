@@ -63,7 +63,7 @@ class OfferMailTest {
     assertThat(mail.text())
         .contains("2 seats have become free", "lasts until Thursday, 1 January 2026")
         .contains("Stalls, Row F, Seat 7", "Stalls, Row F, Seat 8", "€67.00")
-        .contains("/events/hamlet/holds/w1\n");
+        .contains("/events/hamlet/holds/w1\n", "Log in");
   }
 
   @Test
