@@ -17,13 +17,15 @@ public final class WishChooser {
   /**
    * What does not fit some seats fits no subset of them.
    *
+   * @param bestSeatId the venue's; may be empty
    * @param available ranks of the seats to choose from, see {@link SeatPlanGeometry}
    * @return positions in the plan, row by row; empty if the wish does not fit
    */
-  public static List<Integer> choose(SeatPlan plan, BitSet available, WishTerms wish) {
+  public static List<Integer> choose(
+      SeatPlan plan, String bestSeatId, BitSet available, WishTerms wish) {
     var seats =
         wish.getStandingAreaId().isEmpty() && StandingAreas.numberedSeats(plan.definition()) > 0
-            ? numbered(plan, available, wish)
+            ? numbered(plan, plan.rowsAround(bestSeatId), available, wish)
             : Optional.<BitSet>empty();
     return seats
         .or(() -> standing(plan, available, wish))
@@ -31,8 +33,8 @@ public final class WishChooser {
         .orElse(List.of());
   }
 
-  private static Optional<BitSet> numbered(SeatPlan plan, BitSet available, WishTerms wish) {
-    var rows = plan.rows();
+  private static Optional<BitSet> numbered(
+      SeatPlan plan, SeatPlanGeometry rows, BitSet available, WishTerms wish) {
     var request =
         BestSeats.newBuilder()
             .setCount(wish.getCount())

@@ -145,11 +145,11 @@ public final class WaitlistHandler {
   private static Optional<Refusal> checkSeats(LiveEvent event, WishTerms terms) {
     var name = SeatResourceName.event(event.id());
     var plan = event.plan();
-    if (WishChooser.choose(plan, plan.rows().all(), terms).isEmpty()) {
+    if (WishChooser.choose(plan, "", plan.rows().all(), terms).isEmpty()) {
       var message = "The hall of " + name + " has no such seats, free or not.";
       return Optional.of(SeatResults.refusal(ErrorReason.WISH_IMPOSSIBLE, message, "name", name));
     }
-    if (!WishChooser.choose(plan, event.seats().freeRanks(), terms).isEmpty()) {
+    if (!WishChooser.choose(plan, "", event.seats().freeRanks(), terms).isEmpty()) {
       var message = "Such seats are free now, so there is no need to wait.";
       return Optional.of(SeatResults.refusal(ErrorReason.SEATS_AVAILABLE, message, "name", name));
     }

@@ -166,7 +166,8 @@ public final class WaitlistOffers {
   private Optional<Fit> firstFit(LiveEvent event, BitSet ranks, long afterNumber) {
     var head = wishes.headAfter(event.id(), afterNumber);
     while (head.isPresent() && !ranks.isEmpty()) {
-      var positions = WishChooser.choose(event.plan(), ranks, head.get().getTerms());
+      var best = event.row().getVenue().getBestSeatId();
+      var positions = WishChooser.choose(event.plan(), best, ranks, head.get().getTerms());
       if (!positions.isEmpty()) {
         return Optional.of(new Fit(head.get(), positions));
       }

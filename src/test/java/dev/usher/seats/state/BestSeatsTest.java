@@ -8,7 +8,9 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.PreferredSeatChooser;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatOffers;
+import dev.usher.seats.plan.WishChooser;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.WishTerms;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -260,6 +262,12 @@ class BestSeatsTest {
 
     assertThat(SeatOffers.find(seats, wish).getFirst().seats())
         .extracting(SeatGroupView.Seat::seatId)
+        .containsExactly("D-3", "D-4", "D-5");
+    var plan = hall.group.view().planOfEvent(SeatGroupStateFixture.EVENT).orElseThrow();
+    assertThat(
+            WishChooser.choose(
+                plan, "D-4", plan.rows().all(), WishTerms.newBuilder().setCount(3).build()))
+        .map(position -> plan.seat(position).getSeatId())
         .containsExactly("D-3", "D-4", "D-5");
     assertThat(atAisle.orElseThrow().seats().getFirst().row()).isEqualTo("D");
     assertThat(hall.best(3)).containsExactly("D-3", "D-4", "D-5");
