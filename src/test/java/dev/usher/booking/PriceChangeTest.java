@@ -57,13 +57,14 @@ class PriceChangeTest {
     propose(command);
   }
 
-  private static BookingRequest ofKinds(BookingRequest request, String... kindIds) {
+  private static BookingRequest ofKinds(List<String> seatIds, String... kindIds) {
+    var request = order("ann", "r1");
     return new BookingRequest(
         new BookingOrder(
             request.order().userId(),
             request.order().bookingId(),
             request.order().eventId(),
-            request.order().seatIds(),
+            seatIds,
             request.order().holdId(),
             request.order().paymentMethodId(),
             request.order().expectedTotalMinor(),
@@ -102,14 +103,13 @@ class PriceChangeTest {
   void eachSeatKeepsItsKindAndOtherKindsAreAnotherOrder() {
     addReducedKind();
 
-    var booked = (Booked) node.book(ofKinds(order("ann", "r1", "a-2", "a-1"), "reduced", ""));
+    var booked = (Booked) node.book(ofKinds(List.of("a-2", "a-1"), "reduced", ""));
 
     assertThat(booked.booking().getLinesList())
         .extracting(line -> line.getSeatId() + " " + line.getPriceMinor())
         .containsExactly("a-1 2500", "a-2 1500");
-    assertThat(node.book(ofKinds(order("ann", "r1", "a-1", "a-2"), "", "reduced")))
-        .isEqualTo(booked);
-    assertThat(reasonOf(node.book(ofKinds(order("ann", "r1", "a-1", "a-2"), "reduced", ""))))
+    assertThat(node.book(ofKinds(List.of("a-1", "a-2"), "", "reduced"))).isEqualTo(booked);
+    assertThat(reasonOf(node.book(ofKinds(List.of("a-1", "a-2"), "reduced", ""))))
         .isEqualTo("REQUEST_ID_REUSED");
     assertThat(captured()).isEqualTo(4000);
   }
@@ -128,8 +128,7 @@ class PriceChangeTest {
             fixture.settlements,
             1);
 
-    var result =
-        coordinator.book(ofKinds(order("ann", "r1", "a-1"), "reduced"), BookingFixture.TIMEOUT);
+    var result = coordinator.book(ofKinds(List.of("a-1"), "reduced"), BookingFixture.TIMEOUT);
 
     assertThat(((BookingCoordinator.Unavailable) await(result)).reason()).isEqualTo("NOT_READY");
   }
