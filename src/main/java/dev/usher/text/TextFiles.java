@@ -15,7 +15,7 @@ import java.util.Optional;
 /** Reads text as editors, shells and spreadsheets save it: UTF-8, UTF-16 or Windows-1252. */
 public final class TextFiles {
   public static final int MAX_SECRET_BYTES = 64 * 1024;
-  private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+  public static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
   private TextFiles() {}
 
@@ -78,7 +78,7 @@ public final class TextFiles {
   }
 
   /** By the byte order mark, or by the zero bytes that ASCII characters have in UTF-16. */
-  private static Optional<Charset> wideCharset(byte[] bytes) {
+  public static Optional<Charset> wideCharset(byte[] bytes) {
     if (bytes.length < 2) {
       return Optional.empty();
     }

@@ -1,5 +1,6 @@
 package dev.usher.upload.planfile;
 
+import dev.usher.upload.table.WordList;
 import java.util.regex.Pattern;
 
 /** Reads from a name whether its seats are for wheelchair users or their companions. */
@@ -14,8 +15,8 @@ final class AccessWords {
     COMPANION
   }
 
-  private static final PlanWords WHEELCHAIR =
-      new PlanWords(
+  private static final WordList WHEELCHAIR =
+      new WordList(
           """
           *♿*, wheelchair*, wheel chair*, disabled, handicap*, *rollstuhl*, rolli, rollis, \
           rollipl*, rollifahrer*, *behindertenpl*, fauteuil roulant, fauteuils roulants, pmr, ufr, \
@@ -28,24 +29,24 @@ final class AccessWords {
           колясочн*, коляск*, візк*, інвалід*\
           """);
 
-  private static final PlanWords ACCESSIBLE =
-      new PlanWords(
+  private static final WordList ACCESSIBLE =
+      new WordList(
           """
           accessible, accessibles, accessibility, accessibile, accessibili, accesible*, \
           acessível, barrierefrei*, behindertengerecht*, rollstuhlgerecht*, rollstuhlzug*, \
           wheelchair access, rolstoeltoegankelijk*\
           """);
 
-  private static final PlanWords COMPANION =
-      new PlanWords(
+  private static final WordList COMPANION =
+      new WordList(
           """
           companion*, carer, carers, *begleit*, accompagnat*, accompagnant*, acompañante*, \
           acompanhante*, acompanyant*, *begeleid*, *ledsag*, avustaja*, saattaja*, opiekun*, \
           doprovod*, sprievod*, kísérő*, însoțitor*, refakat*, συνοδ*, сопровожд*, супров*\
           """);
 
-  private static final PlanWords NEGATION =
-      new PlanWords(
+  private static final WordList NEGATION =
+      new WordList(
           """
           no, not, cannot, non, without, except, unsuitable, inaccessible*, nicht, kein*, ohne, nein, \
           ungeeignet, pas, sans, sauf, sin, senza, sem, não, niet, geen, zonder, ej, inte, ingen, \
@@ -54,15 +55,15 @@ final class AccessWords {
           """);
 
   /** What may follow a negation that comes after its word: "wheelchairs not allowed". */
-  private static final PlanWords SUITABLE =
-      new PlanWords(
+  private static final WordList SUITABLE =
+      new WordList(
           """
           suitable, allowed, possible, permitted, access*, acces*, geeignet, möglich, zugänglich, \
           erreichbar, sit, reach, enter, adapté*, geschikt, mogelijk\
           """);
 
-  private static final PlanWords AND =
-      new PlanWords("and, with, plus, incl*, und, mit, inkl*, et, avec, y, con, e, en, met");
+  private static final WordList AND =
+      new WordList("and, with, plus, incl*, und, mit, inkl*, et, avec, y, con, e, en, met");
 
   /** The American abbreviation. In other letter case it is a first name. */
   private static final Pattern ADA = Pattern.compile("\\bADA\\b");
@@ -79,7 +80,7 @@ final class AccessWords {
     boolean companion = false;
     boolean denied = false;
     for (var part : CLAUSES.split(text, -1)) {
-      var clause = PlanWords.plain(part.replaceAll("[&+/]", " and "));
+      var clause = WordList.plain(part.replaceAll("[&+/]", " and "));
       int negation = NEGATION.indexIn(clause);
       var said = negation < 0 ? clause : clause.substring(0, negation);
       if (negation >= 0) {

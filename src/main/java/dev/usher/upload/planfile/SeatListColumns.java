@@ -5,6 +5,7 @@ import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.upload.planfile.sheet.CellSheet;
+import dev.usher.upload.table.WordList;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -61,10 +62,10 @@ final class SeatListColumns {
         "seats, places, plätze, sitze, sitzplätze, sièges, asientos, posti, stoelen");
 
     @SuppressWarnings("ImmutableEnumChecker") // An unmodifiable list of immutable values.
-    private final List<PlanWords> headings;
+    private final List<WordList> headings;
 
     Column(String... headings) {
-      this.headings = Arrays.stream(headings).map(PlanWords::new).toList();
+      this.headings = Arrays.stream(headings).map(WordList::new).toList();
     }
 
     String key() {
@@ -157,7 +158,7 @@ final class SeatListColumns {
     if (heading.isEmpty() || heading.length() > MAX_HEADING_LENGTH) {
       return Optional.empty();
     }
-    var plain = PlanWords.plain(heading.replaceAll("\\(.*\\)|\\[.*]", ""));
+    var plain = WordList.plain(heading.replaceAll("\\(.*\\)|\\[.*]", ""));
     var bare = plain.replaceFirst(NUMBER_SUFFIX, "").replaceFirst(NUMBER_PREFIX, "");
     for (var form : List.of(plain, bare)) {
       for (var column : Column.values()) {
@@ -177,7 +178,7 @@ final class SeatListColumns {
 
   /** Whether a heading or a row's label begins with a word for "table". */
   static boolean isTable(String text) {
-    return !text.isEmpty() && Column.ROW.headings.getLast().indexIn(PlanWords.plain(text)) == 0;
+    return !text.isEmpty() && Column.ROW.headings.getLast().indexIn(WordList.plain(text)) == 0;
   }
 
   /** The number of known headings in a line. */

@@ -1,6 +1,7 @@
 package dev.usher.upload.planfile;
 
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.upload.table.WordList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -16,12 +17,12 @@ final class SeatListLayout {
   private static final double AISLE = 3 * PlanDraft.SEAT_DISTANCE;
   private static final Pattern DIGITS = Pattern.compile("\\d{1,9}");
 
-  private static final PlanWords LEFT =
-      new PlanWords("left, links, gauche, izquierd*, sinistr*, esquerd*");
-  private static final PlanWords CENTRE =
-      new PlanWords("centre, center, middle, mitte, milieu, centro, central*, midden");
-  private static final PlanWords RIGHT =
-      new PlanWords("right, rechts, droit*, derech*, destr*, direit*");
+  private static final WordList LEFT =
+      new WordList("left, links, gauche, izquierd*, sinistr*, esquerd*");
+  private static final WordList CENTRE =
+      new WordList("centre, center, middle, mitte, milieu, centro, central*, midden");
+  private static final WordList RIGHT =
+      new WordList("right, rechts, droit*, derech*, destr*, direit*");
 
   private SeatListLayout() {}
 
@@ -42,12 +43,12 @@ final class SeatListLayout {
   }
 
   private static String withoutSide(List<PlanSeat.Builder> section) {
-    var name = PlanWords.plain(section.getFirst().getSection());
+    var name = WordList.plain(section.getFirst().getSection());
     return RIGHT.removeFrom(CENTRE.removeFrom(LEFT.removeFrom(name)));
   }
 
   private static int side(List<PlanSeat.Builder> section) {
-    var name = PlanWords.plain(section.getFirst().getSection());
+    var name = WordList.plain(section.getFirst().getSection());
     return (RIGHT.isIn(name) ? 2 : 0) - (LEFT.isIn(name) ? 2 : 0);
   }
 

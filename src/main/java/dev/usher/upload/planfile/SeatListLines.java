@@ -25,6 +25,7 @@ import dev.usher.upload.planfile.SeatListColumns.Column;
 import dev.usher.upload.planfile.SeatListReader.Listed;
 import dev.usher.upload.planfile.sheet.CellSheet;
 import dev.usher.upload.planfile.sheet.CellSheet.Line;
+import dev.usher.upload.table.WordList;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -43,17 +44,17 @@ final class SeatListLines {
   private static final String IS_DATE =
       "the cell is a date; format the column as text, and type it again";
 
-  private static final PlanWords TOTAL =
-      new PlanWords(
+  private static final WordList TOTAL =
+      new WordList(
           """
           total, totals, subtotal, sum, count, *summe, gesamt*, insgesamt, ergebnis, anzahl, \
           totale, totaal, totalt, somme, suma, summa, razem, celkem, итого, всего\
           """);
 
-  private static final PlanWords YES =
-      new PlanWords("yes, y, x, 1, true, ja, j, wahr, oui, vrai, sí, sim, tak, ano, да");
-  private static final PlanWords NO =
-      new PlanWords("no, n, 0, false, none, n a, nein, falsch, non, faux, não, nee, nej, nie, нет");
+  private static final WordList YES =
+      new WordList("yes, y, x, 1, true, ja, j, wahr, oui, vrai, sí, sim, tak, ano, да");
+  private static final WordList NO =
+      new WordList("no, n, 0, false, none, n a, nein, falsch, non, faux, não, nee, nej, nie, нет");
 
   private static final Pattern RANGE =
       Pattern.compile("(\\d{1,6}) ?(?:[-–—]|\\.\\.\\.?|to|bis|à) ?(\\d{1,6})");
@@ -184,7 +185,7 @@ final class SeatListLines {
     var seat = raw(line, columns.has(SEAT) ? SEAT : CAPACITY);
     boolean isComplete = !row.isEmpty() && !seat.isEmpty();
     return (isComplete ? List.of(row, seat) : line.filled())
-        .stream().anyMatch(cell -> cell.length() > 2 && TOTAL.isIn(PlanWords.plain(cell)));
+        .stream().anyMatch(cell -> cell.length() > 2 && TOTAL.isIn(WordList.plain(cell)));
   }
 
   /** A last line that has only numbers, among them that of the seats. */
@@ -398,7 +399,7 @@ final class SeatListLines {
   }
 
   private SeatAccess access(Line line, Column column, String text) {
-    var plain = PlanWords.plain(text.replaceAll("[✓✔☑✅]", "x"));
+    var plain = WordList.plain(text.replaceAll("[✓✔☑✅]", "x"));
     if (YES.is(plain) && !columns.isDoubtful(column)) {
       return column == COMPANION
           ? SeatAccess.SEAT_ACCESS_COMPANION

@@ -8,6 +8,7 @@ import dev.usher.seats.proto.PlanShape;
 import dev.usher.seats.proto.PlanStage;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
+import dev.usher.upload.table.WordList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +47,8 @@ final class StageFinder {
           "center", Side.CENTRE,
           "middle", Side.CENTRE);
 
-  private static final PlanWords STAGE =
-      new PlanWords(
+  private static final WordList STAGE =
+      new WordList(
           """
           stage, mainstage, bühne, buehne, hauptbühne, spielfläche, scène, scen, scenen, scena, \
           escenario, escenari, palco, palcoscenico, podium, toneel, bühnenbereich, näyttämö, lava, \
@@ -55,16 +56,16 @@ final class StageFinder {
           """);
 
   /** Taken if no area is called a stage. */
-  private static final PlanWords OTHER_FOCUS =
-      new PlanWords(
+  private static final WordList OTHER_FOCUS =
+      new WordList(
           """
           screen, leinwand, écran, pantalla, schermo, scherm, ekran, экран, court, pitch, field, \
           rink, ice, boxing ring, spielfeld, eisfläche, manege, terrain, piste, campo, cancha, \
           speelveld, altar, catwalk, runway, laufsteg\
           """);
 
-  private static final PlanWords FILLER =
-      new PlanWords("the, main, area, playing, die, große, kleine, la, le, el, il, het, de");
+  private static final WordList FILLER =
+      new WordList("the, main, area, playing, die, große, kleine, la, le, el, il, het, de");
 
   private static final Pattern POINT =
       Pattern.compile("(-?\\d{1,9}(?:\\.\\d{1,9})?) ?[,;] ?(-?\\d{1,9}(?:\\.\\d{1,9})?)");
@@ -88,9 +89,9 @@ final class StageFinder {
   }
 
   /** Also "Main stage", "S T A G E" and "Bühne / Stage", but not "Stage door". */
-  private static boolean names(PlanWords words, String text) {
-    var plain = FILLER.removeFrom(PlanWords.plain(text));
-    return words.is(PlanWords.plain(text).replace(" ", ""))
+  private static boolean names(WordList words, String text) {
+    var plain = FILLER.removeFrom(WordList.plain(text));
+    return words.is(WordList.plain(text).replace(" ", ""))
         || (words.isIn(plain) && words.removeFrom(plain).matches("\\d*"));
   }
 
@@ -154,7 +155,7 @@ final class StageFinder {
   }
 
   /** The largest, if there are several. */
-  private Optional<PlanShape> labelled(PlanWords words) {
+  private Optional<PlanShape> labelled(WordList words) {
     return draft.shapes.stream()
         .filter(shape -> !shape.getText().isEmpty() && names(words, shape.getText()))
         .max(Comparator.comparingDouble(StageFinder::size));
@@ -177,7 +178,7 @@ final class StageFinder {
               .corners();
     }
     // Without a label, each reader sees the word in their own language.
-    boolean isUsual = List.of("stage", "buhne").contains(PlanWords.plain(shape.getText()));
+    boolean isUsual = List.of("stage", "buhne").contains(WordList.plain(shape.getText()));
     return stage(outline).setLabel(isUsual ? "" : shape.getText());
   }
 

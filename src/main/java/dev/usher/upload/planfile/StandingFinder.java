@@ -8,6 +8,7 @@ import dev.usher.seats.proto.PlanShape;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
 import dev.usher.upload.planfile.PlanDraft.Standing;
+import dev.usher.upload.table.WordList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,15 +17,15 @@ import java.util.regex.Pattern;
 
 /** Adds standing areas: those of a list, areas whose text has a capacity, and those of options. */
 final class StandingFinder {
-  private static final PlanWords STANDING =
-      new PlanWords(
+  private static final WordList STANDING =
+      new WordList(
           """
           standing, general admission, stehpl*, stehbereich*, stehparkett, stehrang, debout, \
           de pie, em pé, in piedi, staanpl*, ståpl*, seisoma*, stojąc*, stání, állóhely*, стояч*\
           """);
 
-  private static final PlanWords DENIED =
-      new PlanWords("no, not, kein*, pas, geen, prohibited, verboten, interdit*");
+  private static final WordList DENIED =
+      new WordList("no, not, kein*, pas, geen, prohibited, verboten, interdit*");
 
   private static final String COUNT = "(?<![\\d.,])(\\d{1,2}[.,' ]\\d{3}|\\d{1,6})(?![\\d.,]\\d)";
 
@@ -58,7 +59,7 @@ final class StandingFinder {
   }
 
   static boolean isStanding(String text) {
-    var plain = PlanWords.plain(text);
+    var plain = WordList.plain(text);
     return STANDING.isIn(plain) && !DENIED.isIn(plain);
   }
 

@@ -1,4 +1,4 @@
-package dev.usher.upload.planfile;
+package dev.usher.upload.table;
 
 import dev.usher.text.Names;
 import java.util.Arrays;
@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A list of words in several languages, found in texts whatever their case and accents. */
-final class PlanWords {
+public final class WordList {
   private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}♿#]+");
 
   private final Pattern pattern;
@@ -14,7 +14,7 @@ final class PlanWords {
   /**
    * @param words separated by commas. A {@code *} at an end stands for more letters.
    */
-  PlanWords(String words) {
+  public WordList(String words) {
     pattern =
         Pattern.compile(
             Arrays.stream(words.split(","))
@@ -28,25 +28,25 @@ final class PlanWords {
   }
 
   /** In lower case, without accents and punctuation; words are separated by one space. */
-  static String plain(String text) {
+  public static String plain(String text) {
     return SEPARATORS.matcher(Names.looseKey(text)).replaceAll(" ").strip();
   }
 
   /** The arguments of these four are {@link #plain}. */
-  boolean is(String text) {
+  public boolean is(String text) {
     return pattern.matcher(text).matches();
   }
 
-  boolean isIn(String text) {
+  public boolean isIn(String text) {
     return indexIn(text) >= 0;
   }
 
-  int indexIn(String text) {
+  public int indexIn(String text) {
     var matcher = pattern.matcher(text);
     return matcher.find() ? matcher.start() : -1;
   }
 
-  String removeFrom(String text) {
+  public String removeFrom(String text) {
     return pattern.matcher(text).replaceAll("").replaceAll(" +", " ").strip();
   }
 }

@@ -1,0 +1,352 @@
+package dev.usher.upload.table;
+
+import static dev.usher.upload.table.Questions.SKIP;
+import static dev.usher.upload.table.Questions.TAKE;
+
+import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.text.Characters;
+import dev.usher.text.InvalidTextException;
+import dev.usher.upload.table.TableLine.Cell;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The lines below a sheet's header, and the column of each field. It asks for the sheet, the
+ * header, columns that are missing or double, and about lines that are hidden or struck out.
+ */
+public final class ImportTable {
+  public static final String SHEET_KEY = "sheet";
+
+  private final TableSheet sheet;
+  private final TableHeader header;
+  private final Questions questions;
+  private final boolean hasHeadings;
+  private final Map<TableColumn, Integer> indexes = new HashMap<>();
+  private final List<TableLine> lines = new ArrayList<>();
+  private final int width;
+
+  /** Reads the one sheet of a file that has the columns. Questions about lines may be left open. */
+  public static ImportTable read(byte[] file, List<TableColumn> columns, Questions questions) {
+    var sheets =
+        TableFiles.sheets(
+            file, line -> new TableHeader(line, columns, questions).known(), questions);
+    var sheet =
+        choose(
+            sheets,
+            each ->
+                TableHeader.find(each, columns, questions, TableHeader::hasRequired).isPresent(),
+            questions);
+    return new ImportTable(sheet, likelyHeader(sheet, columns, questions), questions);
+  }
+
+  /** The only sheet that fits, or the only one with lines, or the one that is named. */
+  public static TableSheet choose(
+      List<TableSheet> sheets, Predicate<TableSheet> fits, Questions questions) {
+    var filled = sheets.stream().filter(sheet -> !sheet.lines().isEmpty()).toList();
+    if (filled.isEmpty()) {
+      throw new InvalidTextException("is empty");
+    }
+    var fitting = filled.size() == 1 ? filled : filled.stream().filter(fits).toList();
+    if (fitting.size() == 1
+        && (questions.given(SHEET_KEY).isEmpty() || fitting.getFirst().name().isEmpty())) {
+      return fitting.getFirst();
+    }
+    var name = questions.require(whichSheet(filled));
+    return filled.stream().filter(sheet -> sheet.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  public static ImportQuestion.Builder whichSheet(List<TableSheet> sheets) {
+    var names = sheets.stream().map(TableSheet::name).toArray(String[]::new);
+    return Questions.of("SHEET", SHEET_KEY, "Which sheet has the list?", names);
+  }
+
+  /** The line with most known headings, or else the first that is too wide for a title. */
+  public static TableHeader likelyHeader(
+      TableSheet sheet, List<TableColumn> columns, Questions questions) {
+    var widths =
+        sheet.lines().stream()
+            .limit(TableHeader.MAX_TITLE_LINES)
+            .map(line -> line.filled().size())
+            .sorted()
+            .toList();
+    int usual = widths.get(widths.size() / 2);
+    var first =
+        sheet.lines().stream()
+            .filter(line -> line.filled().size() * 2 > usual)
+            .findFirst()
+            .orElseThrow();
+    // One known word further down may be a value, and in a short line a title.
+    Predicate<TableHeader> isLikely =
+        header ->
+            header.hasKnownWords()
+                && (header.known() > 1
+                    || (header.line().filled().size() * 2 > usual
+                        && header.line().filled().stream().noneMatch(ImportTable::isValue)));
+    return TableHeader.find(sheet, columns, questions, isLikely)
+        .orElseGet(() -> new TableHeader(first, columns, questions));
+  }
+
+  /** Throws if a question about the header or a column is open. */
+  public ImportTable(TableSheet sheet, TableHeader header, Questions questions) {
+    this.sheet = sheet;
+    this.header = header;
+    this.questions = questions;
+    var top = header.line();
+    sheet.lines().stream().filter(line -> line.number() >= top.number()).forEach(lines::add);
+    width = lines.stream().mapToInt(TableLine::width).max().orElse(0);
+    hasHeadings = header.hasKnownWords() || startsWithHeadings();
+    if (hasHeadings) {
+      // A report repeats its header on each page, and a heading may be merged over two lines.
+      lines.removeIf(
+          line ->
+              line.hasTextsOf(top)
+                  || (line.number() == top.number() + 1
+                      && line.cells().stream().anyMatch(Cell::isMerged)));
+    }
+    header.columns().forEach(this::findColumn);
+    questions.requireAnswers();
+    askAboutLines("HIDDEN_LINES", "hidden", "hidden", TableLine::isHidden);
+    askAboutLines("STRUCK_OUT_LINES", "struck-out", "struck out", this::isStruckOut);
+  }
+
+  /** For a first line without known words: headings have no digits where the lines below have. */
+  private boolean startsWithHeadings() {
+    var top = lines.getFirst();
+    var below = lines.subList(1, Math.min(lines.size(), TableHeader.MAX_TITLE_LINES));
+    var kinds =
+        IntStream.range(0, top.width())
+            .filter(i -> !top.text(i).isEmpty())
+            .filter(
+                i ->
+                    below.stream().filter(line -> isValue(line.text(i))).count() * 2 > below.size())
+            .mapToObj(i -> isValue(top.text(i)))
+            .distinct()
+            .toList();
+    var question =
+        Questions.of(
+                "HEADINGS",
+                "headings",
+                "Is %s a line of headings?"
+                    .formatted(Characters.quote(String.join(", ", top.filled()))),
+                "yes",
+                "no")
+            .setSubject(String.join(", ", top.filled()));
+    if (questions.given(question.getKey()).isEmpty()) {
+      if (below.isEmpty()
+          || kinds.equals(List.of(true))
+          || top.filled().stream().anyMatch(text -> text.contains("@"))) {
+        return false;
+      } else if (kinds.equals(List.of(false)) && width > 1) {
+        return true;
+      }
+    }
+    return questions.require(at(top, -1, question)).equals("yes");
+  }
+
+  private static boolean isValue(String text) {
+    return text.chars().anyMatch(c -> Character.isDigit(c) || c == '@');
+  }
+
+  private void findColumn(TableColumn column) {
+    var found = header.candidates(column);
+    var filled = found.stream().filter(this::isFilled).toList();
+    if (filled.stream().skip(1).anyMatch(other -> differ(filled.getFirst(), other))) {
+      askForColumn(column, filled, !column.isRequired());
+    } else if (!found.isEmpty()) {
+      indexes.put(column, (filled.isEmpty() ? found : filled).getFirst());
+    } else if (column.isRequired()
+        || !TableHeader.isNone(questions.given(TableHeader.columnKey(column)).orElse(""))) {
+      askForColumn(column, filledColumns(), !column.isRequired());
+    }
+  }
+
+  private boolean differ(int one, int other) {
+    return lines.stream().anyMatch(line -> !line.text(one).equals(line.text(other)));
+  }
+
+  private boolean isStruckOut(TableLine line) {
+    return indexes.isEmpty()
+        ? line.cells().stream().anyMatch(Cell::isStruckOut)
+        : indexes.values().stream().anyMatch(index -> line.cell(index).isStruckOut());
+  }
+
+  private void askAboutLines(String code, String key, String adjective, Predicate<TableLine> test) {
+    var question =
+        Questions.of(
+            code, key, "Take the lines that are " + adjective + ", or skip them?", TAKE, SKIP);
+    lines.stream().filter(test).forEach(line -> at(line, -1, question));
+    if (question.getLinesCount() > 0 && questions.ask(question).orElse(SKIP).equals(SKIP)) {
+      lines.removeIf(test);
+    }
+  }
+
+  /** Asks which of these columns has a field. The answer takes effect in the next reading. */
+  public void askForColumn(TableColumn column, List<Integer> among, boolean mayBeNone) {
+    if (lines.isEmpty()) {
+      throw new InvalidTextException("has no lines below its headings");
+    }
+    var question =
+        Questions.of(
+            "COLUMN",
+            TableHeader.columnKey(column),
+            "Which column has the field '" + column.key() + "'?");
+    for (int index : among) {
+      var title = heading(index).isEmpty() ? "" : heading(index) + ": ";
+      question.addChoices(Questions.choice(TableSheet.columnName(index), title + examples(index)));
+    }
+    if (mayBeNone) {
+      question.addChoices(Questions.choice(TableHeader.NONE, ""));
+    }
+    questions.leaveOpen(question.setSubject(column.key()).setSheet(sheet.name()));
+  }
+
+  /**
+   * Asks which of these fields an unused column has. The answer takes effect in the next reading.
+   */
+  public void askForUse(int index, List<TableColumn> fields) {
+    var question =
+        Questions.of(
+            "COLUMN_USE",
+            TableHeader.useKey(index),
+            "Which field is this, with " + Characters.quote(examples(index)) + "?",
+            fields.stream()
+                .filter(field -> !has(field))
+                .map(TableColumn::key)
+                .toArray(String[]::new));
+    question.addChoices(Questions.choice(TableHeader.NONE, "")).setSubject(examples(index));
+    questions.leaveOpen(in(index, question));
+  }
+
+  private String examples(int index) {
+    return lines.stream()
+        .map(line -> line.text(index))
+        .filter(text -> !text.isEmpty())
+        .distinct()
+        .limit(3)
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Gives a question the place of a cell, and its text as the subject. */
+  public ImportQuestion.Builder at(
+      TableLine line, TableColumn column, ImportQuestion.Builder question) {
+    return at(line, index(column), question);
+  }
+
+  /**
+   * @param index -1 for the whole line
+   */
+  public ImportQuestion.Builder at(TableLine line, int index, ImportQuestion.Builder question) {
+    question.setSheet(sheet.name()).addLines(line.number());
+    if (question.getSubject().isEmpty()) {
+      question.setSubject(line.text(index));
+    }
+    return index < 0 ? question : in(index, question);
+  }
+
+  private ImportQuestion.Builder in(int index, ImportQuestion.Builder question) {
+    return question
+        .setSheet(sheet.name())
+        .setColumn(TableSheet.columnName(index))
+        .setHeading(Questions.shown(heading(index)));
+  }
+
+  /**
+   * Without the header, and without those that an answer skips. Totals and notes are among them.
+   */
+  public List<TableLine> lines() {
+    return lines;
+  }
+
+  public String sheetName() {
+    return sheet.name();
+  }
+
+  public TableHeader header() {
+    return header;
+  }
+
+  public boolean hasHeadings() {
+    return hasHeadings;
+  }
+
+  public boolean has(TableColumn column) {
+    return indexes.containsKey(column);
+  }
+
+  /** From 0; -1 if the field has no column. */
+  public int index(TableColumn column) {
+    return indexes.getOrDefault(column, -1);
+  }
+
+  /** Gives a field the column that its values show it to have. Another field there loses it. */
+  public void assign(TableColumn column, int index) {
+    indexes.values().remove(index);
+    indexes.put(column, index);
+  }
+
+  /** Empty if the field has no column. */
+  public Cell cell(TableLine line, TableColumn column) {
+    return line.cell(index(column));
+  }
+
+  public String text(TableLine line, TableColumn column) {
+    return line.text(index(column));
+  }
+
+  public String heading(int index) {
+    return hasHeadings ? header.line().text(index) : "";
+  }
+
+  public List<Integer> filledColumns() {
+    return IntStream.range(0, width).filter(this::isFilled).boxed().toList();
+  }
+
+  private boolean isFilled(int index) {
+    return lines.stream().anyMatch(line -> !line.text(index).isEmpty());
+  }
+
+  /** The columns with values that no field reads, and that no answer has set aside. */
+  public List<Integer> unused() {
+    return filledColumns().stream()
+        .filter(index -> !indexes.containsValue(index) && !TableHeader.isIgnored(index, questions))
+        .filter(
+            index ->
+                header
+                    .meaning(index)
+                    .map(TableHeader::columnKey)
+                    .flatMap(questions::given)
+                    .isEmpty())
+        .toList();
+  }
+
+  /** For example {@code line 4, column C}. */
+  public String place(TableLine line, TableColumn column) {
+    return "line "
+        + line.number()
+        + (has(column) ? ", column " + TableSheet.columnName(index(column)) : "");
+  }
+
+  /** For example {@code row = 'Reihe', seat = C; not used: 'Door'}. */
+  public String describeColumns() {
+    var used =
+        header.columns().stream()
+            .filter(this::has)
+            .map(column -> column.key() + " = " + title(index(column)));
+    var others = filledColumns().stream().filter(index -> !indexes.containsValue(index)).toList();
+    var named = others.stream().limit(8).map(this::title).toList();
+    return used.collect(Collectors.joining(", "))
+        + (others.isEmpty() ? "" : "; not used: " + String.join(", ", named))
+        + (others.size() > named.size() ? " and " + (others.size() - named.size()) + " more" : "");
+  }
+
+  private String title(int index) {
+    return heading(index).isEmpty()
+        ? TableSheet.columnName(index)
+        : Characters.quote(heading(index));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.usher.upload.table;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** A field that an import reads from a column, and the headings that it usually has. */
+public final class TableColumn {
+  private final String key;
+  private final boolean isRequired;
+  private final List<WordList> headings;
+  private final Predicate<String> otherHeadings;
+
+  private TableColumn(
+      String key, boolean isRequired, List<WordList> headings, Predicate<String> otherHeadings) {
+    this.key = key;
+    this.isRequired = isRequired;
+    this.headings = headings;
+    this.otherHeadings = otherHeadings;
+  }
+
+  /**
+   * @param key in lower case; the answer {@code column.KEY} names the column by hand
+   * @param headings each a {@link WordList}, the surest first. Of two columns the one with the
+   *     surer heading is taken; two that are equally sure are a question.
+   */
+  public static TableColumn required(String key, String... headings) {
+    return new TableColumn(key, true, lists(headings), heading -> false);
+  }
+
+  public static TableColumn optional(String key, String... headings) {
+    return new TableColumn(key, false, lists(headings), heading -> false);
+  }
+
+  private static List<WordList> lists(String... headings) {
+    return Arrays.stream(headings).map(WordList::new).toList();
+  }
+
+  /** Also takes a heading that no column lists, if it passes the test; as the least sure. */
+  public TableColumn orHeadedBy(Predicate<String> test) {
+    return new TableColumn(key, isRequired, headings, test);
+  }
+
+  public String key() {
+    return key;
+  }
+
+  boolean isRequired() {
+    return isRequired;
+  }
+
+  List<WordList> headings() {
+    return headings;
+  }
+
+  boolean takesOther(String heading) {
+    return otherHeadings.test(heading);
+  }
+}
