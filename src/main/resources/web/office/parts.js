@@ -65,3 +65,21 @@ export function useSettled(value, ms) {
   }, [value]);
   return settled;
 }
+
+/**
+ * As `useState`, but Back and a reload bring the value back. It is not in the address, since a filter may name a person.
+ *
+ * @template Value
+ * @param {string} key
+ * @param {Value} initial
+ * @returns {[Value, (value: Value) => void]}
+ */
+export function usePageState(key, initial) {
+  const [value, setValue] = useState(history.state?.[key] ?? initial);
+  /** @param {Value} next */
+  const set = (next) => {
+    setValue(next);
+    history.replaceState({ ...history.state, [key]: next }, '');
+  };
+  return [value, set];
+}

@@ -7,6 +7,7 @@ import { api } from '../staff/api.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { e } from './event-words.js';
 import { periodText } from './report-days.js';
 import { t } from './report-words.js';
 
@@ -54,9 +55,9 @@ export function useLive(load, inputs) {
 }
 
 /** @param {LedgerTotalsJson} totals */
-export const figuresOf = ({ sales, fees, ticketCount = '0', soldCount = '0', returnedCount = '0', kept }) => [
+export const figuresOf = ({ sales, fees, ticketCount = '0', paidCount = '0', freeCount = '0', kept }) => [
   { label: t.sales, value: exactMoney(sales), hint: nanos(fees) !== 0 && t.withFees(exactMoney(fees)) },
-  { label: t.tickets, value: number(ticketCount), hint: t.soldAndReturned(number(soldCount), number(returnedCount)) },
+  { label: t.tickets, value: number(ticketCount), hint: t.paidAndFree(number(paidCount), number(freeCount)) },
   { label: t.kept, value: exactMoney(kept), hint: t.keptHint },
 ];
 
@@ -65,7 +66,9 @@ export const Share = ({ value, max }) =>
   html`<progress class="share" aria-hidden="true" value=${Math.max(0, value)} max=${max || 1}></progress>`;
 
 /** @param {SalesRowJson} row */
-function rowName({ event, category, kindDisplayName, period }) {
+function rowName({ event, run, eventCount, category, kindDisplayName, period }) {
+  if (run)
+    return html`<bdi>${event?.displayName}</bdi><small>${e.dates(eventCount)} · ${event?.venueDisplayName}</small>`;
   if (event) return html`<bdi>${event.displayName}</bdi><small>${when(event.startTime, event.timeZone)}</small>`;
   if (category === undefined) return periodText(period);
   return html`<bdi>${category}</bdi><small>${kindDisplayName || t.fullPrice}</small>`;
@@ -88,12 +91,21 @@ export function SalesTable({ title, report, rows, extra }) {
     cell: (row) => figure(row.totals ?? {}),
     total: rows ? undefined : figure(report.totals ?? {}),
   });
+  /** @param {(totals: LedgerTotalsJson) => unknown} has */
+  const some = (has) => shown.some(({ totals = {} }) => has(totals));
   /** @type {(Column<SalesRowJson> | false)[]} */
   const columns = [
     { title, cell: rowName, total: rows ? undefined : t.total },
-    column(t.sold, ({ soldCount = '0' }) => number(soldCount)),
-    column(t.returned, ({ returnedCount = '0' }) => number(returnedCount), true),
-    nanos(report.totals?.discounts) !== 0 && column(t.discounts, ({ discounts }) => exactMoney(discounts), true),
+    column(t.paid, ({ paidCount = '0' }) => number(paidCount)),
+    column(t.free, ({ freeCount = '0' }) => number(freeCount)),
+    column(t.returned, (all) => number(Number(all.returnedCount ?? 0) - Number(all.exchangedOutCount ?? 0)), true),
+    some((all) => all.exchangedInCount || all.exchangedOutCount) &&
+      column(
+        t.exchanged,
+        (all) => t.inAndOut(number(all.exchangedInCount ?? 0), number(all.exchangedOutCount ?? 0)),
+        true,
+      ),
+    some((all) => nanos(all.netDiscounts)) && column(t.discounts, (all) => exactMoney(all.netDiscounts), true),
     {
       ...column(t.sales, ({ sales }) => exactMoney(sales)),
       cell: ({ totals: { sales } = {} }) =>
@@ -101,6 +113,9 @@ export function SalesTable({ title, report, rows, extra }) {
     },
     extra ?? false,
   ];
-  const href = shown[0]?.event && ((/** @type {SalesRowJson} */ row) => `/office/${row.event?.name}/sales`);
-  return html`<${Table} label="${t.sales}: ${title}, ${report.currencyCode}" rows=${shown} columns=${columns} href=${href} />`;
+  /** @param {SalesRowJson} row */
+  const href = ({ run, event }) => (run ? `/office/runs/${run}` : `/office/${event?.name}/sales`);
+  return html`
+    <${Table} label="${t.sales}: ${title}, ${report.currencyCode}" rows=${shown} columns=${columns} href=${shown[0]?.event && href} />
+    ${some((all) => all.returnedCount) && html`<p class="hint">${t.isNet}</p>`}`;
 }

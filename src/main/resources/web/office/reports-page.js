@@ -1,5 +1,5 @@
 /** The books of a day or a longer period. */
-import { html, useState } from '../shared/preact.js';
+import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { difference, nanos, number, sum } from '../shared/words.js';
 import { hasRole } from '../staff/api.js';
@@ -9,6 +9,7 @@ import { Table } from '../staff/table.js';
 import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
+import { usePageState } from './parts.js';
 import { daysText, periods, pointsOf, stepFor } from './report-days.js';
 import { figuresOf, getSales, SalesTable } from './report-parts.js';
 import { ShiftsCard } from './report-shifts.js';
@@ -26,6 +27,7 @@ import { methodName, t } from './report-words.js';
 function requestOf(rows, days) {
   if (rows === 'performance') return { grouping: 'GROUPING_PERFORMANCE_DAY', performanceDays: days };
   if (rows === 'time') return { grouping: stepFor(days), saleDays: days };
+  if (rows === 'run') return { grouping: 'GROUPING_RUN', saleDays: days };
   return { grouping: rows === 'event' ? 'GROUPING_EVENT' : 'GROUPING_CATEGORY', saleDays: days };
 }
 
@@ -33,8 +35,8 @@ function requestOf(rows, days) {
 const isTyped = (day = '') => !day || /^[12]\d{3}-/.test(day);
 
 export function ReportsPage() {
-  const [days, setDays] = useState(periods().today);
-  const [rows, setRows] = useState(/** @type {Rows} */ ('time'));
+  const [days, setDays] = usePageState('days', periods().today);
+  const [rows, setRows] = usePageState('rows', /** @type {Rows} */ ('time'));
   const { firstDay = '', lastDay = '' } = days;
   const isValid = isTyped(firstDay) && isTyped(lastDay) && (!lastDay || firstDay <= lastDay);
   const [period = 'own'] =

@@ -59,6 +59,8 @@ public enum ClusterFeature {
   /** A lost dispute counts with what the bank has kept. */
   CORRECTED_LOSSES(ClusterVersion.V6),
   RECEIPT_BUYERS(ClusterVersion.V6),
+  /** The record of a return or a move says on which terms the ticket was sold. */
+  TERMS_OF_RETURNS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

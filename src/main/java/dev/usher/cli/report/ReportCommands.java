@@ -166,6 +166,7 @@ public final class ReportCommands {
       MONTH(Grouping.GROUPING_MONTH),
       PERFORMANCE(Grouping.GROUPING_PERFORMANCE_DAY),
       EVENT(Grouping.GROUPING_EVENT),
+      RUN(Grouping.GROUPING_RUN),
       CATEGORY(Grouping.GROUPING_CATEGORY);
 
       final Grouping grouping;
@@ -179,8 +180,8 @@ public final class ReportCommands {
         names = "--by",
         paramLabel = "ROWS",
         description =
-            "hour, day (default) or month of sale; performance, for its day; event; or category,"
-                + " with the kind of ticket.")
+            "hour, day (default) or month of sale; performance, for its day; event; run; or"
+                + " category, with the kind of ticket.")
     By by = By.DAY;
 
     @Mixin final Selection selection = new Selection();
@@ -284,10 +285,16 @@ public final class ReportCommands {
     @Parameters(paramLabel = "EVENT", description = "The event.")
     String event = "";
 
+    @Option(names = "--by-surname", description = "Order by the last word of each name.")
+    boolean bySurname;
+
     @Override
     ExportReportRequest.Builder exportRequest() {
       return ExportReportRequest.newBuilder()
-          .setDoorList(GetDoorListRequest.newBuilder().setName(ShortNames.expand("events", event)));
+          .setDoorList(
+              GetDoorListRequest.newBuilder()
+                  .setBySurname(bySurname)
+                  .setName(ShortNames.expand("events", event)));
     }
 
     @Override

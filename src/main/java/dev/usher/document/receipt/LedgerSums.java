@@ -71,8 +71,13 @@ public final class LedgerSums {
   private final Map<String, SeriesSums> bySeries = new TreeMap<>();
   private long soldCount;
   private long returnedCount;
+  private long paidCount;
+  private long freeCount;
+  private long exchangedInCount;
+  private long exchangedOutCount;
   private long feesMinor;
   private long discountsMinor;
+  private long netDiscountsMinor;
   private long openingMinor;
 
   /** Whether a record has a price or money, unlike a redemption or a change of an event. */
@@ -88,7 +93,7 @@ public final class LedgerSums {
       openingMinor += TicketLines.gross(lines);
       return;
     }
-    lines.forEach(line -> add(record.getType(), line));
+    lines.forEach(line -> add(record, line));
     for (var money : record.getMoneyList()) {
       var sums = MethodSums.of(record.getType(), money.getAmountMinor());
       byMethod.merge(money.getMethod(), sums, MethodSums::plus);
@@ -102,16 +107,26 @@ public final class LedgerSums {
   }
 
   /** Adds a line of a record that is no opening. A ticket that leaves its seat is not returned. */
-  public void add(LedgerRecord.Type type, LedgerLine line) {
+  public void add(LedgerRecord record, LedgerLine line) {
     add(line.getTicket());
     add(line.getFee());
-    if (line.getCount() > 0 || type == LedgerRecord.Type.TYPE_SEAT_MOVE) {
-      soldCount += line.getCount();
+    int count = line.getCount();
+    int exchanged = record.getExchangeBooking().isEmpty() ? 0 : count;
+    if (count > 0 || record.getType() == LedgerRecord.Type.TYPE_SEAT_MOVE) {
+      soldCount += count;
+      exchangedInCount += exchanged;
     } else {
-      returnedCount -= line.getCount();
+      returnedCount -= count;
+      exchangedOutCount -= exchanged;
+    }
+    if (line.getTicket().getGrossMinor() != 0 || line.getFullyCredited()) {
+      paidCount += count;
+    } else {
+      freeCount += count;
     }
     feesMinor += line.getFee().getGrossMinor();
     discountsMinor += line.getDiscountMinor();
+    netDiscountsMinor += line.getDiscountMinor() + line.getDiscountChangeMinor();
   }
 
   private void add(TaxedAmount amount) {
@@ -148,12 +163,32 @@ public final class LedgerSums {
     return returnedCount;
   }
 
+  public long paidCount() {
+    return paidCount;
+  }
+
+  public long freeCount() {
+    return freeCount;
+  }
+
+  public long exchangedInCount() {
+    return exchangedInCount;
+  }
+
+  public long exchangedOutCount() {
+    return exchangedOutCount;
+  }
+
   public long feesMinor() {
     return feesMinor;
   }
 
   public long discountsMinor() {
     return discountsMinor;
+  }
+
+  public long netDiscountsMinor() {
+    return netDiscountsMinor;
   }
 
   public long openingMinor() {

@@ -65,7 +65,7 @@ public final class BookingRows {
   /** One row for each ticket. */
   public static void doorList(DoorList list, SheetWriter sheet) {
     var zone = ZoneId.of(list.getEvent().getTimeZone());
-    sheet.row(Cells.columns("name email number seat kind note admitted"));
+    sheet.row(Cells.columns("name email number seat kind note admitted section row seat_number"));
     for (var party : list.getPartiesList()) {
       for (var ticket : party.getTicketsList()) {
         sheet.row(
@@ -76,7 +76,10 @@ public final class BookingRows {
                 ticket.getSeatId(),
                 ticket.getKindDisplayName(),
                 party.getUnpaid() ? "unpaid" : ticket.getNeedsProof() ? "needs proof" : "",
-                ticket.hasRedeemTime() ? Cells.time(ticket.getRedeemTime(), zone) : ""));
+                ticket.hasRedeemTime() ? Cells.time(ticket.getRedeemTime(), zone) : "",
+                ticket.getSection(),
+                ticket.getRow(),
+                ticket.getNumber()));
       }
     }
   }

@@ -39,6 +39,7 @@ public final class SalesRows {
           rate.isEmpty() ? List.of("gross_no_vat") : List.of("gross_" + rate, "vat_" + rate));
     }
     methods.forEach(method -> columns.add("money_" + method));
+    columns.addAll(Cells.columns("paid free exchanged_in exchanged_out net_discounts"));
     columns.add(ENDS_COLUMN);
     sheet.row(columns);
     for (var currency : report.getCurrenciesList()) {
@@ -73,6 +74,7 @@ public final class SalesRows {
       case GROUPING_MONTH -> List.of("month");
       case GROUPING_PERFORMANCE_DAY -> List.of("performance_day");
       case GROUPING_EVENT -> List.of("event", "event_name", "event_start");
+      case GROUPING_RUN -> List.of("run", "event_name", "first_start", "events");
       case GROUPING_CATEGORY -> List.of("category", "kind", "kind_name");
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> List.of();
     };
@@ -88,6 +90,8 @@ public final class SalesRows {
       case GROUPING_MONTH -> List.of(LocalDate.parse(period + "-01"));
       case GROUPING_EVENT ->
           List.of(Cells.id(event.getName()), event.getDisplayName(), Cells.start(event));
+      case GROUPING_RUN ->
+          List.of(row.getRun(), event.getDisplayName(), Cells.start(event), row.getEventCount());
       case GROUPING_CATEGORY ->
           List.of(row.getCategory(), row.getKindId(), row.getKindDisplayName());
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> List.of();
@@ -122,6 +126,13 @@ public final class SalesRows {
               .findAny()
               .orElse(Money.getDefaultInstance()));
     }
+    cells.addAll(
+        List.of(
+            totals.getPaidCount(),
+            totals.getFreeCount(),
+            totals.getExchangedInCount(),
+            totals.getExchangedOutCount(),
+            totals.getNetDiscounts()));
     return cells;
   }
 

@@ -106,6 +106,11 @@ public final class LedgerMapper {
             .setSales(MoneyCodec.toProto(sums.salesMinor(), currency))
             .setFees(MoneyCodec.toProto(sums.feesMinor(), currency))
             .setDiscounts(MoneyCodec.toProto(sums.discountsMinor(), currency))
+            .setNetDiscounts(MoneyCodec.toProto(sums.netDiscountsMinor(), currency))
+            .setPaidCount(sums.paidCount())
+            .setFreeCount(sums.freeCount())
+            .setExchangedInCount(sums.exchangedInCount())
+            .setExchangedOutCount(sums.exchangedOutCount())
             .setSoldCount(sums.soldCount())
             .setReturnedCount(sums.returnedCount())
             .setTicketCount(sums.soldCount() - sums.returnedCount());

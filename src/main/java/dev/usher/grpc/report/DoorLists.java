@@ -14,17 +14,23 @@ import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.Names;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Lists who holds the tickets of an event. Its size is bounded by the event's seats. */
 public final class DoorLists {
+  /** What may follow a surname, such as "Jr." or a remark in brackets. */
+  private static final Pattern SUFFIX = Pattern.compile(",? (jr|sr|ii|iii|iv|phd|\\(.*\\))\\.?$");
+
   private record Party(BookingRecord booking, String holderId, DoorParty.Builder message) {}
 
   private record Sorted(String key, DoorParty party) {}
@@ -45,10 +51,8 @@ public final class DoorLists {
         .map(
             party ->
                 sorted(
-                    party
-                        .message()
-                        .setHolder(people.of(party.booking(), party.holderId()))
-                        .build()))
+                    party.message().setHolder(people.of(party.booking(), party.holderId())).build(),
+                    in.getBySurname()))
         .sorted(
             Comparator.<Sorted, Boolean>comparing(each -> each.key().isEmpty())
                 .thenComparing(Sorted::key)
@@ -61,10 +65,19 @@ public final class DoorLists {
         .build();
   }
 
-  private static Sorted sorted(DoorParty party) {
+  private static Sorted sorted(DoorParty party, boolean bySurname) {
     var holder = party.getHolder();
     var name = holder.getDisplayName().isEmpty() ? holder.getEmail() : holder.getDisplayName();
-    return new Sorted(Names.looseKey(name), party);
+    return new Sorted(bySurname ? surnameKey(name) : Names.looseKey(name), party);
+  }
+
+  /** Sorts "Anna Zander" and "Zander, Anna" alike. */
+  static String surnameKey(String name) {
+    var key = SUFFIX.matcher(Names.looseKey(name)).replaceFirst("").replaceAll("['’]", "");
+    int space = key.lastIndexOf(' ');
+    return space < 0 || key.contains(",")
+        ? key.replaceFirst(" ?, ?", " ")
+        : key.substring(space + 1) + ' ' + key.substring(0, space);
   }
 
   private List<Party> parties(String eventId, CallContext call) {
@@ -74,6 +87,7 @@ public final class DoorLists {
             .map(SoldBooking::bookingId)
             .distinct()
             .toList();
+    var plan = readAgain(group, view -> view.planOfEvent(eventId), call);
     var parties = new ArrayList<Party>();
     for (int i = 0; i < ids.size(); i += BOOKINGS_PER_STEP) {
       var step = ids.subList(i, Math.min(ids.size(), i + BOOKINGS_PER_STEP));
@@ -83,12 +97,12 @@ public final class DoorLists {
               call)
           .stream()
           .filter(BookingStatus::hasSeats)
-          .forEach(booking -> parties.addAll(parties(booking)));
+          .forEach(booking -> parties.addAll(parties(booking, plan.orElseThrow())));
     }
     return parties;
   }
 
-  private static List<Party> parties(BookingRecord booking) {
+  private static List<Party> parties(BookingRecord booking, SeatPlan plan) {
     var byHolder = new LinkedHashMap<String, Party>();
     for (var seatId : booking.getSeatIdsList()) {
       byHolder
@@ -96,7 +110,7 @@ public final class DoorLists {
               ReportSources.known(booking, TicketHolders.holderOf(booking, seatId)),
               holder -> new Party(booking, holder, party(booking)))
           .message()
-          .addTickets(ticket(booking, seatId));
+          .addTickets(ticket(booking, plan.seat(plan.requirePosition(seatId))));
     }
     return List.copyOf(byHolder.values());
   }
@@ -110,8 +124,14 @@ public final class DoorLists {
                 || BookingMoney.ticketBlock(booking).isPresent());
   }
 
-  private static DoorTicket ticket(BookingRecord booking, String seatId) {
-    var ticket = DoorTicket.newBuilder().setSeatId(seatId);
+  private static DoorTicket ticket(BookingRecord booking, PlanSeat seat) {
+    var seatId = seat.getSeatId();
+    var ticket =
+        DoorTicket.newBuilder()
+            .setSeatId(seatId)
+            .setSection(seat.getSection())
+            .setRow(seat.getRow())
+            .setNumber(seat.getNumber());
     booking.getLinesList().stream()
         .filter(line -> line.getSeatId().equals(seatId) && !line.getReturned())
         .forEach(

@@ -31,6 +31,7 @@ public final class ReportCheck {
           Grouping.GROUPING_MONTH,
           Grouping.GROUPING_PERFORMANCE_DAY,
           Grouping.GROUPING_EVENT,
+          Grouping.GROUPING_RUN,
           Grouping.GROUPING_CATEGORY);
 
   private ReportCheck() {}

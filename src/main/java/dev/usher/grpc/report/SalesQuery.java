@@ -108,4 +108,8 @@ record SalesQuery(
   boolean needsPerformanceDays() {
     return performanceDays.isLimited() || grouping == Grouping.GROUPING_PERFORMANCE_DAY;
   }
+
+  boolean needsEvents() {
+    return needsPerformanceDays() || grouping == Grouping.GROUPING_RUN;
+  }
 }

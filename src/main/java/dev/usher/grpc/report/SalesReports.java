@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes sales reports (G20). The figures follow from the records up to the report's ends, and from
- * nothing that can change later.
+ * nothing that can change later, except for the run to which an event belongs.
  */
 public final class SalesReports {
   /** The deadline is checked once for this many records. */
@@ -80,6 +80,8 @@ public final class SalesReports {
     }
     Map<String, LocalDate> days =
         query.needsPerformanceDays() ? performanceDays(group, extent, end, call) : Map.of();
+    var runs = new HashMap<String, String>();
+    extent.events().forEach(event -> runs.put(event.eventId(), event.row().getRun()));
     boolean isSelective = !query.eventId().isEmpty() || query.performanceDays().isLimited();
     long firstRevision =
         extent.events().stream()
@@ -104,7 +106,8 @@ public final class SalesReports {
         record -> {
           var eventId = record.getEvent().getEventId();
           if (matches(query, eventId, days)) {
-            table.add(record, Optional.ofNullable(days.get(eventId)));
+            table.add(
+                record, Optional.ofNullable(days.get(eventId)), runs.getOrDefault(eventId, ""));
           }
         });
     return end;
@@ -114,7 +117,7 @@ public final class SalesReports {
     List<SeatGroupView.Event> events =
         !query.eventId().isEmpty()
             ? view.event(query.eventId()).stream().toList()
-            : query.needsPerformanceDays() ? view.events() : List.of();
+            : query.needsEvents() ? view.events() : List.of();
     return new Extent(view.ledger().lastNumber(), events);
   }
 

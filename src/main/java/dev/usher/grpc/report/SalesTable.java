@@ -22,7 +22,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** The rows and totals of a sales report while its records are added. For one thread. */
 final class SalesTable {
@@ -36,8 +38,13 @@ final class SalesTable {
     }
   }
 
+  private record Run(String id) {}
+
   private static final class Row {
     final LedgerSums sums = new LedgerSums();
+
+    /** Empty unless the row is of an event or a run. */
+    final Set<String> eventIds = new TreeSet<>();
 
     /** Of a record. It orders hours also when the clocks go back. */
     long timeMs;
@@ -45,7 +52,7 @@ final class SalesTable {
     String kindDisplayName = "";
   }
 
-  /** The keys of the rows are periods, ids of events, or {@link Kind}s. */
+  /** The keys of the rows are periods, ids of events, {@link Run}s or {@link Kind}s. */
   private record OfCurrency(LedgerSums totals, Map<Object, Row> rows) {}
 
   private final Grouping grouping;
@@ -64,9 +71,9 @@ final class SalesTable {
   }
 
   /** Throws INVALID_ARGUMENT if the report gets too many rows. */
-  void add(LedgerRecord record, Optional<LocalDate> performanceDay) {
+  void add(LedgerRecord record, Optional<LocalDate> performanceDay, String run) {
     var event = record.getEvent();
-    if (grouping == Grouping.GROUPING_EVENT) {
+    if (grouping == Grouping.GROUPING_EVENT || grouping == Grouping.GROUPING_RUN) {
       lastLabels.put(event.getEventId(), event);
     }
     if (!LedgerSums.counts(record)) {
@@ -86,11 +93,16 @@ final class SalesTable {
       case GROUPING_MONTH -> add(currency, YearMonth.from(time(record)), record);
       case GROUPING_PERFORMANCE_DAY ->
           add(currency, performanceDay.isPresent() ? performanceDay.get() : "", record);
-      case GROUPING_EVENT -> add(currency, event.getEventId(), record);
+      case GROUPING_EVENT, GROUPING_RUN -> {
+        Object key =
+            grouping == Grouping.GROUPING_RUN && !run.isEmpty() ? new Run(run) : event.getEventId();
+        add(currency, key, record);
+        row(currency, key).eventIds.add(event.getEventId());
+      }
       case GROUPING_CATEGORY ->
           record.getLinesList().stream()
               .filter(LedgerLine::hasTicket)
-              .forEach(line -> add(currency, record.getType(), line));
+              .forEach(line -> addLine(currency, record, line));
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> {}
     }
   }
@@ -105,9 +117,9 @@ final class SalesTable {
     row.timeMs = record.getTimeMillis();
   }
 
-  private void add(OfCurrency currency, LedgerRecord.Type type, LedgerLine line) {
+  private void addLine(OfCurrency currency, LedgerRecord record, LedgerLine line) {
     var row = row(currency, new Kind(line.getCategory(), line.getKindId()));
-    row.sums.add(type, line);
+    row.sums.add(record, line);
     row.kindDisplayName = line.getKindDisplayName();
   }
 
@@ -140,8 +152,7 @@ final class SalesTable {
             .setTotals(LedgerMapper.totals(code, currency.totals()));
     currency.rows().entrySet().stream()
         .sorted(
-            Comparator.<Map.Entry<Object, Row>>comparingLong(
-                    entry -> orderMs(entry.getKey(), entry.getValue()))
+            Comparator.<Map.Entry<Object, Row>>comparingLong(entry -> orderMs(entry.getValue()))
                 .thenComparing(entry -> entry.getKey().toString()))
         .forEach(
             entry ->
@@ -151,16 +162,19 @@ final class SalesTable {
     return report.build();
   }
 
-  private long orderMs(Object key, Row row) {
+  private long orderMs(Row row) {
     return switch (grouping) {
       case GROUPING_HOUR -> row.timeMs;
-      case GROUPING_EVENT -> label(key).getStartTimeMillis();
+      case GROUPING_EVENT, GROUPING_RUN -> earliestEvent(row).getStartTimeMillis();
       default -> 0;
     };
   }
 
-  private LedgerEvent label(Object eventId) {
-    return lastLabels.getOrDefault(eventId.toString(), LedgerEvent.getDefaultInstance());
+  private LedgerEvent earliestEvent(Row row) {
+    return row.eventIds.stream()
+        .map(id -> lastLabels.getOrDefault(id, LedgerEvent.getDefaultInstance()))
+        .min(Comparator.comparingLong(LedgerEvent::getStartTimeMillis))
+        .orElseThrow();
   }
 
   private SalesRow.Builder labelled(Object key, Row row) {
@@ -171,8 +185,11 @@ final class SalesTable {
           .setKindId(kindId.isEmpty() ? TicketPrice.FULL : kindId)
           .setKindDisplayName(row.kindDisplayName);
     }
-    return grouping == Grouping.GROUPING_EVENT
-        ? message.setEvent(LedgerMapper.event(label(key), clusterZone))
-        : message.setPeriod(key.toString());
+    if (grouping == Grouping.GROUPING_RUN) {
+      message.setRun(key instanceof Run(var id) ? id : "").setEventCount(row.eventIds.size());
+    }
+    return row.eventIds.isEmpty()
+        ? message.setPeriod(key.toString())
+        : message.setEvent(LedgerMapper.event(earliestEvent(row), clusterZone));
   }
 }

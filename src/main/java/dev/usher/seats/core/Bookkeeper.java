@@ -1,6 +1,7 @@
 package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
@@ -231,6 +232,11 @@ public final class Bookkeeper {
     record.setEvent(event).setBookingId(booking.getBookingId());
     if (record.getLinesCount() > 0 && record.getType() != Type.TYPE_REDEMPTION) {
       record.setPriceList(booking.getPriceList());
+    }
+    if (!version.has(ClusterFeature.TERMS_OF_RETURNS)) {
+      record
+          .getLinesBuilderList()
+          .forEach(line -> line.clearDiscountChangeMinor().clearFullyCredited());
     }
     booking.setInLedger(true);
     long gross = TicketLines.gross(record.getLinesList());

@@ -61,6 +61,7 @@ public final class TicketLines {
   public static LedgerLine sale(TicketLine line, String category) {
     return change(returned(line, false), line, category).toBuilder()
         .setDiscountMinor(line.getDiscountMinor())
+        .clearDiscountChangeMinor()
         .build();
   }
 
@@ -81,7 +82,10 @@ public final class TicketLines {
           after.hasFeeVatRate() ? OptionalInt.of(after.getFeeVatRate()) : OptionalInt.empty();
       line.setFee(change(feeLeft(before), feeLeft(after), feeVatRate));
     }
-    return line.build();
+    boolean isPaid = after.getPriceMinor() > after.getFeeMinor();
+    return line.setDiscountChangeMinor(line.getCount() * after.getDiscountMinor())
+        .setFullyCredited(isPaid && line.getCount() != 0 && line.getTicket().getGrossMinor() == 0)
+        .build();
   }
 
   private static TaxedAmount change(long beforeMinor, long afterMinor, OptionalInt vatRate) {

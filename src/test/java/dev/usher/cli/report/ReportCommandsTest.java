@@ -75,6 +75,8 @@ class ReportCommandsTest {
         .doesNotContain("card");
     assertThat(ok("report owed")).contains("At the counter: 11.00 EUR.");
     assertThat(ok("report door " + FIRST_EVENT)).contains("Tickets: 3. Admitted: 0.");
+    assertThat(ok("report door --by-surname " + FIRST_EVENT))
+        .containsSubsequence("alice@", " A 1\n", "Köhler", " A 4\n");
   }
 
   @Test

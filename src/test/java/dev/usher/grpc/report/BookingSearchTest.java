@@ -172,6 +172,25 @@ class BookingSearchTest {
   }
 
   @Test
+  void aSurnameIsTheLastWordOrWhatStandsBeforeAComma() {
+    assertThat(
+            List.of(
+                "Zoe Abel",
+                "Ludwig van Beethoven",
+                "Sam Davis, Jr.",
+                "jm@example.de",
+                "Müller, Anna",
+                "Dr. Bernd Muller (press)",
+                "Ada Müller-Lee",
+                "Yan Oakes",
+                "Ann O’Brien",
+                "Ali Özdemir",
+                "Anna Zander"))
+        .map(DoorLists::surnameKey)
+        .isSorted();
+  }
+
+  @Test
   void theDoorListHasEachHolderByNameAndReservationsAsUnpaid() {
     house.sellForCash("", FIRST_EVENT, 3);
     house.atCounter("jurgen", FIRST_EVENT, sale -> sale.setPayByMillis(0), 4, 5);
