@@ -1,19 +1,26 @@
-/** Files that staff choose: pictures and seating plans. */
+/** Files that staff choose: pictures, seating plans and tables. */
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { Icon } from '../staff/icons.js';
 
 const t = ownWords({
   en: {
+    cannotPack: 'This browser cannot compress a file of this size. Please use a newer one.',
+    tooLarge: (mib = 0) =>
+      `This file has more than ${mib} MiB, also when it is compressed. Please remove what the import does not need.`,
     noPicture: (name = '') =>
       `“${name}” is no picture that this browser can read. Choose a JPEG, PNG, WebP or SVG file.`,
   },
   de: {
+    cannotPack: 'Dieser Browser kann eine so große Datei nicht komprimieren. Bitte nehmen Sie einen neueren.',
+    tooLarge: (mib = 0) =>
+      `Diese Datei hat auch komprimiert mehr als ${mib} MiB. Bitte entfernen Sie, was der Import nicht braucht.`,
     noPicture: (name = '') =>
       `„${name}“ ist kein Bild, das dieser Browser lesen kann. Wählen Sie eine JPEG-, PNG-, WebP- oder SVG-Datei.`,
   },
 });
 
+const MAX_UNPACKED_BYTES = 64 << 20;
 const API_TYPES = ['image/jpeg', 'image/png', 'image/webp'];
 
 /** For a call with a file. A node may read it for a while, and the next node would be no faster. */
@@ -40,6 +47,20 @@ export const toBase64 = (blob) =>
     reader.onerror = () => reject(reader.error);
     reader.readAsDataURL(blob);
   });
+
+/**
+ * A plan or table as the API takes it: in base64, and compressed if it is too large otherwise.
+ *
+ * @param {File} file
+ */
+export async function readTable(file, maxSentBytes = 4 << 20) {
+  // Without it, as before Safari 16.4, only a file that needs no packing can be sent.
+  const Packer = Reflect.get(window, 'CompressionStream');
+  const needsPacking = Packer && file.size > maxSentBytes && file.size <= MAX_UNPACKED_BYTES;
+  const sent = needsPacking ? await new Response(file.stream().pipeThrough(new Packer('gzip'))).blob() : file;
+  if (sent.size > maxSentBytes) throw new Error(Packer ? t.tooLarge(maxSentBytes >> 20) : t.cannotPack);
+  return { name: file.name, content: await toBase64(sent) };
+}
 
 /**
  * A picture as the API takes it, in base64. One that is too large for that, or of another format, is drawn anew. The node

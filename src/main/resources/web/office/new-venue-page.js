@@ -13,7 +13,7 @@ import { houseZone } from '../staff/words.js';
 import { CATALOG, idOf, pathOf, withFreeId } from './catalog.js';
 import { MAX_SEATS, seatCount, seatList } from './drawn-hall.js';
 import { e } from './event-words.js';
-import { FileButton, toBase64, UPLOAD } from './files.js';
+import { FileButton, readTable, toBase64, UPLOAD } from './files.js';
 import { useSettled, ZoneField } from './parts.js';
 import {
   FileOptions,
@@ -35,8 +35,6 @@ import { labels, v } from './venue-words.js';
 /** @import { PlanValues } from './plan-fields.js' */
 
 const TYPING_MS = 400;
-const MAX_SENT_BYTES = 4 << 20;
-const MAX_FILE_BYTES = 32 << 20;
 
 /**
  * Undefined while there is nothing to read. Throws for what the form itself can tell is wrong.
@@ -102,14 +100,9 @@ export function NewVenuePage() {
   const { source, file } = form.values;
   const preview = usePreview(form.values);
   const choose = useAction(async (/** @type {File} */ chosen) => {
-    // Without it, as before Safari 16.4, only a file that needs no packing can be sent.
-    const Packer = Reflect.get(window, 'CompressionStream');
-    const needsPacking = Packer && chosen.size > MAX_SENT_BYTES && chosen.size <= MAX_FILE_BYTES;
-    const sent = needsPacking ? await new Response(chosen.stream().pipeThrough(new Packer('gzip'))).blob() : chosen;
-    if (sent.size > MAX_SENT_BYTES) throw new Error(Packer ? v.tooLarge : v.cannotPack);
     const isOther = chosen.name !== file?.name;
     form.change({
-      file: { name: chosen.name, content: await toBase64(sent) },
+      file: await readTable(chosen),
       ...(isOther && { ...NO_MARKS, ...NO_FILE_OPTIONS }),
     });
   });

@@ -47,8 +47,6 @@ export const v = ownWords({
     chooseFile: 'Choose a file',
     fileHint:
       'A spreadsheet (xlsx or CSV) with the columns Section, Row, Seat and Category, or the JSON of a pretix seating plan.',
-    cannotPack: 'This browser cannot compress a file of more than 4 MiB. Please use a newer one.',
-    tooLarge: 'This file is too large. A plan has at most 32 MiB, and 4 MiB when it is compressed.',
     section: 'Section',
     rows: 'Rows',
     seats: 'Seats per row',
@@ -119,8 +117,6 @@ export const v = ownWords({
     chooseFile: 'Datei wählen',
     fileHint:
       'Eine Tabelle (xlsx oder CSV) mit den Spalten Bereich, Reihe, Platz und Kategorie, oder das JSON eines pretix-Saalplans.',
-    cannotPack: 'Dieser Browser kann Dateien über 4 MiB nicht komprimieren. Bitte nehmen Sie einen neueren.',
-    tooLarge: 'Diese Datei ist zu groß. Ein Plan hat höchstens 32 MiB, komprimiert 4 MiB.',
     section: 'Bereich',
     rows: 'Reihen',
     seats: 'Plätze je Reihe',

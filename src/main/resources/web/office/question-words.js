@@ -1,0 +1,71 @@
+/** The questions of imports by their codes, their choices by their values, and the fields of tables by their keys. */
+import { ownWords } from '../shared/own-words.js';
+
+export const q = ownWords({
+  en: {
+    title: 'Questions about this file',
+    choose: 'Please choose',
+    sheet: (name = '') => `Sheet “${name}”`,
+    line: 'Line',
+    lines: 'Lines',
+    more: (n = 0) => ` and ${n} more`,
+    column: 'Column',
+    codes: {
+      ENCODING: () => 'Which of these reads right?',
+      SHEET: () => 'Which sheet has the list?',
+      HEADINGS: (line = '') => `Is “${line}” a line of headings?`,
+      COLUMN: (field = '') => `Which column has the field “${field}”?`,
+      COLUMN_USE: (values = '') => `What is the column with “${values}”?`,
+      HIDDEN_LINES: () => 'Take the lines that are hidden?',
+      STRUCK_OUT_LINES: () => 'Take the lines that are struck out?',
+    },
+    choices: {
+      take: 'Take',
+      skip: 'Leave out',
+      yes: 'Yes',
+      no: 'No',
+      none: 'None of these',
+      '*': 'All',
+    },
+    fields: {
+      section: 'Section',
+      row: 'Row',
+      seat: 'Seat',
+      category: 'Price category',
+      status: 'Status',
+    },
+  },
+  de: {
+    title: 'Fragen zu dieser Datei',
+    choose: 'Bitte wählen',
+    sheet: (name = '') => `Blatt „${name}“`,
+    line: 'Zeile',
+    lines: 'Zeilen',
+    more: (n = 0) => ` und ${n} weitere`,
+    column: 'Spalte',
+    codes: {
+      ENCODING: () => 'Was davon ist richtig geschrieben?',
+      SHEET: () => 'Welches Blatt enthält die Liste?',
+      HEADINGS: (line = '') => `Ist „${line}“ eine Zeile mit Überschriften?`,
+      COLUMN: (field = '') => `Welche Spalte enthält die Angabe „${field}“?`,
+      COLUMN_USE: (values = '') => `Was steht in der Spalte mit „${values}“?`,
+      HIDDEN_LINES: () => 'Ausgeblendete Zeilen übernehmen?',
+      STRUCK_OUT_LINES: () => 'Durchgestrichene Zeilen übernehmen?',
+    },
+    choices: {
+      take: 'Übernehmen',
+      skip: 'Auslassen',
+      yes: 'Ja',
+      no: 'Nein',
+      none: 'Nichts davon',
+      '*': 'Alle',
+    },
+    fields: {
+      section: 'Bereich',
+      row: 'Reihe',
+      seat: 'Platz',
+      category: 'Preiskategorie',
+      status: 'Status',
+    },
+  },
+});

@@ -1,0 +1,71 @@
+/**
+ * What an import asks about a file. Send the request again whenever the answers change:
+ *
+ *   html`<${QuestionFields} key=${file.name} open=${response?.questions} value=${answers} onChange=${setAnswers} />`
+ */
+import { html, useRef } from '../shared/preact.js';
+import { SelectField, TextField } from '../staff/fields.js';
+import { q } from './question-words.js';
+
+/** @import { ImportQuestionJson } from '@api/table/v1/question_pb.js' */
+
+/** @typedef {Record<string, string>} Answers */
+
+/** With another answer to one of these, the later questions were about another table. */
+const BASIC_CODES = ['ENCODING', 'SHEET', 'HEADINGS'];
+
+/** @type {<Word>(words: Record<string, Word>, key?: string) => Word | undefined} */
+const wordFor = (words, key = '') => (Object.keys(words).includes(key) ? words[key] : undefined);
+
+/** @param {ImportQuestionJson} question */
+const placeOf = ({ sheet, lines = [], lineCount = 0, column, heading }) =>
+  [
+    sheet && q.sheet(sheet),
+    lines.length > 0 &&
+      `${lineCount > 1 ? q.lines : q.line} ${lines.join(', ')}${lineCount > lines.length ? q.more(lineCount - lines.length) : ''}`,
+    column && `${q.column} ${column}${heading ? ` (${heading})` : ''}`,
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
+/**
+ * A question stays in sight after it is answered, so that the answer can be changed.
+ *
+ * @param {{ open?: ImportQuestionJson[], value: Answers, onChange: (answers: Answers) => void }} props
+ */
+export function QuestionFields({ open = [], value: answers, onChange }) {
+  const seen = useRef(/** @type {Map<string, ImportQuestionJson>} */ (new Map())).current;
+  for (const question of open) seen.set(question.key ?? '', question);
+  const shown = [...seen].filter(([key, question]) => key in answers || open.includes(question));
+  /** @type {(at: number, answer: string) => void} */
+  const change = (at, answer) => {
+    const [key, { code = '' }] = shown[at];
+    const outdated = BASIC_CODES.includes(code) ? shown.slice(at + 1).map(([later]) => later) : [];
+    onChange(
+      Object.fromEntries(Object.entries({ ...answers, [key]: answer }).filter(([each]) => !outdated.includes(each))),
+    );
+  };
+  if (shown.length === 0) return null;
+  return html`
+    <div class="stack questions" role="group" aria-label=${q.title}>
+      <h3>${q.title}</h3>
+      ${shown.map(
+        ([key, question], at) =>
+          html`<${Question} key=${key} question=${question} value=${answers[key]} onChange=${(/** @type {string} */ answer) => change(at, answer)} />`,
+      )}
+    </div>`;
+}
+
+/** @param {{ question: ImportQuestionJson, value?: string, onChange: (answer: string) => void }} props */
+function Question({ question, value, onChange }) {
+  const { code, key, text, subject = '', choices = [] } = question;
+  const words = wordFor(q.codes, code);
+  const about = code === 'COLUMN' ? (wordFor(q.fields, subject) ?? subject) : subject;
+  const field = { label: words?.(about) ?? text, hint: placeOf(question), name: key, required: true, value, onChange };
+  if (choices.length === 0) return html`<${TextField} ...${field} />`;
+  const options = choices.map(({ value: choice, example }) => {
+    const name = (code === 'COLUMN_USE' && wordFor(q.fields, choice)) || wordFor(q.choices, choice) || choice;
+    return [choice, example ? `${name} – ${example}` : name];
+  });
+  return html`<${SelectField} ...${field} options=${value ? options : [['', q.choose], ...options]} />`;
+}
