@@ -228,6 +228,7 @@ final class AccountService {
         .ifPresent(
             roles -> command.setRoles(RoleSet.newBuilder().addAllRoles(names(roles.stream()))));
     request.disabled().ifPresent(command::setDisabled);
+    command.setEtag(request.etag());
     return call.apply(
             request.requestKey(),
             CredentialFormat.fingerprint(

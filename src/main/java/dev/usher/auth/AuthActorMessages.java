@@ -182,6 +182,7 @@ public final class AuthActorMessages {
       String userId,
       Optional<Set<Role>> roles,
       Optional<Boolean> disabled,
+      String etag,
       String requestKey,
       Duration timeout,
       ActorRef<AccountReply> replyTo)

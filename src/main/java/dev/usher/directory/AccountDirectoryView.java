@@ -7,10 +7,12 @@ import dev.usher.directory.proto.BookingAddress;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomView;
 import dev.usher.directory.till.ShiftView;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.statemachine.ContentEtag;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -166,6 +168,13 @@ public interface AccountDirectoryView {
           && !emailConfirmed()
           && !account.getByOperator()
           && roles.equals(Set.of("CUSTOMER"));
+    }
+
+    /** Of what {@link UpdateUser} changes. */
+    public String etag() {
+      var editable = UpdateUser.newBuilder().setDisabled(account.getDisabled());
+      editable.getRolesBuilder().addAllRoles(roles.stream().sorted().toList());
+      return ContentEtag.of(editable.build());
     }
 
     /** Also true of staff who have given themselves another address, and not confirmed it. */

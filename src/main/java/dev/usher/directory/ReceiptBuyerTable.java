@@ -5,6 +5,7 @@ import com.google.common.collect.SetMultimap;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.statemachine.ContentEtag;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -45,6 +46,10 @@ final class ReceiptBuyerTable {
       return DirectoryResults.notFound("users/" + buyer.getUserId());
     }
     var key = key(buyer.getEventId(), buyer.getBookingId());
+    var current = byBooking.getOrDefault(key, ReceiptBuyer.getDefaultInstance());
+    if (ContentEtag.isStale(buyer.getEtag(), ContentEtag.of(current))) {
+      return DirectoryResults.refused(ErrorReason.ETAG_MISMATCH, ContentEtag.mismatch("The buyer"));
+    }
     var before = byBooking.remove(key);
     if (before != null) {
       bookingsByUser.remove(before.getUserId(), key);
@@ -56,7 +61,7 @@ final class ReceiptBuyerTable {
       return DirectoryResults.refused(
           ErrorReason.DIRECTORY_FULL, "Too many receipts name their buyer. Ask the box office.");
     }
-    put(buyer);
+    put(buyer.toBuilder().clearEtag().build());
     return DirectoryResults.done();
   }
 

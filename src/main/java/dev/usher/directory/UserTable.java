@@ -15,6 +15,7 @@ import dev.usher.directory.proto.UserState;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import java.time.Duration;
@@ -223,6 +224,10 @@ final class UserTable {
     var user = users.get(command.getUserId());
     if (user == null) {
       return DirectoryResults.notFound("users/" + command.getUserId());
+    }
+    if (ContentEtag.isStale(command.getEtag(), user.etag())) {
+      return DirectoryResults.refused(
+          ErrorReason.ETAG_MISMATCH, ContentEtag.mismatch("The account"));
     }
     var problem = checkRoles(command.getRoles().getRolesList());
     if (problem.isPresent()) {

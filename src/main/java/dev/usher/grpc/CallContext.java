@@ -12,7 +12,9 @@ import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.EventScope;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.Done;
@@ -217,6 +219,16 @@ public final class CallContext {
   public String requestKey() {
     var method = MethodPolicy.ofRequest(request, false).method().getName();
     return RequestIds.idempotencyKey(userId(), method, requestId());
+  }
+
+  /**
+   * The request's {@link ContentEtag} for a command. Empty while some member of the group cannot
+   * check it, so that edits go on during an upgrade.
+   */
+  public String etag(String given, Replica<?> group) {
+    fields.limited("etag", given, ContentEtag.LENGTH);
+    check();
+    return ClusterFeature.CONTENT_ETAGS.isOn(group) ? given : "";
   }
 
   public SeatGroups seats() {

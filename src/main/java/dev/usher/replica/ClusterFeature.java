@@ -61,6 +61,8 @@ public enum ClusterFeature {
   RECEIPT_BUYERS(ClusterVersion.V6),
   /** The record of a return or a move says on which terms the ticket was sold. */
   TERMS_OF_RETURNS(ClusterVersion.V6),
+  /** Edits of codes, blocks, roles and webhooks can name what they replace. */
+  CONTENT_ETAGS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

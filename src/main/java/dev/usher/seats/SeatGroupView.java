@@ -1,6 +1,8 @@
 package dev.usher.seats;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Int64Value;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
@@ -88,6 +90,9 @@ public interface SeatGroupView {
 
   /** The blocks of an event, by label. */
   List<SeatBlock> blocks(String eventId);
+
+  /** The seats of a block by position, also those that are held or sold. */
+  BitSet seatsOfBlock(String eventId, String label);
 
   /** The promo codes of an event, by key. */
   List<PromoCodeStatus> promoCodes(String eventId);
@@ -389,7 +394,11 @@ public interface SeatGroupView {
    * @param taken seats of the block that staff have held or sold
    * @param releaseMs log time at which its seats go on sale; 0 for never
    */
-  record SeatBlock(String label, int blocked, int taken, long releaseMs) {}
+  record SeatBlock(String label, int blocked, int taken, long releaseMs) {
+    public static String etag(long releaseMs) {
+      return ContentEtag.of(Int64Value.of(releaseMs));
+    }
+  }
 
   record Venue(
       String venueId,

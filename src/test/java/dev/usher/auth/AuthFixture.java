@@ -123,12 +123,13 @@ final class AuthFixture {
   AccountReply setRoles(String userId, Role... roles) {
     return request(
         to ->
-            new UpdateUser(userId, Optional.of(Set.of(roles)), Optional.empty(), "", TIMEOUT, to));
+            new UpdateUser(
+                userId, Optional.of(Set.of(roles)), Optional.empty(), "", "", TIMEOUT, to));
   }
 
   AccountReply setDisabled(String userId, boolean disabled) {
     return request(
-        to -> new UpdateUser(userId, Optional.empty(), Optional.of(disabled), "", TIMEOUT, to));
+        to -> new UpdateUser(userId, Optional.empty(), Optional.of(disabled), "", "", TIMEOUT, to));
   }
 
   LoggedIn loggedIn() {

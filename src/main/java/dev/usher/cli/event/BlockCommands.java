@@ -34,6 +34,55 @@ final class BlockCommands {
 
   private BlockCommands() {}
 
+  /** A command for one event, or for each event of a run. */
+  abstract static class BlockCommand extends ApiCommand {
+    @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
+    String event = "";
+
+    @Option(
+        names = "--run",
+        description = "EVENT is a run: take each of its performances.",
+        order = 20)
+    boolean isRun;
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    record Outcome(Event event, BlockChange change, String summary) {}
+
+    abstract void checkOptions();
+
+    /**
+     * @param id of the request for this event
+     */
+    abstract Outcome change(UsherClient client, Event found, String id);
+
+    @Override
+    protected final int run(UsherClient client) {
+      checkOptions();
+      var catalog = new CatalogCalls(client);
+      if (!isRun) {
+        var done = change(client, catalog.event(event), requestId.id());
+        return print(done.change(), () -> done.summary() + table(client, done.event()));
+      }
+      var progress = new RunProgress(cli);
+      var all =
+          progress.each(
+              "Changed",
+              catalog.run(event),
+              each -> change(client, each, requestId.id() + "/" + ShortNames.id(each.getName())));
+      var texts =
+          all.stream()
+              .map(
+                  done ->
+                      ShortNames.id(done.event().getName())
+                          + ":\n"
+                          + done.summary()
+                          + table(client, done.event()));
+      print(all.stream().map(Outcome::change).toList(), () -> String.join("\n", texts.toList()));
+      return progress.exitCode();
+    }
+  }
+
   @Command(
       name = "block",
       header = "Take seats off the sale, for the press, the house or a sound desk.",
@@ -48,12 +97,11 @@ final class BlockCommands {
         "Examples:",
         "  usher block hamlet --label 'sound desk' --seats 'Stalls H 5-8'",
         "  usher block hamlet --label press --section Stalls --row A --release 18:00",
+        "  usher block lear --run --label house --row B",
         "  usher block hamlet --label guests --standing Yard=50",
         "  usher block hamlet --label press --release none"
       })
-  static final class AddToBlock extends ApiCommand {
-    @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
-    String event = "";
+  static final class AddToBlock extends BlockCommand {
 
     @Option(
         names = "--label",
@@ -75,27 +123,31 @@ final class BlockCommands {
         order = 10)
     Optional<String> release = Optional.empty();
 
-    @Mixin final RequestIdOption requestId = new RequestIdOption();
+    private boolean keepsForGood() {
+      return release.filter("none"::equalsIgnoreCase).isPresent();
+    }
 
     @Override
-    protected int run(UsherClient client) {
-      boolean keepsForGood = release.filter("none"::equalsIgnoreCase).isPresent();
+    void checkOptions() {
       if (seats.isEmpty() && release.isEmpty()) {
         throw CliException.usage(
             "missing seats: give --seats, --section, --row, --category or --standing");
       }
-      if (!seats.isEmpty() && keepsForGood) {
+      if (!seats.isEmpty() && keepsForGood()) {
         throw CliException.usage("--release none takes no seats; block them in a second command");
       }
-      var found = new CatalogCalls(client).event(event);
+    }
+
+    @Override
+    Outcome change(UsherClient client, Event found, String id) {
       var lookup = new SeatLookup(client, found.getName());
       var request =
           BlockSeatsRequest.newBuilder()
               .setParent(found.getName())
               .setLabel(knownLabel(list(client, found), label).orElse(Characters.trim(label)))
               .setSelector(seats.resolve(lookup))
-              .setRequestId(requestId.id());
-      if (release.isPresent() && !keepsForGood) {
+              .setRequestId(id);
+      if (release.isPresent() && !keepsForGood()) {
         var start =
             Times.instant(found.getStartTime()).atZone(EventClock.zone(found.getTimeZone()));
         request.setReleaseTime(
@@ -112,7 +164,7 @@ final class BlockCommands {
                   change,
                   request.getSelector(),
                   lookup);
-      return print(change, () -> summary + table(client, found));
+      return new Outcome(found, change, summary);
     }
   }
 
@@ -129,9 +181,7 @@ final class BlockCommands {
         "  usher unblock hamlet --label press",
         "  usher unblock hamlet --seats stalls-a-1,stalls-a-2"
       })
-  static final class Unblock extends ApiCommand {
-    @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
-    String event = "";
+  static final class Unblock extends BlockCommand {
 
     @Option(
         names = "--label",
@@ -142,29 +192,30 @@ final class BlockCommands {
 
     @Mixin final SelectorOptions seats = new SelectorOptions();
 
-    @Mixin final RequestIdOption requestId = new RequestIdOption();
-
     @Override
-    protected int run(UsherClient client) {
+    void checkOptions() {
       if (seats.isEmpty() && label.isBlank()) {
         throw CliException.usage(
             "missing seats: give --label, --seats, --section, --row, --category or --standing");
       }
-      var found = new CatalogCalls(client).event(event);
+    }
+
+    @Override
+    Outcome change(UsherClient client, Event found, String id) {
       var lookup = new SeatLookup(client, found.getName());
       var request =
           UnblockSeatsRequest.newBuilder()
               .setParent(found.getName())
               .setLabel(label.isBlank() ? "" : existingLabel(list(client, found), found))
               .setSelector(seats.resolve(lookup))
-              .setRequestId(requestId.id())
+              .setRequestId(id)
               .build();
       var change = requestId.call(cli, client, BookingServiceGrpc.getUnblockSeatsMethod(), request);
       var summary =
           summary(
               "Unblocked %s",
               "held or sold, and no longer in a block", change, request.getSelector(), lookup);
-      return print(change, () -> summary + table(client, found));
+      return new Outcome(found, change, summary);
     }
 
     /** A repeated request may have ended the block. */

@@ -1,8 +1,10 @@
 package dev.usher.cli.event;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.CreateRunRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
@@ -15,12 +17,20 @@ import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CatalogLookup;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.text.Names;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
 /** The calls of CatalogService that several commands make. */
 record CatalogCalls(UsherClient client) {
   private static final int PAGE_SIZE = 200;
+
+  /** Few enough for one call to end within its time limit. */
+  private static final int DATES_PER_CALL = 10;
 
   Event event(String name) {
     return client.call(
@@ -40,7 +50,11 @@ record CatalogCalls(UsherClient client) {
    * @param run empty for all events
    */
   List<Event> events(String run) {
-    var request = ListEventsRequest.newBuilder().setRun(run).setPageSize(PAGE_SIZE);
+    return events(ListEventsRequest.newBuilder().setRun(run));
+  }
+
+  List<Event> events(ListEventsRequest.Builder request) {
+    var run = request.setPageSize(PAGE_SIZE).getRun();
     return PageFetcher.all(
             page ->
                 client.call(
@@ -50,6 +64,37 @@ record CatalogCalls(UsherClient client) {
         .stream()
         // Older nodes ignore the filter.
         .filter(event -> run.isEmpty() || event.getRun().equals(run))
+        .toList();
+  }
+
+  /** By start, and never empty. */
+  List<Event> run(String typed) {
+    var events = typed.isBlank() ? List.<Event>of() : events(Names.key(typed));
+    if (events.isEmpty()) {
+      throw new CliException(ExitCode.REFUSED, "there is no run " + typed + "; see usher events");
+    }
+    return EventText.byStart(events);
+  }
+
+  /** Returns the events that exist as requested. */
+  List<Event> createRun(
+      CreateRunRequest.Builder request, List<ZonedDateTime> starts, RunProgress progress) {
+    var created = new ArrayList<String>();
+    for (var some : Lists.partition(starts, request.getLike().isEmpty() ? DATES_PER_CALL : 1)) {
+      request.clearLocalStartTimes();
+      some.forEach(start -> request.addLocalStartTimes(start.toOffsetDateTime().toString()));
+      var response = client.call(CatalogServiceGrpc.getCreateRunMethod(), request.build());
+      for (var result : response.getResultsList()) {
+        if (result.getErrorReason().isEmpty()) {
+          created.add(result.getName());
+        } else {
+          progress.refuse(result.getName(), result.getErrorMessage());
+        }
+      }
+      progress.done("Created %d of %d performances".formatted(created.size(), starts.size()));
+    }
+    return events(request.getRunId()).stream()
+        .filter(each -> created.contains(each.getName()))
         .toList();
   }
 

@@ -26,8 +26,9 @@ public final class CatalogCommands {
   public static CommandGroup codeGroup() {
     return CommandGroup.of(
         "code",
-        "Create, list and delete discount and presale codes.",
+        "Create, change, list and delete discount and presale codes.",
         new PromoCodeCommands.CreateCode(),
+        new PromoCodeCommands.UpdateCode(),
         new PromoCodeCommands.ListCodes(),
         new PromoCodeCommands.DeleteCode());
   }
@@ -37,6 +38,7 @@ public final class CatalogCommands {
         "event",
         "Create, publish, change and cancel events.",
         new CreateEventCommand(),
+        new AddDatesCommand(),
         new EventReadCommands.Show(),
         new UpdateEventCommand(),
         new EventStateCommands.Publish(),

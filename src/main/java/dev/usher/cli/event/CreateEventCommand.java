@@ -10,8 +10,6 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -40,8 +38,6 @@ import picocli.CommandLine.Parameters;
       "      --start 2030-03-01T20:00 --until 2030-04-30 --on fri,sat"
     })
 final class CreateEventCommand extends ApiCommand {
-  /** Few enough for one call to end within its time limit. */
-  private static final int DATES_PER_CALL = 10;
 
   @Parameters(paramLabel = "ID", description = "Id of the event or run: a-z, 0-9 and -.")
   String id = "";
@@ -96,7 +92,10 @@ final class CreateEventCommand extends ApiCommand {
         };
     if (dates.isRun()) {
       var progress = new RunProgress(cli);
-      var drafts = createRun(client, event, starts, progress);
+      var drafts =
+          catalog.createRun(
+              CreateRunRequest.newBuilder().setRunId(id).setEvent(event), starts, progress);
+      HallOverlaps.warn(cli, catalog, drafts);
       var events =
           publish || picture.isPresent()
               ? progress.each(publish ? "Published" : "Set the picture of", drafts, finish)
@@ -109,6 +108,7 @@ final class CreateEventCommand extends ApiCommand {
         CreateEventRequest.newBuilder().setEventId(id).setEvent(event).setRequestId(newRequestId());
     var created =
         finish.apply(client.call(CatalogServiceGrpc.getCreateEventMethod(), request.build()));
+    HallOverlaps.warn(cli, catalog, List.of(created));
     return print(
         created,
         () ->
@@ -127,28 +127,5 @@ final class CreateEventCommand extends ApiCommand {
     options.apply(event, zone);
     prices.apply(event, at.getCategoriesList(), currency.or(prices::currency).orElse("EUR"));
     return event.build();
-  }
-
-  private List<Event> createRun(
-      UsherClient client, Event event, List<ZonedDateTime> starts, RunProgress progress) {
-    var created = new ArrayList<String>();
-    for (int from = 0; from < starts.size(); from += DATES_PER_CALL) {
-      var request = CreateRunRequest.newBuilder().setRunId(id).setEvent(event);
-      starts.stream()
-          .skip(from)
-          .limit(DATES_PER_CALL)
-          .forEach(start -> request.addLocalStartTimes(start.toOffsetDateTime().toString()));
-      var response = client.call(CatalogServiceGrpc.getCreateRunMethod(), request.build());
-      for (var result : response.getResultsList()) {
-        if (result.getErrorReason().isEmpty()) {
-          created.add(result.getName());
-        } else {
-          progress.refuse(result.getName(), result.getErrorMessage());
-        }
-      }
-      progress.done("Created %d of %d performances".formatted(created.size(), starts.size()));
-    }
-    return new CatalogCalls(client)
-        .events(id).stream().filter(each -> created.contains(each.getName())).toList();
   }
 }

@@ -6,10 +6,9 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
-import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ShortNames;
-import dev.usher.text.Names;
 import io.grpc.Status;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,6 +33,12 @@ abstract class EventChangeCommand extends ApiCommand {
   /** Checks the options before the first call. */
   void prepare() {}
 
+  /** Checks the options against each event of a run, before the first one changes. */
+  void check(Event before) {}
+
+  /** Gets the events as they are afterwards. */
+  void warn(CatalogCalls catalog, List<Event> changed) {}
+
   String text(Event after) {
     return "%s %s%n%s".formatted(done(), ShortNames.id(after.getName()), EventText.details(after));
   }
@@ -48,14 +53,14 @@ abstract class EventChangeCommand extends ApiCommand {
     var catalog = new CatalogCalls(client);
     if (!isRun) {
       var after = change(catalog, read(catalog));
+      warn(catalog, List.of(after));
       return print(after, () -> text(after));
     }
-    var events = event.isEmpty() ? List.<Event>of() : catalog.events(Names.key(event));
-    if (events.isEmpty()) {
-      throw new CliException(ExitCode.REFUSED, "there is no run " + event + "; see usher events");
-    }
+    var events = catalog.run(event).stream().sorted(Comparator.comparing(Event::getName)).toList();
+    events.forEach(this::check);
     var progress = new RunProgress(cli);
     var changed = progress.each(done(), events, before -> change(catalog, before));
+    warn(catalog, changed);
     print(changed, () -> text(changed));
     return progress.exitCode();
   }

@@ -14,7 +14,6 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
-import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -29,11 +28,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code usher code create}, {@code list} and {@code delete}. */
+/** {@code usher code create}, {@code update}, {@code list} and {@code delete}. */
 final class PromoCodeCommands {
   private PromoCodeCommands() {}
 
@@ -52,12 +52,7 @@ final class PromoCodeCommands {
     List<Event> events(UsherClient client) {
       var catalog = new CatalogCalls(client);
       if (isRun) {
-        var events = event.isBlank() ? List.<Event>of() : catalog.events(Names.key(event));
-        if (events.isEmpty()) {
-          throw new CliException(
-              ExitCode.REFUSED, "there is no run " + event + "; see usher events");
-        }
-        return EventText.byStart(events);
+        return catalog.run(event);
       }
       try {
         return List.of(catalog.event(event));
@@ -88,23 +83,8 @@ final class PromoCodeCommands {
     }
   }
 
-  @Command(
-      name = "create",
-      header = "Create a code for a discount, the presale or a block.",
-      description = {
-        "",
-        "A discount is taken off each ticket's price less its fee. Buyers type the code in any"
-            + " case, with or without spaces and dashes. Requires the role organizer."
-      },
-      footer = {
-        "",
-        "Examples:",
-        "  usher code create hamlet SPRING --percent 12.5 --limit 16",
-        "  usher code create hamlet --run FRIENDS --presale --from '2030-01-10 10:00'",
-        "  usher code create hamlet PRESS-NIGHT --block press --amount 10",
-        "  usher code create hamlet SPRING --percent 12.5 --limit 40 --replace"
-      })
-  static final class CreateCode extends CodeCommand {
+  /** A command that sets the terms of a code. */
+  abstract static class TermsCommand extends CodeCommand {
     @Parameters(
         index = "1",
         paramLabel = "CODE",
@@ -141,14 +121,14 @@ final class PromoCodeCommands {
     @Option(
         names = "--limit",
         paramLabel = "N",
-        description = "Tickets for each performance (default: no limit).",
+        description = "Tickets for each performance.",
         order = 5)
     Optional<Integer> limit = Optional.empty();
 
     @Option(
         names = "--from",
         paramLabel = "TIME",
-        description = "Valid from this time or day (default: now).",
+        description = "Valid from this time or day.",
         order = 6)
     Optional<String> from = Optional.empty();
 
@@ -159,40 +139,22 @@ final class PromoCodeCommands {
         order = 7)
     Optional<String> until = Optional.empty();
 
-    @Option(
-        names = "--replace",
-        description = "If the code exists, replace all its terms. It keeps its uses.",
-        order = 8)
-    boolean replace;
-
-    @Override
-    protected int run(UsherClient client) {
+    void checkOptions() {
       if (percent.isPresent() && amount.isPresent()) {
         throw CliException.usage("give --percent or --amount, not both");
-      }
-      if (percent.isEmpty() && amount.isEmpty() && !presale && block.isBlank()) {
-        throw CliException.usage(
-            "the code would do nothing: give --percent, --amount, --presale or --block");
       }
       if (limit.filter(tickets -> tickets < 1).isPresent()) {
         throw CliException.usage("--limit must be at least 1; leave it out for no limit");
       }
-      var events = events(client);
-      // A mistake in the options must not leave the code at a part of the run.
-      events.forEach(this::terms);
-      return change(
-          "Saved for",
-          events,
-          each -> save(client, each),
-          codes -> table(codes, events) + notes(codes.getFirst(), events));
     }
 
-    private PromoCode.Builder terms(Event found) {
-      var terms =
-          PromoCode.newBuilder()
-              .setCode(code)
-              .setOpensPresale(presale)
-              .setTicketLimit(limit.orElse(0));
+    /** Sets the terms that are given, except the block. */
+    PromoCode.Builder apply(PromoCode.Builder terms, Event found) {
+      terms.setOpensPresale(presale || terms.getOpensPresale());
+      limit.ifPresent(terms::setTicketLimit);
+      if (percent.isPresent() || amount.isPresent()) {
+        terms.clearDiscount();
+      }
       percent.ifPresent(
           text ->
               terms.getDiscountBuilder().setPercent(AmountReader.percent(text).toPlainString()));
@@ -217,13 +179,75 @@ final class PromoCodeCommands {
       }
     }
 
+    /** As the event spells it. */
+    String label(UsherClient client, Event found) {
+      if (block.isBlank()) {
+        return "";
+      }
+      var request = ListBlocksRequest.newBuilder().setParent(found.getName()).build();
+      var blocks = client.call(BookingServiceGrpc.getListBlocksMethod(), request).getBlocksList();
+      return Names.matching(block, blocks, Block::getLabel).stream()
+          .findFirst()
+          .map(Block::getLabel)
+          .orElse(block);
+    }
+
+    Optional<PromoCode> find(UsherClient client, Event found) {
+      var key = PromoCodeKeys.of(code);
+      return list(client, found).stream()
+          .filter(each -> PromoCodeKeys.of(each.getCode()).equals(key))
+          .findFirst();
+    }
+  }
+
+  @Command(
+      name = "create",
+      header = "Create a code for a discount, the presale or a block.",
+      description = {
+        "",
+        "A discount is taken off each ticket's price less its fee. Buyers type the code in any"
+            + " case, with or without spaces and dashes. Requires the role organizer."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  usher code create hamlet SPRING --percent 12.5 --limit 16",
+        "  usher code create hamlet --run FRIENDS --presale --from '2030-01-10 10:00'",
+        "  usher code create hamlet PRESS-NIGHT --block press --amount 10",
+        "  usher code create hamlet SPRING --percent 12.5 --limit 40 --replace"
+      })
+  static final class CreateCode extends TermsCommand {
+    @Option(
+        names = "--replace",
+        description = "If the code exists, replace all its terms. It keeps its uses.",
+        order = 8)
+    boolean replace;
+
+    @Override
+    protected int run(UsherClient client) {
+      checkOptions();
+      if (percent.isEmpty() && amount.isEmpty() && !presale && block.isBlank()) {
+        throw CliException.usage(
+            "the code would do nothing: give --percent, --amount, --presale or --block");
+      }
+      var events = events(client);
+      // A mistake in the options must not leave the code at a part of the run.
+      events.forEach(this::terms);
+      return change(
+          "Saved for",
+          events,
+          each -> save(client, each),
+          codes -> table(codes, events) + notes(codes.getFirst(), events));
+    }
+
+    private PromoCode.Builder terms(Event found) {
+      return apply(PromoCode.newBuilder().setCode(code), found);
+    }
+
     /** Both calls can be repeated without harm, so the command needs no --request-id. */
     private PromoCode save(UsherClient client, Event found) {
       var terms = terms(found).setBlock(label(client, found));
-      var key = PromoCodeKeys.of(code);
-      if (replace
-          && list(client, found).stream()
-              .anyMatch(each -> PromoCodeKeys.of(each.getCode()).equals(key))) {
+      if (replace && find(client, found).isPresent()) {
         var update =
             UpdatePromoCodeRequest.newBuilder().setParent(found.getName()).setPromoCode(terms);
         return client.call(
@@ -235,19 +259,6 @@ final class PromoCodeCommands {
       return client.call(
           BookingServiceGrpc.getCreatePromoCodeMethod(),
           create.setRequestId(newRequestId()).build());
-    }
-
-    /** As the event spells it. */
-    private String label(UsherClient client, Event found) {
-      if (block.isBlank()) {
-        return "";
-      }
-      var request = ListBlocksRequest.newBuilder().setParent(found.getName()).build();
-      var blocks = client.call(BookingServiceGrpc.getListBlocksMethod(), request).getBlocksList();
-      return Names.matching(block, blocks, Block::getLabel).stream()
-          .findFirst()
-          .map(Block::getLabel)
-          .orElse(block);
     }
 
     private static String notes(PromoCode saved, List<Event> events) {
@@ -268,6 +279,52 @@ final class PromoCodeCommands {
                     + " usher event update --help");
       }
       return notes.toString();
+    }
+  }
+
+  @Command(
+      name = "update",
+      header = "Change some terms of a code.",
+      description = {
+        "",
+        "Changes only what you name. To remove a term, use create --replace. Requires the role"
+            + " organizer."
+      },
+      footer = {"", "Example:", "  usher code update hamlet --run SPRING --limit 40"})
+  static final class UpdateCode extends TermsCommand {
+    @Override
+    protected int run(UsherClient client) {
+      checkOptions();
+      if (Stream.of(percent, amount, limit, from, until).allMatch(Optional::isEmpty)
+          && !presale
+          && block.isBlank()) {
+        throw CliException.usage("nothing to change; see usher code update --help");
+      }
+      var events = events(client);
+      events.forEach(each -> apply(PromoCode.newBuilder(), each));
+      return change(
+          "Saved for", events, each -> update(client, each), codes -> table(codes, events));
+    }
+
+    private PromoCode update(UsherClient client, Event found) {
+      var name = found.getName();
+      var before =
+          find(client, found)
+              .orElseThrow(
+                  () ->
+                      CallFailedException.notFound(
+                          name + "/promoCodes", name + " has no such promo code."));
+      var terms = apply(before.toBuilder(), found);
+      if (!block.isBlank()) {
+        terms.setBlock(label(client, found));
+      }
+      var request =
+          UpdatePromoCodeRequest.newBuilder()
+              .setParent(name)
+              .setPromoCode(terms)
+              .setEtag(before.getEtag())
+              .setRequestId(newRequestId());
+      return client.call(BookingServiceGrpc.getUpdatePromoCodeMethod(), request.build());
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Does something for each event of a run, shows how far it is, and keeps the refusals. */
 final class RunProgress {
@@ -21,6 +22,22 @@ final class RunProgress {
           Status.Code.INVALID_ARGUMENT,
           Status.Code.ABORTED,
           Status.Code.NOT_FOUND);
+
+  private static final List<String> USUALLY_ALIKE =
+      List.of(
+          "display_name",
+          "description",
+          "duration",
+          "minimum_age",
+          "sale_start_time",
+          "prices",
+          "ticket_kinds",
+          "fee",
+          "vat_percent",
+          "fee_vat_percent",
+          "keep_fee_on_return",
+          "seat_limit_per_booking",
+          "seat_limit_per_user");
 
   private final ProgressDisplay display;
   private int refused;
@@ -63,14 +80,31 @@ final class RunProgress {
     return refused == 0 ? ExitCode.OK : ExitCode.REFUSED;
   }
 
-  /** The events, and the details of the first. */
+  /** The events, the details of the first, and where the others differ from it. */
   static String summary(List<Event> events) {
     if (events.isEmpty()) {
       return "Nothing was changed.";
     }
     var first = EventText.byStart(events).getFirst();
-    return "%s%n%s:%n%s"
+    var differences =
+        events.stream().map(event -> differences(first, event)).collect(Collectors.joining());
+    return "%s%n%s:%n%s%s"
         .formatted(
-            EventText.table(events), ShortNames.id(first.getName()), EventText.details(first));
+            EventText.table(events),
+            ShortNames.id(first.getName()),
+            EventText.details(first),
+            differences);
+  }
+
+  private static String differences(Event first, Event other) {
+    var names =
+        USUALLY_ALIKE.stream()
+            .map(Event.getDescriptor()::findFieldByName)
+            .filter(field -> !first.getField(field).equals(other.getField(field)))
+            .map(field -> field.getName().replace('_', ' '))
+            .toList();
+    return names.isEmpty()
+        ? ""
+        : "%s differs in: %s%n".formatted(ShortNames.id(other.getName()), String.join(", ", names));
   }
 }

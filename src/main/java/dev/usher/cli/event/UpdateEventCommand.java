@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.CategoryPrice;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -93,6 +94,27 @@ final class UpdateEventCommand extends EventChangeCommand {
     return paths;
   }
 
+  private List<String> applyPrices(Event.Builder event) {
+    var categories = event.getPricesList().stream().map(CategoryPrice::getCategory).toList();
+    return prices.apply(event, categories, event.getPrices(0).getPrice().getCurrencyCode());
+  }
+
+  @Override
+  void check(Event before) {
+    try {
+      applyPrices(before.toBuilder());
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage(ShortNames.id(before.getName()) + ": " + e.getMessage());
+    }
+  }
+
+  @Override
+  void warn(CatalogCalls catalog, List<Event> changed) {
+    if (start.isPresent() || options.minutes.isPresent()) {
+      HallOverlaps.warn(cli, catalog, changed);
+    }
+  }
+
   /** The etag keeps the prices that were read from overwriting somebody else's change. */
   @Override
   Event change(CatalogCalls catalog, Event before) {
@@ -103,10 +125,9 @@ final class UpdateEventCommand extends EventChangeCommand {
     }
     var zone =
         options.zone(before.getTimeZone(), () -> catalog.venue(before.getVenue()).getTimeZone());
-    var categories = before.getPricesList().stream().map(CategoryPrice::getCategory).toList();
-    var currency = before.getPrices(0).getPrice().getCurrencyCode();
+
     var paths = EventOptions.parsed(() -> apply(event, zone));
-    paths.addAll(EventOptions.parsed(() -> prices.apply(event, categories, currency)));
+    paths.addAll(EventOptions.parsed(() -> applyPrices(event)));
     var after = before;
     if (!paths.isEmpty() && (dryRun || picture.isPresent())) {
       after = catalog.update(event, paths, true);

@@ -216,7 +216,10 @@ public final class WebhookCommands {
       if (!types.isEmpty()) {
         changed.clearTypes().addAllTypes(types.contains("all") ? List.of() : types);
       }
-      var request = UpdateWebhookEndpointRequest.newBuilder().setWebhookEndpoint(changed);
+      var request =
+          UpdateWebhookEndpointRequest.newBuilder()
+              .setWebhookEndpoint(changed)
+              .setEtag(endpoint.getEtag());
       var updated =
           client.call(
               getUpdateWebhookEndpointMethod(), request.setRequestId(newRequestId()).build());

@@ -9,6 +9,7 @@ import dev.usher.directory.proto.WebhookCommand;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.replica.statemachine.ContentEtag;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +47,9 @@ public final class WebhookTable {
     switch (command.getChangeCase()) {
       case CREATE -> {}
       case UPDATE -> {
+        if (ContentEtag.isStale(command.getEtag(), ContentEtag.of(before.getTarget()))) {
+          return refused(ErrorReason.ETAG_MISMATCH, ContentEtag.mismatch("The endpoint"));
+        }
         boolean isSame =
             command.getUpdate().getTypesList().equals(before.getTarget().getTypesList());
         put(

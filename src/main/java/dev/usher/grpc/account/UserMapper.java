@@ -41,6 +41,7 @@ public final class UserMapper {
             .setDisplayName(user.displayName())
             .setCreateTime(Timestamps.fromMillis(user.createTimeMs()))
             .setDisabled(user.account().getDisabled())
+            .setEtag(user.etag())
             .setGuest(user.guest())
             .setLanguage(user.language())
             .setEmailConfirmed(user.emailConfirmed())

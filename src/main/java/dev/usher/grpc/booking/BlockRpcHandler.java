@@ -49,6 +49,7 @@ final class BlockRpcHandler {
       }
     }
     call.checkWithRequestId();
+    command.setEtag(call.etag(in.getEtag(), call.seats().groupOf(eventId)));
 
     return spelled(command.getSelection(), eventId, call)
         .thenApply(found -> SeatCommand.newBuilder().setBlockSeats(command.setSelection(found)))
@@ -159,6 +160,7 @@ final class BlockRpcHandler {
     var message =
         Block.newBuilder()
             .setLabel(block.label())
+            .setEtag(SeatBlock.etag(block.releaseMs()))
             .setBlockedCount(block.blocked())
             .setTakenCount(block.taken());
     if (block.releaseMs() > 0) {

@@ -73,16 +73,16 @@ final class PromoCodeRpcHandler {
   }
 
   CompletionStage<PromoCode> create(CreatePromoCodeRequest in, CallContext call) {
-    return set(in.getParent(), in.getPromoCode(), false, call);
+    return set(in.getParent(), in.getPromoCode(), false, "", call);
   }
 
   CompletionStage<PromoCode> update(UpdatePromoCodeRequest in, CallContext call) {
-    return set(in.getParent(), in.getPromoCode(), true, call);
+    return set(in.getParent(), in.getPromoCode(), true, in.getEtag(), call);
   }
 
   /** Each field is read by itself; the log checks the code as a whole. */
   private CompletionStage<PromoCode> set(
-      String parent, PromoCode in, boolean replace, CallContext call) {
+      String parent, PromoCode in, boolean replace, String etag, CallContext call) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var spelling =
         call.fields().name("promo_code.code", in.getCode(), PromoCodeRules.MAX_SPELLING_LENGTH);
@@ -123,6 +123,7 @@ final class PromoCodeRpcHandler {
               });
     }
     call.checkWithRequestId();
+    command.setEtag(call.etag(etag, call.seats().groupOf(eventId)));
     return propose(eventId, SeatCommand.newBuilder().setSetPromoCode(command).build(), call);
   }
 
@@ -198,6 +199,7 @@ final class PromoCodeRpcHandler {
             .setOpensPresale(code.getTerms().getOpensPresale())
             .setBlock(code.getTerms().getBlock())
             .setTicketLimit(code.getTicketLimit())
+            .setEtag(PromoCodeRules.etag(code))
             .setHeldCount(status.getHeldCount())
             .setSoldCount(code.getSoldCount());
     discount(code.getTerms(), event).ifPresent(message::setDiscount);

@@ -16,7 +16,7 @@ public final class CatalogGrpcService {
       RpcRegistry rpcs, Clock clock, TicketCodeService ticketCodes, UploadCalls uploads) {
     var venues = new VenueRpcHandler(clock.getZone(), uploads);
     var events = new EventRpcHandler(clock, venues, ticketCodes);
-    var runs = new RunRpcHandler(venues, events);
+    var runs = new RunRpcHandler(clock, venues, events);
     var pictures = new PictureRpcHandler(events, uploads);
     var cancellations = new CancelEventRpcHandler(clock);
     rpcs.unary(CatalogServiceGrpc.getCreateVenueMethod(), venues::create);

@@ -14,6 +14,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TimeReader;
+import java.time.Clock;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -24,23 +25,57 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Expands the dates of a run into events, and creates them one after the other. */
 final class RunRpcHandler {
   private static final int MAX_EVENTS = 400;
   private static final int MAX_RUN_ID_LENGTH = 49;
+  private static final String INCOMPLETE =
+      "The draft exists, but lacks blocks, codes or its picture: ";
   private static final DateTimeFormatter ID_SUFFIX = DateTimeFormatter.ofPattern("-uuuuMMdd-HHmm");
 
+  private final Clock clock;
   private final VenueRpcHandler venues;
   private final EventRpcHandler events;
 
-  RunRpcHandler(VenueRpcHandler venues, EventRpcHandler events) {
+  RunRpcHandler(Clock clock, VenueRpcHandler venues, EventRpcHandler events) {
+    this.clock = clock;
     this.venues = venues;
     this.events = events;
   }
 
   CompletionStage<CreateRunResponse> create(CreateRunRequest in, CallContext call) {
+    if (in.getLike().isEmpty()) {
+      return create(in, eventId -> CompletableFuture.completedStage(null), call);
+    }
+    return EventTemplate.read(
+            ResourceNames.parse(in.getLike(), "events", "like", call.fields()), call)
+        .thenCompose(like -> createLike(like, in, call));
+  }
+
+  private CompletionStage<CreateRunResponse> createLike(
+      EventTemplate like, CreateRunRequest in, CallContext call) {
+    var settings = like.settings(clock);
+    var event = in.hasEvent() ? in.getEvent() : settings;
+    var currencies = event.getPricesList().stream().map(each -> each.getPrice().getCurrencyCode());
+    if (!event.getVenue().equals(settings.getVenue())
+        || !currencies.allMatch(like.event().currency()::equals)) {
+      call.fields().add("like", "must have the venue and the currency of the new dates");
+    }
+    return create(
+        in.toBuilder().setEvent(event).build(),
+        eventId -> like.copyTo(eventId, clock.millis(), call),
+        call);
+  }
+
+  /**
+   * @param finish gets the id of each event once it exists
+   */
+  private CompletionStage<CreateRunResponse> create(
+      CreateRunRequest in, Function<String, CompletionStage<?>> finish, CallContext call) {
     ResourceNames.validateId(in.getRunId(), "run_id", call.fields());
     call.fields().limited("run_id", in.getRunId(), MAX_RUN_ID_LENGTH);
     var event = in.getEvent();
@@ -63,7 +98,7 @@ final class RunRpcHandler {
     return venues
         .read(venueId, call)
         .thenApply(venue -> ownZone.isEmpty() ? venue.getTimeZone() : ownZone)
-        .thenCompose(zone -> createEach(expand(in, ZoneId.of(zone)), call));
+        .thenCompose(zone -> createEach(expand(in, ZoneId.of(zone)), finish, call));
   }
 
   /** Earliest first. Throws INVALID_ARGUMENT if any date is wrong. */
@@ -116,14 +151,16 @@ final class RunRpcHandler {
   }
 
   private CompletionStage<CreateRunResponse> createEach(
-      List<CreateEventRequest> requests, CallContext call) {
+      List<CreateEventRequest> requests,
+      Function<String, CompletionStage<?>> finish,
+      CallContext call) {
     CompletionStage<CreateRunResponse.Builder> response =
         CompletableFuture.completedStage(CreateRunResponse.newBuilder());
     for (var request : requests) {
       response =
           response.thenCompose(
               soFar ->
-                  createOne(request, soFar.getResultsCount() == 0, call)
+                  createOne(request, soFar.getResultsCount() == 0, finish, call)
                       .thenApply(soFar::addResults));
     }
     return response.thenApply(CreateRunResponse.Builder::build);
@@ -131,7 +168,10 @@ final class RunRpcHandler {
 
   /** What is wrong with the first event, other than its id, is wrong with the run. */
   private CompletionStage<CreateRunResponse.Result> createOne(
-      CreateEventRequest request, boolean isFirst, CallContext call) {
+      CreateEventRequest request,
+      boolean isFirst,
+      Function<String, CompletionStage<?>> finish,
+      CallContext call) {
     var result =
         CreateRunResponse.Result.newBuilder()
             .setName(ResourceNames.event(request.getEventId()))
@@ -139,19 +179,22 @@ final class RunRpcHandler {
     if (call.isExpired()) {
       throw ApiErrors.outcomeUnknown();
     }
+    var isCreated = new AtomicBoolean();
     return CompletableFuture.completedStage(request)
         .thenCompose(next -> events.create(next, call.withRequest(next)))
+        .thenRun(() -> isCreated.set(true))
+        .thenCompose(created -> finish.apply(request.getEventId()))
         .handle(
-            (created, failure) -> {
+            (done, failure) -> {
               if (failure == null) {
                 return result.build();
               }
               if (ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-                  && (!isFirst || error.reason() == ErrorReason.EVENT_EXISTS)) {
+                  && (!isFirst || isCreated.get() || error.reason() == ErrorReason.EVENT_EXISTS)) {
                 return result
                     .setErrorReason(error.reason().name())
                     .setViolationCode(error.violationCode())
-                    .setErrorMessage(String.valueOf(error.getMessage()))
+                    .setErrorMessage((isCreated.get() ? INCOMPLETE : "") + error.getMessage())
                     .build();
               }
               throw new CompletionException(ExceptionMapper.unwrap(failure));

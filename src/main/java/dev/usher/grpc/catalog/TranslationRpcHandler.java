@@ -172,7 +172,7 @@ public record TranslationRpcHandler(
           1,
           HouseTranslations.MAX_COUNT);
     }
-    var update = UpdateHouse.newBuilder();
+    var update = UpdateHouse.newBuilder().setVersion(Etags.parse("etag", in.getEtag(), violations));
     for (var given : in.getTranslationsList()) {
       var field = "translations[" + update.getTranslationsCount() + "].";
       var original =

@@ -103,7 +103,8 @@ public final class WebhookGrpcService {
     var endpoint = in.getWebhookEndpoint();
     var command =
         commandFor("webhook_endpoint.name", endpoint.getName(), call.fields())
-            .setUpdate(WebhookMapper.parse(endpoint, poster.rule(), call.fields()));
+            .setUpdate(WebhookMapper.parse(endpoint, poster.rule(), call.fields()))
+            .setEtag(call.etag(in.getEtag(), call.directory().replica()));
     return apply(writer(call, in), command);
   }
 

@@ -6,6 +6,7 @@ import dev.usher.api.webhook.v1.WebhookGroupStatus;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.proto.WebhookTarget;
 import dev.usher.grpc.Violations;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.text.Characters;
 import dev.usher.webhook.AddressRule;
 import dev.usher.webhook.WebhookMessage;
@@ -57,6 +58,7 @@ final class WebhookMapper {
             .setUri(row.getTarget().getUri())
             .setDisplayName(row.getTarget().getDisplayName())
             .addAllTypes(row.getTarget().getTypesList())
+            .setEtag(ContentEtag.of(row.getTarget()))
             .setState(state(row, groups))
             .setCreateTime(Timestamps.fromMillis(row.getCreateTimeMillis()));
     if (nowMs < row.getOldSecretExpireMillis()) {

@@ -17,6 +17,7 @@ import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.VatTotal;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.LedgerEvent;
@@ -86,6 +87,7 @@ public final class LedgerMapper {
             .setSeller(seller(document.seller()))
             .setBuyerDisplayName(document.buyer().getDisplayName())
             .setBuyerPostalAddress(document.buyer().getPostalAddress())
+            .setEtag(ContentEtag.of(document.buyer()))
             .setTaxExemption(document.taxExemption())
             .setEvent(event(document.event(), document.zone()))
             .setBooking(ResourceNames.booking(document.event().getEventId(), record.getBookingId()))

@@ -102,6 +102,7 @@ final class ReceiptRpcHandler {
     var buyer = parseBuyer(in, call.fields()).setEventId(name.eventId()).setBookingId(name.id());
     call.checkWithRequestId();
     ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(call.directory().replica()));
+    buyer.setEtag(call.etag(in.getEtag(), call.directory().replica()));
     return call.read(name.eventId(), view -> bookingOf(view, name.eventId(), name.id(), call))
         .thenCompose(
             found -> {

@@ -214,6 +214,7 @@ final class AuthGrpcService {
     var roles = roles(in.getUser().getRolesList(), "user.roles", call.fields());
     call.checkWithRequestId();
     var key = call.requestKey();
+    var etag = call.etag(in.getEtag(), call.directory().replica());
     boolean needsProof =
         in.getFoundByEmail() && paths.contains("roles") && !roles.equals(Set.of(Role.CUSTOMER));
     return (needsProof ? requireProved(userId, call) : CompletableFuture.completedStage(null))
@@ -227,6 +228,7 @@ final class AuthGrpcService {
                             Optional.of(roles).filter(any -> paths.contains("roles")),
                             Optional.of(in.getUser().getDisabled())
                                 .filter(any -> paths.contains("disabled")),
+                            etag,
                             key,
                             call.timeout(),
                             replyTo),

@@ -2,6 +2,7 @@ package dev.usher.seats.hold;
 
 import com.google.protobuf.ByteString;
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView.SeatBlock;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.core.EventTable;
@@ -83,6 +84,7 @@ public final class BlockHandler {
         checkOpen(event, timeMs)
             .or(() -> checkLabel(event, command.getLabel(), isEmpty(selection)))
             .or(() -> checkNotReserved(command.getLabel()))
+            .or(() -> checkEtag(command))
             .or(() -> checkReleaseTime(command.getReleaseTimeMillis(), timeMs))
             .or(() -> check(event, selection))
             .or(() -> checkAvailable(index, event, command.getLabel(), selection));
@@ -323,6 +325,21 @@ public final class BlockHandler {
                 name,
                 "limit",
                 Integer.toString(limit)));
+  }
+
+  private Optional<Refusal> checkEtag(BlockSeats command) {
+    var current =
+        blocks
+            .find(new ResourceKey(command.getEventId(), command.getLabel()))
+            .map(row -> SeatBlock.etag(row.getReleaseTimeMillis()));
+    return ContentEtag.isStale(command.getEtag(), current.orElse(""))
+        ? Optional.of(
+            SeatResults.refusal(
+                ErrorReason.ETAG_MISMATCH,
+                ContentEtag.mismatch("The block"),
+                "name",
+                SeatResourceName.event(command.getEventId())))
+        : Optional.empty();
   }
 
   private static Optional<Refusal> checkNotReserved(String label) {

@@ -1,6 +1,7 @@
 package dev.usher.seats.promo;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.PromoCodeRecord;
@@ -28,6 +29,10 @@ public final class PromoCodeRules {
   public static int left(PromoCodeStatus status) {
     int limit = status.getCode().getTicketLimit();
     return limit == 0 ? Integer.MAX_VALUE : limit - uses(status);
+  }
+
+  public static String etag(PromoCodeRecord code) {
+    return ContentEtag.of(code.toBuilder().clearSoldCount().build());
   }
 
   public static int uses(PromoCodeStatus status) {

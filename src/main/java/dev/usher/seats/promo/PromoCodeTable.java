@@ -3,6 +3,7 @@ package dev.usher.seats.promo;
 import static dev.usher.seats.promo.PromoCodeRules.refusal;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.PromoCodeRecord;
 import dev.usher.seats.proto.PromoCodeStatus;
@@ -106,6 +107,15 @@ public final class PromoCodeTable {
   public SeatResult set(long index, long timeMs, SetPromoCode command) {
     var eventId = command.getCode().getEventId();
     var before = find(eventId, command.getCode().getTerms().getKey());
+    if (before.isPresent()
+        && ContentEtag.isStale(command.getEtag(), PromoCodeRules.etag(before.get().getCode()))) {
+      return refused(
+          refusal(
+              ErrorReason.ETAG_MISMATCH,
+              ContentEtag.mismatch("The promo code"),
+              "name",
+              nameOfAll(eventId)));
+    }
     var changed =
         command.getCode().toBuilder()
             .setSoldCount(before.map(old -> old.getCode().getSoldCount()).orElse(0));

@@ -29,6 +29,7 @@ import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.proto.WishTerms;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,14 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public List<SeatBlock> blocks(String eventId) {
     return core.events().find(eventId).map(modules.hold.blocks()::views).orElse(List.of());
+  }
+
+  @Override
+  public BitSet seatsOfBlock(String eventId, String label) {
+    return core.events()
+        .find(eventId)
+        .map(event -> event.seats().seatsOfBlock(label))
+        .orElseGet(BitSet::new);
   }
 
   @Override

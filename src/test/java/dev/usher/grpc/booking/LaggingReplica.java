@@ -32,6 +32,7 @@ import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.proto.WishTerms;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,6 +98,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public List<SeatBlock> blocks(String eventId) {
       return now.blocks(eventId);
+    }
+
+    @Override
+    public BitSet seatsOfBlock(String eventId, String label) {
+      return now.seatsOfBlock(eventId, label);
     }
 
     @Override
