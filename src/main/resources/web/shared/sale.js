@@ -26,6 +26,9 @@ export class Sale {
   /** The different prices, the dearest first: `{ amount, categories, isForAll }`. */
   prices = [];
   states = new Uint8Array();
+  /** Called when the event's plan was corrected. This object then changes no more, since its indexes are out of date. */
+  onNewPlan = () => location.reload();
+  #planName = '';
   #revision = '0';
   #early = [];
   /** The last argument of `open`, and those of its seats that have not changed since. */
@@ -56,6 +59,14 @@ export class Sale {
 
   #watch(onSnapshot, onFailure) {
     const onMessage = (message) => {
+      this.#planName ||= message.map?.seatingPlan ?? '';
+      if (isOutdated) return;
+      if (message.map && message.map.seatingPlan !== this.#planName) {
+        isOutdated = true;
+        this.close();
+        this.onNewPlan();
+        return;
+      }
       this.#revision = message.revision ?? this.#revision;
       if (this.plan) this.#apply(message);
       else if (message.map && !hasSnapshot) onSnapshot(message.map);
@@ -63,6 +74,7 @@ export class Sale {
       hasSnapshot ||= Boolean(message.map);
     };
     let hasSnapshot = false;
+    let isOutdated = false;
     let polledMs = 0;
     const poll = async () => {
       if (Date.now() - polledMs < POLL_MS) return;

@@ -6,12 +6,16 @@ import { dateAndTime, translated } from '../shared/words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
-/** @param {string} name the event's */
-export function useSale(name) {
+/**
+ * @param {string} name the event's
+ * @param {{ hasMap?: boolean }} [options] with a map, a corrected plan is loaded at once; other pages keep what was typed
+ */
+export function useSale(name, { hasMap = false } = {}) {
   const saleRef = useRef(/** @type {Sale | null} */ (null));
   const loaded = useLoaded(() => {
     saleRef.current?.close();
     saleRef.current = new Sale(name);
+    saleRef.current.onNewPlan = () => hasMap && loaded.reload();
     return saleRef.current.ready;
   }, [name]);
   useEffect(() => () => saleRef.current?.close(), []);

@@ -28,7 +28,7 @@ import { describeSeats, isFree, price, sum, translated, w } from '../shared/word
 const DEFAULT_LIMIT = 10;
 
 export function EventPage({ id }) {
-  const { value: sale, error, reload } = useSale(`events/${id}`);
+  const { value: sale, error, reload } = useSale(`events/${id}`, { hasMap: true });
   const promo = usePromo(`events/${id}`, sale);
   if (['not_found', 'invalid_argument'].includes(error?.code)) return html`<${NotFound} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;

@@ -3,6 +3,7 @@ package dev.usher.document;
 import dev.usher.directory.HouseTranslations;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -38,7 +39,6 @@ public record BookingPapers(
   /**
    * What the seat group knows.
    *
-   * @param seats by id, of every ticket that was sold
    * @param records the booking's in the ledger, oldest first
    * @param series the group's current series of receipts
    * @param timeMs log time of the read
@@ -47,7 +47,7 @@ public record BookingPapers(
   public record Stored(
       EventRecord event,
       BookingRecord booking,
-      Map<String, PlanSeat> seats,
+      PlanHistory seats,
       List<LedgerRecord> records,
       String series,
       long timeMs,
@@ -145,8 +145,19 @@ public record BookingPapers(
   }
 
   public PlanSeat seat(String seatId) {
-    return Objects.requireNonNullElseGet(
-        stored.seats().get(seatId), () -> PlanSeat.newBuilder().setNumber(seatId).build());
+    return seatAt(Long.MAX_VALUE, seatId);
+  }
+
+  private PlanSeat seatAt(long revision, String seatId) {
+    return stored
+        .seats()
+        .at(stored.event(), revision, seatId)
+        .orElseGet(() -> PlanSeat.newBuilder().setNumber(seatId).build());
+  }
+
+  /** As it was called after a log entry. */
+  public String seatNameAt(long revision, String seatId) {
+    return new SeatWording(words, seatAt(revision, seatId)).name();
   }
 
   public List<SeatPart> seatParts(String seatId) {

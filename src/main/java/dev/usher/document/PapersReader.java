@@ -6,10 +6,8 @@ import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.PlanSeat;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,21 +35,11 @@ public record PapersReader(
     if (event == null || booking == null || booking.getLinesCount() == 0) {
       return Optional.empty();
     }
-    var plan = view.seatMap(eventId).flatMap(map -> view.seatingPlan(map.planId())).orElseThrow();
-    var seats = new HashMap<String, PlanSeat>();
-    var seatIds = new ArrayList<String>();
-    booking.getLinesList().forEach(line -> seatIds.add(line.getSeatId()));
-    // The receipt has the seats as they were sold.
-    booking.getIssuesList().forEach(issue -> seatIds.addAll(issue.getPreviousSeatIdsList()));
-    for (var seatId : seatIds) {
-      view.seat(eventId, seatId)
-          .ifPresent(seat -> seats.put(seat.seatId(), plan.getSeats(seat.position())));
-    }
     return Optional.of(
         new BookingPapers.Stored(
             event.row(),
             booking,
-            seats,
+            view.planOfEvent(eventId).orElseThrow().history(),
             view.ledger().ofBooking(eventId, bookingId),
             view.ledger().lastReceipt().getSeries(),
             view.timeMs(),

@@ -90,6 +90,10 @@ public enum ErrorReason {
   EVENT_CLOSED(Code.FAILED_PRECONDITION),
   /** The event has or had bookings or holds, or the venue has events; name. */
   RESOURCE_IN_USE(Code.FAILED_PRECONDITION),
+  /** Metadata: {@code name} of the event, and {@code seats}. */
+  SEAT_IN_USE(Code.FAILED_PRECONDITION),
+  /** Metadata: {@code name} of the event, {@code category} and {@code currency}. */
+  CATEGORY_NOT_PRICED(Code.FAILED_PRECONDITION),
   /** Too late to hold or book seats of the event; name. */
   SALE_ENDED(Code.FAILED_PRECONDITION),
   /** Too late to cancel bookings of the event; name. */

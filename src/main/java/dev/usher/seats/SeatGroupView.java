@@ -11,6 +11,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
@@ -57,6 +58,12 @@ public interface SeatGroupView {
 
   /** The plan that new events at this venue copy. */
   Optional<Plan> plan(String venueId);
+
+  /** The same with its look-ups. */
+  Optional<SeatPlan> planOfVenue(String venueId);
+
+  /** Why the correction of an event's plan would be refused. */
+  Optional<Refusal> previewCorrection(CorrectPlan command);
 
   Optional<Event> event(String eventId);
 
@@ -236,7 +243,7 @@ public interface SeatGroupView {
    * call has all changes since {@code afterRevision}, if there are any. Runs on the state machine's
    * thread: the consumer must not block.
    *
-   * @return empty when there is no such event
+   * @return empty when there is no such event, or its plan was corrected after that revision
    */
   Optional<Subscription> watch(String eventId, long afterRevision, Consumer<SeatChanges> consumer);
 
@@ -254,12 +261,18 @@ public interface SeatGroupView {
    * Changes of an event's seats up to a revision.
    *
    * @param seats the current state of each changed seat, at most once each
-   * @param isEventDeleted then this is the last call of the watch
+   * @param end unless NONE, this is the last call of the watch
    */
-  record SeatChanges(long revision, List<Seat> seats, boolean isEventDeleted) {
+  record SeatChanges(long revision, List<Seat> seats, WatchEnd end) {
     public SeatChanges(long revision, List<Seat> seats) {
-      this(revision, seats, false);
+      this(revision, seats, WatchEnd.NONE);
     }
+  }
+
+  enum WatchEnd {
+    NONE,
+    EVENT_DELETED,
+    PLAN_CORRECTED
   }
 
   /** The kinds of settlement that can be pending for a booking. */
@@ -323,7 +336,7 @@ public interface SeatGroupView {
   /**
    * Seats that are not free, by position in the plan.
    *
-   * @param planId derived from the content of the plan, which never changes
+   * @param planId derived from the content of the plan
    */
   record SeatMap(String planId, BitSet held, BitSet booked) {}
 

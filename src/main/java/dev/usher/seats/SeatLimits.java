@@ -72,6 +72,9 @@ public final class SeatLimits {
   /** Of one event, with the first. */
   public static final int MAX_PRICE_LISTS = 100;
 
+  /** Of one event. */
+  public static final int MAX_PLAN_CORRECTIONS = 100;
+
   /** Kinds of ticket in a price list, besides the full-price one. */
   public static final int MAX_OTHER_KINDS = 9;
 

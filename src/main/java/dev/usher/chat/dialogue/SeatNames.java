@@ -28,8 +28,9 @@ record SeatNames(ReplyFormatter formatter) {
   }
 
   private static PlanSeat seat(SeatPlan plan, String seatId) {
-    var position = plan.position(seatId);
-    return position == null ? PlanSeat.newBuilder().setNumber(seatId).build() : plan.seat(position);
+    return plan.history()
+        .latest(seatId)
+        .orElseGet(() -> PlanSeat.newBuilder().setNumber(seatId).build());
   }
 
   private String ofRow(List<PlanSeat> seats) {

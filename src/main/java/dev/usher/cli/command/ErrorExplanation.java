@@ -38,6 +38,10 @@ public record ErrorExplanation(
           Map.entry(
               "RESOURCE_IN_USE", "Cancel the event instead, or delete the venue's events first"),
           Map.entry(
+              "SEAT_IN_USE",
+              "Move the ticket first (usher ticket move), or wait until the hold has ended"),
+          Map.entry("CATEGORY_NOT_PRICED", "Add --price CATEGORY=AMOUNT"),
+          Map.entry(
               "ETAG_MISMATCH", "Somebody changed it meanwhile. Check it and repeat the command"),
           Map.entry("HOLD_MAX_TTL", "Try a shorter time: --minutes N"),
           Map.entry("HOLD_PAYING", "Finish or cancel its payment first: usher bookings"),

@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetVenuePlanRequest;
+import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
@@ -54,6 +55,10 @@ public final class SeatLookup {
         client.call(
             CatalogServiceGrpc.getGetVenuePlanMethod(),
             GetVenuePlanRequest.newBuilder().setName(venue).build());
+    return ofPlan(client, venue, plan);
+  }
+
+  public static SeatLookup ofPlan(UsherClient client, String venue, SeatingPlan plan) {
     var lookup = new SeatLookup(client, venue);
     lookup.words =
         new SeatWords(
@@ -298,7 +303,7 @@ public final class SeatLookup {
     return words;
   }
 
-  /** A plan never changes, so any node's copy will do once it has the event. */
+  /** Ids never change, so any node's copy will do once it has the event. */
   private Optional<List<Seat>> read(boolean stale) {
     try {
       return Optional.of(PageFetcher.seats(client, event, stale));

@@ -55,6 +55,7 @@ public final class CatalogCommands {
         "Import, change and delete venues.",
         importVenue,
         new VenueCommands.Update(),
+        new CorrectPlanCommand(),
         new VenueCommands.Delete());
   }
 }

@@ -62,7 +62,7 @@ final class VenueCommands {
   @Command(
       name = "update",
       header = "Change the texts, the time zone or the best seat of a venue.",
-      description = {"", "Its events show the change too. A seating plan cannot be changed."},
+      description = {"", "Its events show the change too. For its seats: usher venue correct."},
       footer = {"", "Example:", "  usher venue update playhouse --zone Europe/Amsterdam"})
   static final class Update extends ApiCommand {
     @Parameters(paramLabel = "VENUE", description = "Venue, for example playhouse.")

@@ -57,7 +57,10 @@ final class ReceiptPages {
     rule();
     for (var line : receipt.lines()) {
       var kind = papers.kind(line.getKindDisplayName());
-      item(papers.seatName(line.getSeatId()) + " · " + kind, line.getTicket(), PLAIN);
+      item(
+          papers.seatNameAt(receipt.record().getRevision(), line.getSeatId()) + " · " + kind,
+          line.getTicket(),
+          PLAIN);
       if (line.getDiscountMinor() > 0) {
         var discount = money(line.getDiscountMinor());
         row(words.say("receipt.discount", discount, line.getPromoSpelling()), "", "", SMALL);

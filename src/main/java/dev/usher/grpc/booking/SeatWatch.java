@@ -11,6 +11,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatChanges;
 import dev.usher.seats.SeatGroupView.Subscription;
+import dev.usher.seats.SeatGroupView.WatchEnd;
 import dev.usher.seats.SeatLimits;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -168,7 +169,11 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
 
     /** Called on the state machine's thread; never blocks. */
     private void offer(SeatChanges changes) {
-      if (changes.isEventDeleted()) {
+      if (changes.end() == WatchEnd.PLAN_CORRECTED) {
+        failed.invoke(startAnew("The seating plan was corrected.", changes.revision()));
+        return;
+      }
+      if (changes.end() == WatchEnd.EVENT_DELETED) {
         failed.invoke(ApiErrors.notFound(ResourceNames.event(watchStart.eventId())));
         return;
       }
@@ -194,11 +199,9 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
             failStage(ApiErrors.notFound(ResourceNames.event(watchStart.eventId())));
         case WatchStart.Compacted compacted ->
             failStage(
-                ApiErrors.of(
-                    ErrorReason.REVISION_COMPACTED,
-                    "The changes after start_revision are no longer available. Watch again without"
-                        + " start_revision.",
-                    Map.of("revision", Long.toString(compacted.revision()))));
+                startAnew(
+                    "The changes after start_revision are no longer available.",
+                    compacted.revision()));
         case WatchStart.Behind behind ->
             failStage(
                 ApiErrors.invalidField(
@@ -206,6 +209,13 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
                     "start_revision",
                     "is after the latest revision, " + behind.revision()));
       }
+    }
+
+    private static RuntimeException startAnew(String why, long revision) {
+      return ApiErrors.of(
+          ErrorReason.REVISION_COMPACTED,
+          why + " Watch again without start_revision.",
+          Map.of("revision", Long.toString(revision)));
     }
 
     private void failed(Throwable failure) {

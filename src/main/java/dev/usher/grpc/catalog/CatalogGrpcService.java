@@ -24,6 +24,7 @@ public final class CatalogGrpcService {
     rpcs.expensive(CatalogServiceGrpc.getGetVenuePlanMethod(), venues::plan);
     rpcs.unary(CatalogServiceGrpc.getListVenuesMethod(), venues::list);
     rpcs.unary(CatalogServiceGrpc.getUpdateVenueMethod(), venues::update);
+    rpcs.unary(CatalogServiceGrpc.getCorrectVenuePlanMethod(), new PlanRpcHandler(clock)::correct);
     rpcs.unary(CatalogServiceGrpc.getDeleteVenueMethod(), venues::delete);
     rpcs.expensive(CatalogServiceGrpc.getGetSeatingPlanMethod(), venues::getSeatingPlan);
     rpcs.unary(CatalogServiceGrpc.getCreateEventMethod(), events::create);

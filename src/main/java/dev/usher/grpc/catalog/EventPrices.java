@@ -24,10 +24,13 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Converts between the public Event and a price list: prices, kinds of ticket, fee and VAT. Each
@@ -73,6 +76,17 @@ record EventPrices(PriceUpdate update) {
             .setValues(list)
             .setCurrency(parser.currency)
             .build());
+  }
+
+  /** Prices in any currencies, by currency. */
+  static Map<String, List<PriceRecord>> byCurrency(List<CategoryPrice> in, Violations violations) {
+    var prices = new HashMap<String, List<PriceRecord>>();
+    in.stream()
+        .collect(Collectors.groupingBy(price -> price.getPrice().getCurrencyCode()))
+        .forEach(
+            (currency, own) ->
+                prices.put(currency, new FieldParser(violations).prices("prices", own)));
+    return prices;
   }
 
   /** With each category as the plan spells it. */

@@ -269,7 +269,10 @@ final class VenueRpcHandler {
             });
   }
 
-  /** A plan never changes, so a lagging replica is as good as any, unless the plan is new. */
+  /**
+   * The name stands for the content, so a lagging replica is as good as any, unless the plan is
+   * new.
+   */
   CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, CallContext call) {
     var planId = ResourceNames.parse(in.getName(), "seatingPlans", "name", call.fields());
     call.check();

@@ -15,6 +15,7 @@ import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.plan.PlanCorrections;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,9 +149,17 @@ final class TicketListRpcHandler {
     if (last == from.number()) {
       return from;
     }
+    var records =
+        read(head, view -> view.ledger().range(from.number() + 1, last))
+            .filter(record -> record.getEvent().getEventId().equals(head.mapper().eventId()))
+            .toList();
+    if (records.stream()
+        .anyMatch(
+            record -> record.getChange().getFieldsList().contains(PlanCorrections.NAMES_FIELD))) {
+      return new Position(head.series(), head.lastNumber(), true, "");
+    }
     var firstChanges = new LinkedHashMap<String, Long>();
-    read(head, view -> view.ledger().range(from.number() + 1, last))
-        .filter(record -> record.getEvent().getEventId().equals(head.mapper().eventId()))
+    records.stream()
         .filter(record -> !record.getBookingId().isEmpty())
         .forEachOrdered(
             record -> firstChanges.putIfAbsent(record.getBookingId(), record.getNumber()));

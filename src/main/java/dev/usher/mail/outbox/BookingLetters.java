@@ -69,6 +69,7 @@ final class BookingLetters {
       case KIND_MOVED -> moved(job.getPreviousStartTimeMillis());
       case KIND_CANCELLED -> papers.stored().isReceived() ? cancelledForFriend() : cancelled();
       case KIND_MESSAGE -> notice.map(this::message);
+      case KIND_RENAMED -> renamed(job.getRevision());
       case KIND_SEAT_MOVE -> newCodes("seat-move", "");
       case KIND_TRANSFER ->
           newCodes("transfer", otherParty.isEmpty() ? "" : words.say("transfer.from", otherParty));
@@ -150,6 +151,33 @@ final class BookingLetters {
                     validTickets(words.say("refund.valid")),
                     number()))
             .paragraph(words.say("sent.note")));
+  }
+
+  private Optional<Letter> renamed(long revision) {
+    var stored = papers.stored();
+    var names =
+        TicketHolders.seatsOf(papers.booking(), stored.readerId()).stream()
+            .filter(id -> stored.seats().wasRenamed(stored.event(), revision, id))
+            .map(
+                id ->
+                    new Fact(
+                        papers.seatName(id),
+                        words.say("renamed.before", papers.seatNameAt(revision - 1, id))))
+            .toList();
+    if (names.isEmpty()
+        || !BookingStatus.hasSeats(papers.booking())
+        || stored.event().hasCancellation()) {
+      return Optional.empty();
+    }
+    boolean hasTickets = !papers.tickets().isEmpty();
+    var letter =
+        begin("renamed")
+            .paragraph(words.count("renamed.text", names.size()))
+            .facts(names)
+            .paragraph(hasTickets ? words.say("renamed.tickets") : "")
+            .button(words.say(hasTickets ? "tickets.button" : "booking.button"), link)
+            .facts(List.of(when(), where(), number()));
+    return Optional.of(hasTickets ? withTickets(letter, List.of()) : letter);
   }
 
   private Letter withdrawn() {

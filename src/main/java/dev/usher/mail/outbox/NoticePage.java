@@ -10,6 +10,7 @@ import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.WishRecord;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -52,6 +53,7 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
     boolean goesOn =
         withWishes
             && job.getKind() != MailJob.Kind.KIND_MESSAGE
+            && job.getKind() != MailJob.Kind.KIND_RENAMED
             && !view.waitlist().ofEvent(job.getEventId(), 0, 1).isEmpty();
     return ofBookings(view, notice, goesOn ? wishPosition(0) : "");
   }
@@ -70,7 +72,7 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
     var jobs = new TreeMap<String, MailJob>();
     for (var booking : bookings) {
       if (MailRules.concerns(notice, booking)) {
-        for (int issue : MailRules.readers(booking)) {
+        for (int issue : readers(view, job, booking)) {
           jobs.put(
               position(booking, issue),
               job.toBuilder().setBookingId(booking.getBookingId()).setIssue(issue).build());
@@ -80,6 +82,19 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
     var last =
         bookings.size() < SIZE ? end : position(bookings.getLast(), TicketHolders.MAX_ISSUES + 1);
     return new NoticePage(job.getRevision(), after, last, jobs);
+  }
+
+  private static List<Integer> readers(SeatGroupView view, MailJob job, BookingRecord booking) {
+    if (job.getKind() != MailJob.Kind.KIND_RENAMED) {
+      return MailRules.readers(booking);
+    }
+    var event = view.event(job.getEventId()).orElseThrow().row();
+    var seats = view.planOfEvent(job.getEventId()).orElseThrow().history();
+    return booking.getSeatIdsList().stream()
+        .filter(id -> seats.wasRenamed(event, job.getRevision(), id))
+        .map(id -> TicketHolders.issueTo(booking, TicketHolders.holderOf(booking, id)))
+        .distinct()
+        .toList();
   }
 
   private static NoticePage ofWishes(SeatGroupView view, MailNotice notice) {

@@ -123,7 +123,7 @@ final class CatalogDeleteHandler {
     return SeatResults.done();
   }
 
-  private void removeIfUnused(Plan plan) {
+  void removeIfUnused(Plan plan) {
     if (!venues.hasPlan(plan)
         && events.all().stream().noneMatch(event -> event.plan().definition().equals(plan))) {
       plans.remove(plan);

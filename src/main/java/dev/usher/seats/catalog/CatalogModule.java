@@ -2,15 +2,24 @@ package dev.usher.seats.catalog;
 
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.hold.BlockHandler;
 import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.AttemptTable;
 
 /** Venues, and the creation and change of events. */
-public record CatalogModule(VenueTable venues, EventUpdateHandler updates, PictureTable pictures) {
+public record CatalogModule(
+    VenueTable venues,
+    EventUpdateHandler updates,
+    PictureTable pictures,
+    PlanCorrectionHandler corrections) {
   public static CatalogModule declare(
-      SeatCore core, EntryHandlers on, AttemptTable attempts, PromoCodeTable codes) {
+      SeatCore core,
+      EntryHandlers on,
+      AttemptTable attempts,
+      PromoCodeTable codes,
+      BlockHandler blocks) {
     var events = core.events();
     var venues = new VenueTable(core.plans(), core.tables());
     var updates = new EventUpdateHandler(events, core.ledger());
@@ -48,6 +57,15 @@ public record CatalogModule(VenueTable venues, EventUpdateHandler updates, Pictu
     on.command(
         CommandCase.DELETE_EVENT,
         (index, timeMs, command) -> deletions.deleteEvent(index, command.getDeleteEvent()));
-    return new CatalogModule(venues, updates, pictures);
+    var corrections =
+        new PlanCorrectionHandler(events, venues, updates, deletions, attempts, blocks);
+    on.command(
+        CommandCase.CORRECT_EVENT_PLAN,
+        SeatCommand::getCorrectEventPlan,
+        corrections::correctEvent);
+    on.command(
+        CommandCase.CORRECT_VENUE_PLAN,
+        (index, timeMs, command) -> corrections.correctVenue(index, command.getCorrectVenuePlan()));
+    return new CatalogModule(venues, updates, pictures, corrections);
   }
 }

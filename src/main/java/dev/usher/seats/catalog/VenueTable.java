@@ -96,6 +96,17 @@ public final class VenueTable {
     return SeatResults.done();
   }
 
+  /** The venue must exist. */
+  void setPlan(long index, String venueId, Plan plan) {
+    var row = venues.get(venueId).toBuilder().setRevision(index);
+    row.getVenueBuilder().setPlan(plan);
+    putWithSharedPlan(row.build());
+  }
+
+  public Optional<SeatPlan> sharedPlan(String venueId) {
+    return plan(venueId).map(plans::share);
+  }
+
   /** Does nothing if the venue is deleted. */
   SeatResult use(long index, UseVenue command) {
     venues

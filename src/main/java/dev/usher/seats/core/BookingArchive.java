@@ -250,10 +250,10 @@ public final class BookingArchive {
 
   /** The archived booking to which a seat was sold last. It misses a ticket moved there since. */
   public Optional<Sold> holderOf(EventTable.LiveEvent event, String seatId) {
-    int position = event.plan().requirePosition(seatId);
+    int serial = event.plan().history().serial(seatId);
     return read(
-            bySeat.find(seatHash(event.id(), position)),
-            booking -> booking.getSeatsList().contains(position))
+            bySeat.find(seatHash(event.id(), serial)),
+            booking -> booking.getSeatsList().contains(serial))
         .filter(sold -> sold.booking().getEventId().equals(event.id()))
         .max(Comparator.comparingLong(Sold::soldRevision));
   }
@@ -429,7 +429,7 @@ public final class BookingArchive {
             throw new IllegalStateException(
                 SeatResourceName.booking(sold.key()) + " cannot be archived: " + booking);
       }
-      booking.getSeatIdsList().forEach(id -> archived.addSeats(event.plan().requirePosition(id)));
+      booking.getSeatIdsList().forEach(id -> archived.addSeats(event.plan().history().serial(id)));
       if (!hasLinesAsSold(event, booking)) {
         archived.addAllLines(booking.getLinesList());
       }
@@ -499,8 +499,8 @@ public final class BookingArchive {
         booking.setHoldId(decodeId(archived.getHoldId()));
       }
 
-      for (int position : archived.getSeatsList()) {
-        booking.addSeatIds(event.plan().seat(position).getSeatId());
+      for (int serial : archived.getSeatsList()) {
+        booking.addSeatIds(event.plan().history().seatId(serial));
       }
       if (archived.getInLedger() && archived.getLinesCount() == 0) {
         booking.addAllLines(Bookkeeper.linesAsSold(event, booking));

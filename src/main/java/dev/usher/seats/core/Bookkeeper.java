@@ -129,15 +129,11 @@ public final class Bookkeeper {
       var seatId = booking.getSeatIds(i);
       var kindId = booking.getKindIdsCount() == 0 ? "" : booking.getKindIds(i);
       var price =
-          TicketPrice.of(prices, categoryOf(event, seatId), kindId)
+          TicketPrice.of(prices, event.categoryOf(seatId, booking.getPriceList()), kindId)
               .orElseThrow(() -> new IllegalStateException("no price for " + booking));
       lines.add(TicketLines.sold(seatId, price));
     }
     return lines;
-  }
-
-  public static String categoryOf(EventTable.LiveEvent event, String seatId) {
-    return event.plan().seat(event.plan().requirePosition(seatId)).getCategory();
   }
 
   /**
@@ -279,7 +275,10 @@ public final class Bookkeeper {
         .map(
             line ->
                 TicketLines.sale(
-                    line, categoryOf(events.get(booking.getEventId()), line.getSeatId())))
+                    line,
+                    events
+                        .get(booking.getEventId())
+                        .categoryOf(line.getSeatId(), booking.getPriceList())))
         .map(line -> line.toBuilder().setPromoSpelling(booking.getPromoSpelling()).build())
         .toList();
   }

@@ -6,6 +6,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.WatchEnd;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
@@ -16,6 +17,7 @@ import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.EventState;
 import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.PlanCorrectionRecord;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PromoTerms;
@@ -157,6 +159,19 @@ public final class EventTable {
     }
   }
 
+  /** Gives an event a checked plan with one more step of history, and a price list that fits it. */
+  public void replan(long index, LiveEvent event, Plan plan, PriceList prices) {
+    watches.end(event.id(), index, WatchEnd.PLAN_CORRECTED);
+    event.plan = plans.share(plan);
+    event.seats = event.seats.in(event.plan, index);
+    var correction =
+        PlanCorrectionRecord.newBuilder().setRevision(index).setPriceList(prices.getNumber());
+    put(index, event.row.toBuilder().addPlanCorrections(correction).build());
+    if (prices.getNumber() != event.priceList().getNumber()) {
+      reprice(index, event, prices);
+    }
+  }
+
   /** Nothing may refer to the event. */
   public void remove(long index, LiveEvent event) {
     priceLists.removeAll(event);
@@ -164,14 +179,16 @@ public final class EventTable {
     if (!event.isArchived) {
       archiveQueue.remove(event.archiveMs, event.id());
     }
-    watches.end(event.id(), index);
+    watches.end(event.id(), index, WatchEnd.EVENT_DELETED);
   }
 
   /** After a restore that has taken this replica from one revision to another. */
-  public void endWatchesOfDeleted(long fromRevision, long toRevision) {
+  public void endOutdatedWatches(long fromRevision, long toRevision) {
     for (var eventId : watches.watchedEvents()) {
       if (find(eventId).filter(e -> e.row.getCreateRevision() <= fromRevision).isEmpty()) {
-        watches.end(eventId, toRevision);
+        watches.end(eventId, toRevision, WatchEnd.EVENT_DELETED);
+      } else if (get(eventId).planRevision() > fromRevision) {
+        watches.end(eventId, toRevision, WatchEnd.PLAN_CORRECTED);
       }
     }
   }
@@ -375,9 +392,9 @@ public final class EventTable {
     /** The first one, without the plan. Recognizes a repeated create. */
     private final CreateEvent definition;
 
-    private final SeatPlan plan;
+    private SeatPlan plan;
     private final List<PriceList> priceLists = new ArrayList<>(1);
-    private final SeatInventory seats;
+    private SeatInventory seats;
     private final BooleanSupplier neverEnds;
     private EventRecord row;
     private boolean isArchived;
@@ -432,6 +449,23 @@ public final class EventTable {
       return plan;
     }
 
+    /** Log index of the last correction of the plan; 0 if it had none. */
+    public long planRevision() {
+      return row.getPlanCorrectionsCount() == 0
+          ? 0
+          : row.getPlanCorrectionsList().getLast().getRevision();
+    }
+
+    /**
+     * The category in which a hold or booking with this price list has the seat. It never changes,
+     * so neither does a price, and a return undoes its sale in every report.
+     */
+    public String categoryOf(String seatId, int priceList) {
+      return plan.history()
+          .category(row, priceList, seatId)
+          .orElseThrow(() -> new IllegalStateException("no seat " + seatId));
+    }
+
     /** Whether its archiving has begun, or is due. */
     public boolean isPastArchiveTime(long timeMs) {
       return isArchived || timeMs >= usualArchiveMs();
@@ -439,7 +473,7 @@ public final class EventTable {
 
     boolean isDefinedBy(CreateEvent command, boolean ignoresVenueDetails) {
       var other = command.toBuilder().clearPlan().build();
-      return plan.definition().equals(command.getPlan())
+      return (planRevision() > 0 || plan.definition().equals(command.getPlan()))
           && (ignoresVenueDetails
               ? EventRows.withoutVenueDetails(definition)
                   .equals(EventRows.withoutVenueDetails(other))

@@ -2,7 +2,6 @@ package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ledger.TicketLines;
-import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PriceList;
@@ -43,7 +42,7 @@ public sealed interface OrderPrice {
    * @param promo the default instance for none
    */
   static OrderPrice of(
-      SeatPlan plan,
+      EventTable.LiveEvent event,
       PriceList list,
       List<String> seatIds,
       List<String> kindIds,
@@ -57,7 +56,7 @@ public sealed interface OrderPrice {
     for (int i = 0; i < seatIds.size(); i++) {
       var seatId = seatIds.get(i);
       var kindId = kindIds.isEmpty() ? "" : kindIds.get(i);
-      var category = plan.seat(plan.requirePosition(seatId)).getCategory();
+      var category = event.categoryOf(seatId, list.getNumber());
       var price =
           TicketPrice.of(list, category, kindId)
               .filter(found -> byStaff || !found.kind().getStaffOnly());

@@ -53,6 +53,11 @@ public final class PriceListTable {
       return invalid(
           "prices", "must be in " + event.currency() + ": an event's currency cannot change");
     }
+    return checkNext(event, next, event.plan().definition().getCategoriesList());
+  }
+
+  /** Whether the event can get this list, for a plan with these categories. */
+  public Optional<Refusal> checkNext(LiveEvent event, PriceList next, List<String> categories) {
     if (next.getNumber() == event.priceList().getNumber()) {
       return Optional.empty();
     }
@@ -63,7 +68,7 @@ public final class PriceListTable {
               + SeatLimits.MAX_PRICE_LISTS
               + " price lists");
     }
-    var problem = check(next, event.plan().definition().getCategoriesList());
+    var problem = check(next, categories);
     return problem.isPresent() || rows.hasRoomFor(row(event, next, Long.MAX_VALUE))
         ? problem
         : Optional.of(SeatResults.groupFull("changed price lists", rows.size()));

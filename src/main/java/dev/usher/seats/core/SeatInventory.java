@@ -101,6 +101,36 @@ public final class SeatInventory {
     expand(revision);
   }
 
+  /** The same states, holders and blocks in a corrected plan. No removed seat may have a holder. */
+  SeatInventory in(SeatPlan corrected, long revision) {
+    var next =
+        new SeatInventory(
+            corrected, priceByCategory, revision, changed, followsPositions, bestSeatId);
+    var nextBlocks = new HashMap<String, BitSet>();
+    for (int to = 0; to < corrected.count(); to++) {
+      var seatId = corrected.seat(to).getSeatId();
+      var from = plan.position(seatId);
+      if (from == null) {
+        continue;
+      }
+      next.changedRevisions[to] = changedRevision(seatId);
+      if (hasHolder(from)) {
+        next.set(to, state(from), isCompact() ? NO_HOLDER : holders[from]);
+      }
+      if (!blockOf(from).isEmpty()) {
+        nextBlocks.computeIfAbsent(blockOf(from), label -> new BitSet()).set(to);
+      }
+    }
+    nextBlocks.forEach(next::replaceBlock);
+    next.repricedRevision = repricedRevision;
+    next.onFreed = onFreed;
+    return next;
+  }
+
+  public boolean hasHolder(int position) {
+    return !isFree(position) && !blocked.get(position);
+  }
+
   private void expand(long revision) {
     holders = new String[plan.count()];
     changedRevisions = new long[plan.count()];
@@ -222,13 +252,13 @@ public final class SeatInventory {
     return seatIds.stream().filter(id -> plan.position(id) == null).toList();
   }
 
-  /** Seats that are held or booked, or blocked unless staff ask. All ids must exist. */
+  /** Seats that are held or booked, or blocked unless staff ask, or removed. */
   public List<String> taken(List<String> seatIds, boolean byStaff) {
     return seatIds.stream()
         .filter(
             id -> {
-              int position = plan.requirePosition(id);
-              return !isFree(position) && !(byStaff && blocked.get(position));
+              var position = plan.position(id);
+              return position == null || (!isFree(position) && !(byStaff && blocked.get(position)));
             })
         .toList();
   }

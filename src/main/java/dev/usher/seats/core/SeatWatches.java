@@ -3,6 +3,7 @@ package dev.usher.seats.core;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatChanges;
 import dev.usher.seats.SeatGroupView.Subscription;
+import dev.usher.seats.SeatGroupView.WatchEnd;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,12 +36,12 @@ public final class SeatWatches {
     return Set.copyOf(watches.keySet());
   }
 
-  /** Tells the watches of a deleted event, and drops them. */
-  void end(String eventId, long revision) {
+  /** Tells the watches of an event why they end, and drops them. */
+  void end(String eventId, long revision, WatchEnd why) {
     changedPositions.remove(eventId);
     var ended = watches.remove(eventId);
     if (ended != null) {
-      ended.forEach(watch -> watch.deliver(new SeatChanges(revision, List.of(), true)));
+      ended.forEach(watch -> watch.deliver(new SeatChanges(revision, List.of(), why)));
     }
   }
 

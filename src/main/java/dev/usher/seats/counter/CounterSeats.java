@@ -87,8 +87,7 @@ final class CounterSeats {
   private static SeatResult price(
       EventTable.LiveEvent event, List<String> seatIds, List<String> kindIds) {
     var noPromo = PromoTerms.getDefaultInstance();
-    return switch (OrderPrice.of(
-        event.plan(), event.priceList(), seatIds, kindIds, true, noPromo)) {
+    return switch (OrderPrice.of(event, event.priceList(), seatIds, kindIds, true, noPromo)) {
       case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
       case OrderPrice.Priced online -> {
         var lines = online.lines().stream().map(CounterMoney::withoutFee).toList();

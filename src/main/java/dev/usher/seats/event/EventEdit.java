@@ -30,6 +30,7 @@ public final class EventEdit {
           "move_time",
           "picture_id",
           "room_id",
+          "plan_corrections",
           "cancellation");
 
   private static final Map<String, FieldDescriptor> EDITABLE =

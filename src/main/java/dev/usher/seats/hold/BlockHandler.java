@@ -204,6 +204,12 @@ public final class BlockHandler {
     return releases.nextMs().stream().filter(timeMs -> timeMs != NEVER).findFirst();
   }
 
+  /** Stores the positions that the seats of the blocks have in a corrected plan. */
+  public void followPlan(long index, LiveEvent event) {
+    rowsOf(event)
+        .forEach(row -> put(index, withSeats(row, event.seats().seatsOfBlock(row.getLabel()))));
+  }
+
   /** For an event that is being archived. */
   public void removeAll(long index, LiveEvent event) {
     rowsOf(event).forEach(row -> put(index, withSeats(row, new BitSet())));

@@ -65,8 +65,7 @@ public final class CompanionRule {
       EventTable.LiveEvent event, BookingRecord booking, List<String> returned) {
     var plan = event.plan();
     boolean returnsSpace =
-        returned.stream()
-            .anyMatch(id -> plan.companionSpaces().containsValue(plan.requirePosition(id)));
+        returned.stream().map(plan::position).anyMatch(plan.companionSpaces()::containsValue);
     if (!returnsSpace) {
       return Optional.empty();
     }

@@ -108,7 +108,7 @@ public final class HoldHandler {
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
       case SeatAssignment.Found(var seatIds) ->
           switch (OrderPrice.of(
-              event.get().plan(),
+              event.get(),
               event.get().priceList(),
               seatIds,
               command.getKindIdsList(),
@@ -161,7 +161,7 @@ public final class HoldHandler {
       }
     }
     return switch (OrderPrice.of(
-        event.plan(),
+        event,
         event.priceList(hold.getPriceList()),
         hold.getSeatIdsList(),
         command.getKindIdsList(),
@@ -360,12 +360,7 @@ public final class HoldHandler {
     var event = events.get(wish.getEventId());
     var price =
         OrderPrice.of(
-            event.plan(),
-            event.priceList(),
-            seatIds,
-            List.of(),
-            false,
-            PromoTerms.getDefaultInstance());
+            event, event.priceList(), seatIds, List.of(), false, PromoTerms.getDefaultInstance());
     var record =
         priced(HoldRecord.newBuilder(), (OrderPrice.Priced) price)
             .setEventId(event.id())

@@ -2,6 +2,7 @@ package dev.usher.seats.outbox;
 
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
@@ -97,6 +98,10 @@ public final class MailRules {
   public static Optional<MailNotice> notice(LedgerRecord record) {
     Optional<Kind> kind =
         switch (record.getType()) {
+          case TYPE_EVENT_CHANGED ->
+              record.getChange().getFieldsList().contains(PlanCorrections.NAMES_FIELD)
+                  ? Optional.of(Kind.KIND_RENAMED)
+                  : Optional.empty();
           case TYPE_EVENT_MOVED -> Optional.of(Kind.KIND_MOVED);
           case TYPE_EVENT_CANCELLED -> Optional.of(Kind.KIND_CANCELLED);
           default -> Optional.empty();

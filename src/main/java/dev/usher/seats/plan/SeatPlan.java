@@ -35,6 +35,7 @@ public final class SeatPlan {
   private final Bytes digest;
   private final String id;
   private final Map<String, Integer> positions;
+  private final PlanHistory history;
   private final SeatLayout layout;
   private final SeatPlanGeometry rows;
   private final Map<Integer, SeatPlanGeometry> rowsByBestSeat = new ConcurrentHashMap<>();
@@ -51,6 +52,7 @@ public final class SeatPlan {
     for (int i = 0; i < definition.getSeatsCount(); i++) {
       positions.put(definition.getSeats(i).getSeatId(), i);
     }
+    this.history = new PlanHistory(definition, positions);
     this.layout = new SeatLayout(definition);
     this.rows = new SeatPlanGeometry(definition, layout.blocks(), layout::cost);
     this.spaces = CompanionSeats.spaces(definition, layout);
@@ -101,6 +103,10 @@ public final class SeatPlan {
       rowsByBestSeat.clear();
     }
     return rowsByBestSeat.computeIfAbsent(best, place -> rows.by(seat -> layout.cost(seat, place)));
+  }
+
+  public PlanHistory history() {
+    return history;
   }
 
   public SeatLayout layout() {

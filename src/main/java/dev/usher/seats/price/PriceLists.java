@@ -5,7 +5,9 @@ import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PriceUpdate;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,6 +58,31 @@ public final class PriceLists {
     }
     var list = next.build();
     return changedPaths(current, list).isEmpty() ? current : list;
+  }
+
+  /**
+   * The next list, for other categories. A kind of ticket goes with its last price.
+   *
+   * @param offered used for categories without a price
+   */
+  public static PriceList forCategories(
+      PriceList current, List<String> categories, List<PriceRecord> offered) {
+    var next = current.toBuilder().setNumber(current.getNumber() + 1).clearPrices().clearKinds();
+    var all = new ArrayList<>(current.getPricesList());
+    all.addAll(offered);
+    next.addAllPrices(firstOfEach(categories, all));
+    for (var kind : current.getKindsList()) {
+      var prices = firstOfEach(categories, kind.getPricesList());
+      if (!prices.isEmpty()) {
+        next.addKinds(kind.toBuilder().clearPrices().addAllPrices(prices));
+      }
+    }
+    return next.build();
+  }
+
+  private static List<PriceRecord> firstOfEach(List<String> categories, List<PriceRecord> prices) {
+    var left = new HashSet<>(categories);
+    return prices.stream().filter(price -> left.remove(price.getCategory())).toList();
   }
 
   /** The fields of the public Event that differ, sorted. The order of categories does not count. */

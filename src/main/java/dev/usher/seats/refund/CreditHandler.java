@@ -420,7 +420,8 @@ public final class CreditHandler {
         summary.setKeptFeeMinor(summary.getKeptFeeMinor() + TicketLines.left(changed));
       }
       if (!BookingStatus.isUnpaid(before)) {
-        var category = Bookkeeper.categoryOf(events.get(before.getEventId()), line.getSeatId());
+        var category =
+            events.get(before.getEventId()).categoryOf(line.getSeatId(), before.getPriceList());
         record.addLines(TicketLines.change(line, changed, category));
       }
     }

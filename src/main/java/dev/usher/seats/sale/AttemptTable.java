@@ -68,7 +68,7 @@ public final class AttemptTable {
   }
 
   /** By booking id. Reads the whole table. */
-  List<PaymentAttempt> ofEvent(String eventId) {
+  public List<PaymentAttempt> ofEvent(String eventId) {
     return rows.all().stream()
         .filter(each -> each.getOrder().getEventId().equals(eventId))
         .toList();

@@ -264,12 +264,7 @@ public final class CommitBookingHandler {
             .orElseGet(event::priceList);
     var price =
         OrderPrice.of(
-            event.plan(),
-            list,
-            seatIds,
-            command.getKindIdsList(),
-            command.getByStaff(),
-            promoOf(command));
+            event, list, seatIds, command.getKindIdsList(), command.getByStaff(), promoOf(command));
     return accept(event, seatIds, false, price);
   }
 
@@ -277,12 +272,7 @@ public final class CommitBookingHandler {
     var list = event.priceList(hold.getPriceList());
     var price =
         OrderPrice.of(
-            event.plan(),
-            list,
-            hold.getSeatIdsList(),
-            hold.getKindIdsList(),
-            true,
-            hold.getPromo());
+            event, list, hold.getSeatIdsList(), hold.getKindIdsList(), true, hold.getPromo());
     return accept(event, hold.getSeatIdsList(), held, price);
   }
 

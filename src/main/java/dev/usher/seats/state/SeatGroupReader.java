@@ -18,6 +18,7 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
@@ -76,6 +77,16 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public Optional<Plan> plan(String venueId) {
     return modules.catalog.venues().plan(venueId);
+  }
+
+  @Override
+  public Optional<SeatPlan> planOfVenue(String venueId) {
+    return modules.catalog.venues().sharedPlan(venueId);
+  }
+
+  @Override
+  public Optional<Refusal> previewCorrection(CorrectPlan command) {
+    return modules.catalog.corrections().preview(timeMs(), command);
   }
 
   @Override
@@ -374,6 +385,7 @@ final class SeatGroupReader implements SeatGroupView {
       String eventId, long afterRevision, Consumer<SeatChanges> consumer) {
     return core.events()
         .find(eventId)
+        .filter(event -> event.planRevision() <= afterRevision)
         .map(
             event -> {
               var missed = new SeatChanges(revision(), event.seats().changedAfter(afterRevision));

@@ -202,7 +202,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     timeMs = 0;
     FirstReleaseSnapshots.seats(pieces).forEachRemaining(piece -> restore(piece, parse(piece)));
     core.bookings().rebuildIndexes();
-    core.events().endWatchesOfDeleted(before, revision);
+    core.events().endOutdatedWatches(before, revision);
     core.events().markChangedAfter(before);
   }
 

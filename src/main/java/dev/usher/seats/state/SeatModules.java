@@ -42,7 +42,7 @@ final class SeatModules {
     var holds = hold.holds();
     promo = PromoModule.declare(core, handlers, holds.codes());
     sale = SaleModule.declare(core, handlers, holds);
-    catalog = CatalogModule.declare(core, handlers, sale.attempts(), promo.codes());
+    catalog = CatalogModule.declare(core, handlers, sale.attempts(), promo.codes(), hold.blocks());
     refund =
         RefundModule.declare(
             core, handlers, holds.companions(), sale.unfinished(), catalog.updates());

@@ -255,7 +255,7 @@ public final class TransferHandler {
     if (isArchived) {
       event.seats().forgetHolder(taken, booking.getBookingId());
     }
-    var records = move.records(seatId -> Bookkeeper.categoryOf(event, seatId));
+    var records = move.records(seatId -> event.categoryOf(seatId, booking.getPriceList()));
     return SeatResults.done(books.put(index, timeMs, booking, move.moved(index, timeMs), records));
   }
 

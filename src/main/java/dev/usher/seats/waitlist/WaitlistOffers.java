@@ -96,6 +96,9 @@ public final class WaitlistOffers {
     if (command.hasUpdateEvent()) {
       changedEvents.add(command.getUpdateEvent().getEventId());
     }
+    if (command.hasCorrectEventPlan()) {
+      changedEvents.add(command.getCorrectEventPlan().getId());
+    }
     var deletedId = command.getDeleteEvent().getEventId();
     if (command.hasDeleteEvent() && events.find(deletedId).isEmpty()) {
       removeAll(deletedId);

@@ -20,6 +20,7 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
@@ -85,6 +86,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
   }
 
   private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {
+    @Override
+    public Optional<SeatPlan> planOfVenue(String venueId) {
+      return now.planOfVenue(venueId);
+    }
+
+    @Override
+    public Optional<Refusal> previewCorrection(CorrectPlan command) {
+      return now.previewCorrection(command);
+    }
+
     @Override
     public Optional<Refusal> previewWish(String eventId, WishTerms terms, long nowMs) {
       return now.previewWish(eventId, terms, nowMs);

@@ -270,6 +270,7 @@ public final class ModelBooking {
         ticket.seat = left.next();
       }
     }
+    given.forEach(ticket -> ticket.hasMoved = true);
     var next = seats.iterator();
     mailHolders("seat_move", issueAnew(given, ticket -> ticket.seat = next.next()));
   }

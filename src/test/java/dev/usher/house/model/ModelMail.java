@@ -115,6 +115,7 @@ public final class ModelMail {
     for (var reader : readers) {
       addNotices(all, "moved", Kind.MOVE, reader);
       addNotices(all, "message", Kind.MESSAGE, reader);
+      addNotices(all, "renamed", Kind.RENAME, reader);
       addNotices(all, "cancelled", Kind.CANCEL, reader);
     }
     var got =
@@ -163,7 +164,10 @@ public final class ModelMail {
               && booking.ticketsLeft().stream()
                   .anyMatch(
                       ticket ->
-                          holderOf(ticket).equals(reader) && ticket.heldSince < change.askedAt);
+                          holderOf(ticket).equals(reader)
+                              && ticket.heldSince < change.askedAt
+                              && (kind != Kind.RENAME
+                                  || (ticket.seat.startsWith("stalls-b-") && !ticket.hasMoved)));
       all.add(new Expected(mail, reader, () -> isDue));
     }
   }

@@ -40,6 +40,8 @@ public final class ModelShow {
     END_ROOM,
     MOVE,
     MESSAGE,
+    /** Of the seats of row b. */
+    RENAME,
     CANCEL
   }
 

@@ -12,6 +12,7 @@ public final class ModelTicket {
   long credited;
   boolean isReturned;
   boolean isReturnedByBuyer;
+  boolean hasMoved;
 
   /** The address of the friend who was sent it; empty while the buyer has it. */
   String friend = "";

@@ -22,6 +22,8 @@ import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
 import dev.usher.api.catalog.v1.CancelEventRequest;
 import dev.usher.api.catalog.v1.CategoryPrice;
+import dev.usher.api.catalog.v1.CorrectVenuePlanRequest;
+import dev.usher.api.catalog.v1.CorrectVenuePlanResponse;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.CreateRunRequest;
 import dev.usher.api.catalog.v1.CreateRunResponse;
@@ -31,6 +33,7 @@ import dev.usher.api.catalog.v1.DeleteVenueRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.GetVenuePlanRequest;
+import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.ListVenuesRequest;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
@@ -79,6 +82,7 @@ final class Organizers {
   private final SimulatedHouse house;
   private final ApiCaller organizer;
   private final Timestamp start;
+  private boolean isCorrecting;
 
   Organizers(SimulatedHouse house, ApiCaller organizer, Timestamp start) {
     this.house = house;
@@ -280,6 +284,34 @@ final class Organizers {
             .setName(show.name())
             .setSubject("Side entrance")
             .setText("Please use the side entrance."));
+  }
+
+  /**
+   * Renames row b in all shows and adds a seat to it, which moves the seats behind it in the plan.
+   */
+  void correctPlan() {
+    if (isCorrecting) {
+      return;
+    }
+    isCorrecting = true;
+    Venue hall = organizer.call(GetVenueRequest.newBuilder().setName(HALL));
+    var request = CorrectVenuePlanRequest.newBuilder().setName(HALL).setEtag(hall.getEtag());
+    var row = "b" + house.nextNumber();
+    IntStream.rangeClosed(1, 9)
+        .forEach(i -> request.addChangesBuilder().setSeatId("stalls-b-" + i).setRow(row));
+    request.addAdditionsBuilder().setSection("Stalls").setRow(row).setNumber("10");
+    var changes = house.model.shows().stream().map(show -> show.ask(Kind.RENAME)).toList();
+    for (int tries = 1;
+        organizer
+            .<CorrectVenuePlanResponse>attempt(request)
+            .filter(CorrectVenuePlanResponse::getComplete)
+            .isEmpty();
+        tries++) {
+      // Only a show that is cancelled meanwhile refuses.
+      Expect.that(tries <= house.model.shows().size(), "the plan of %s is not corrected", HALL);
+    }
+    changes.forEach(ModelShow.Change::done);
+    isCorrecting = false;
   }
 
   /** At most half of the shows. */

@@ -115,6 +115,7 @@ public final class Season {
         new Errand(() -> organizers.edit(organizers::writeToHolders), 0, 1, 1),
         new Errand(() -> organizers.edit(organizers::move), 1, 2, 0),
         new Errand(() -> organizers.edit(organizers::cancel), 1, 1, 2),
+        new Errand(organizers::correctPlan, 1, 1, 0),
         new Errand(organizers::planAhead, 1, 0, 0),
         new Errand(treasurers::credit, 2, 4, 4),
         new Errand(treasurers::takeMoneyAtProvider, 1, 4, 3),

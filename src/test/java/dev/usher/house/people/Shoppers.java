@@ -101,10 +101,21 @@ final class Shoppers {
     visitor.call(GetVenueRequest.newBuilder().setName(event.getVenue()));
     ListSeatsResponse seats =
         visitor.call(ListSeatsRequest.newBuilder().setParent(show).setMapOnly(true));
-    visitor.call(GetSeatingPlanRequest.newBuilder().setName(seats.getMap().getSeatingPlan()));
     visitor.attempt(SuggestSeatsRequest.newBuilder().setParent(show).setCount(2));
-    List<WatchSeatsResponse> changes =
-        visitor.call(WatchSeatsRequest.newBuilder().setParent(show).setMapOnly(true));
+    var plan = seats.getMap().getSeatingPlan();
+    List<WatchSeatsResponse> changes;
+    try {
+      visitor.call(GetSeatingPlanRequest.newBuilder().setName(plan));
+      changes = visitor.call(WatchSeatsRequest.newBuilder().setParent(show).setMapOnly(true));
+    } catch (CallRefused refused) {
+      seats = visitor.call(ListSeatsRequest.newBuilder().setParent(show).setMapOnly(true));
+      Expect.that(
+          !seats.getMap().getSeatingPlan().equals(plan),
+          "the map of %s fails, though its plan is the same: %s",
+          show,
+          refused.getMessage());
+      return;
+    }
     var revisions = changes.stream().map(WatchSeatsResponse::getRevision).toList();
     Expect.equal(
         revisions, revisions.stream().sorted().toList(), "the order of the changes of %s", show);

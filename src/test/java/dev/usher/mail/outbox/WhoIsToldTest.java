@@ -13,8 +13,10 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingCalendar;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.GetBookingCalendarRequest;
+import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
@@ -26,6 +28,7 @@ import dev.usher.auth.Role;
 import dev.usher.document.TestPdfs;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.transport.Mail;
+import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.SeatCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,6 +110,7 @@ class WhoIsToldTest {
         propose(c -> c.getCancelEventBuilder().setEventId(EVENT).setReason("Storm"));
         IntStream.range(0, 3).forEach(i -> box.group.setTime(box.group.time()));
       }
+      case "all seats get [other names](plans.md#correct-a-plan)" -> rename(600);
       case "staff write to all" -> message();
       case "the holder returns one of two tickets" ->
           propose(
@@ -141,6 +145,37 @@ class WhoIsToldTest {
               CancelBookingRequest.newBuilder().setName(name(5)).setReason("Asked for"));
       default -> throw new AssertionError("no such change: " + change);
     }
+  }
+
+  private void rename(int firstSeats) {
+    var plan =
+        box.group
+            .readStale(view -> view.planOfEvent(EVENT).orElseThrow())
+            .toCompletableFuture()
+            .join();
+    var correction = CorrectPlan.newBuilder().setId(EVENT).setPlanId(plan.id());
+    IntStream.range(0, firstSeats)
+        .forEach(i -> correction.addSeats(plan.seat(i).toBuilder().setRow("G")));
+    propose(c -> c.setCorrectEventPlan(correction));
+  }
+
+  @Test
+  void onlyTheHolderOfARenamedSeatLearnsBothNamesAndTheReceiptStays() {
+    readMail();
+    rename(3);
+    drain(sender);
+
+    assertThat(inbox.take("alice@example.org").text())
+        .contains("Stalls, Row G, Seat 3", "before: Stalls, Row F, Seat 3")
+        .doesNotContain("Seat 4");
+    assertThat(readMail()).containsOnly("");
+    var pdf =
+        box.call(
+            "booking.v1.BookingService/GetBookingPdf",
+            GetBookingPdfRequest.newBuilder().setName(name(3)),
+            BookingPdf.getDefaultInstance(),
+            ALICE);
+    assertThat(TestPdfs.text(pdf.getContent())).contains("Row F, Seat 3 ·");
   }
 
   @Test

@@ -198,7 +198,9 @@ class EventChangeTest {
 
     group.done(deleteEvent(EVENT));
 
-    assertThat(seen).singleElement().matches(SeatGroupView.SeatChanges::isEventDeleted);
+    assertThat(seen)
+        .singleElement()
+        .matches(last -> last.end() == SeatGroupView.WatchEnd.EVENT_DELETED);
     assertThat(group.view().seatingPlan(planId)).isEmpty();
     assertSurvivesRestart();
     group.with(event(EVENT)).done(hold("h2", "ann", "a-1"));
@@ -217,7 +219,9 @@ class EventChangeTest {
     lagging.model.restore(group.model.snapshot());
     lagging.model.publishChanges();
 
-    assertThat(seen).singleElement().matches(SeatGroupView.SeatChanges::isEventDeleted);
+    assertThat(seen)
+        .singleElement()
+        .matches(last -> last.end() == SeatGroupView.WatchEnd.EVENT_DELETED);
   }
 
   @Test

@@ -75,6 +75,12 @@ class PriceProperties {
     private final Map<String, PriceList> promised = new HashMap<>();
 
     private final Map<String, List<TicketLine>> sold = new HashMap<>();
+
+    /**
+     * By price list: the category that each seat was seen in while the list was the current one.
+     */
+    private final Map<List<?>, String> categories = new HashMap<>();
+
     private boolean bookedAtAnOldPrice;
     private boolean usedUpACode;
 
@@ -98,6 +104,9 @@ class PriceProperties {
       group.advanceTime(step.delay());
       promised.keySet().removeIf(id -> group.view().hold(EVENT, id).isEmpty());
       promisedCodes.keySet().retainAll(promised.keySet());
+      RandomChoices.holds(group.view()).stream()
+          .filter(hold -> !hold.getAtCounter())
+          .forEach(this::check);
       var command = step.command(group);
       var toPay = group.view().hold(EVENT, command.getCommitBooking().getHoldId());
       boolean isNew =
@@ -149,6 +158,11 @@ class PriceProperties {
     }
 
     private void check(HoldRecord hold) {
+      int number = current().getNumber();
+      group
+          .view()
+          .seats(EVENT)
+          .forEach(seat -> categories.putIfAbsent(List.of(number, seat.seatId()), seat.category()));
       var list = promised.computeIfAbsent(hold.getHoldId(), id -> current());
       var before = promisedCodes.put(hold.getHoldId(), hold.getPromo());
       if (before != null && before.getKey().equals(hold.getPromo().getKey())) {
@@ -174,8 +188,8 @@ class PriceProperties {
           .isEqualTo(new SeatGroupView.Offer(total, "EUR", hold.getExpireTimeMillis()));
     }
 
-    private static long listed(PriceList list, String seatId, String kindId) {
-      var category = seatId.startsWith("a") ? "Stalls" : "Balcony";
+    private long listed(PriceList list, String seatId, String kindId) {
+      var category = categories.get(List.of(list.getNumber(), seatId));
       return list.getKindsList().stream()
           .filter(kind -> kind.getKindId().equals(kindId))
           .map(KindRecord::getPricesList)

@@ -13,10 +13,12 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.proto.HoldRecord;
@@ -26,6 +28,7 @@ import dev.usher.seats.proto.MailOutcome;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.PriceList;
+import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
@@ -114,6 +117,12 @@ final class RandomCommands {
       case DELETE_VENUE ->
           always(TestCatalog.deleteVenue("annex", choose.oneIn(3) ? 0 : view.revision()));
       case CREATE_EVENT -> always(SeatGroupStateFixture.event("side"));
+      case CORRECT_EVENT_PLAN ->
+          always(
+              c -> c.setCorrectEventPlan(correction(EVENT, view.planOfEvent(EVENT).orElseThrow())));
+      case CORRECT_VENUE_PLAN ->
+          view.planOfVenue("annex")
+              .map(plan -> command(c -> c.setCorrectVenuePlan(correction("annex", plan))));
       case PUBLISH_EVENT -> always(SeatGroupStateFixture.publish("side"));
       case DELETE_EVENT -> always(TestCatalog.deleteEvent("side"));
       case UPDATE_EVENT -> always(updateEvent());
@@ -295,6 +304,22 @@ final class RandomCommands {
     var command = SeatCommand.newBuilder();
     fill.accept(command);
     return command;
+  }
+
+  /** Removes one of the fixture's seats, or changes it, or adds it again. */
+  private CorrectPlan.Builder correction(String id, SeatPlan plan) {
+    var correction =
+        CorrectPlan.newBuilder().setId(id).setPlanId(choose.oneIn(8) ? "old" : plan.id());
+    var seat = choose.any(SeatGroupStateFixture.plan().getSeatsList()).toBuilder();
+    return switch (random.nextInt(4)) {
+      case 0 -> correction.addSeats(seat.setRow("z"));
+      case 1 ->
+          correction
+              .addSeats(seat.setCategory(choose.any(List.of("Stalls", "Balcony", "Box"))))
+              .addPrices(
+                  PriceRecord.newBuilder().setCategory("Box").setPriceMinor(2 * STALLS_PRICE));
+      default -> correction.addRemovedSeatIds(seat.getSeatId());
+    };
   }
 
   private VenueDetails.Builder city() {

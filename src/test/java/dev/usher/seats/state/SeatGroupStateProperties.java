@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.CommandKinds;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatBlock;
@@ -232,18 +233,28 @@ class SeatGroupStateProperties {
     rest.subList(0, rest.size() / 2).forEach(step -> group.play(step));
 
     var revisions = new ArrayList<Long>();
-    group
-        .view()
-        .watch(
-            EVENT,
-            revision,
-            changes -> {
-              revisions.add(changes.revision());
-              changes.seats().forEach(seat -> known.put(seat.seatId(), seat));
-            });
+    var ends = new ArrayList<SeatGroupView.WatchEnd>();
+    var watch =
+        group
+            .view()
+            .watch(
+                EVENT,
+                revision,
+                changes -> {
+                  ends.add(changes.end());
+                  revisions.add(changes.revision());
+                  changes.seats().forEach(seat -> known.put(seat.seatId(), seat));
+                });
     rest.subList(rest.size() / 2, rest.size()).forEach(step -> group.play(step));
 
-    assertThat(known.values()).containsExactlyInAnyOrderElementsOf(group.view().seats(EVENT));
+    boolean isCorrected =
+        group.view().event(EVENT).orElseThrow().row().getPlanCorrectionsList().stream()
+            .anyMatch(each -> each.getRevision() > revision);
+    assertThat(watch.isEmpty() || ends.contains(SeatGroupView.WatchEnd.PLAN_CORRECTED))
+        .isEqualTo(isCorrected);
+    if (!isCorrected) {
+      assertThat(known.values()).containsExactlyInAnyOrderElementsOf(group.view().seats(EVENT));
+    }
     assertThat(revisions).isSorted().doesNotHaveDuplicates();
   }
 
@@ -321,7 +332,7 @@ class SeatGroupStateProperties {
       }
       assertThat(seat.state()).isEqualTo(expected.getOrDefault(seat.seatId(), SeatState.FREE));
     }
-    assertThat(group.free()).isEqualTo(10 - expected.size());
+    assertThat(group.free()).isEqualTo(group.view().seats(EVENT).size() - expected.size());
   }
 
   private static void claim(Map<String, SeatState> claims, String seatId, SeatState state) {

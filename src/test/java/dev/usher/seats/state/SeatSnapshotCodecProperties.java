@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateMachine;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.proto.SeatCommand;
@@ -63,20 +64,28 @@ class SeatSnapshotCodecProperties {
     var behind = ahead.restored(ahead.model.snapshot());
     Map<String, Seat> known = new HashMap<>();
     behind.view().seats(EVENT).forEach(seat -> known.put(seat.seatId(), seat));
+    var ends = new ArrayList<SeatGroupView.WatchEnd>();
     var watch =
         behind
             .view()
             .watch(
                 EVENT,
                 behind.index(),
-                changes -> changes.seats().forEach(seat -> known.put(seat.seatId(), seat)));
+                changes -> {
+                  ends.add(changes.end());
+                  changes.seats().forEach(seat -> known.put(seat.seatId(), seat));
+                });
     assertThat(watch).isPresent();
     log.forEach(step -> ahead.play(step));
 
     behind.model.restore(ahead.model.snapshot());
     behind.model.publishChanges();
 
-    assertThat(known.values()).containsExactlyInAnyOrderElementsOf(ahead.view().seats(EVENT));
+    if (ahead.view().event(EVENT).orElseThrow().row().getPlanCorrectionsCount() > 0) {
+      assertThat(ends).containsExactly(SeatGroupView.WatchEnd.PLAN_CORRECTED);
+    } else {
+      assertThat(known.values()).containsExactlyInAnyOrderElementsOf(ahead.view().seats(EVENT));
+    }
   }
 
   @Test

@@ -3,7 +3,9 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
 
@@ -60,6 +62,20 @@ final class TestCatalog {
   static SeatCommand.Builder deleteVenue(String venueId, long checkedRevision) {
     var command = SeatCommand.newBuilder();
     command.getDeleteVenueBuilder().setVenueId(venueId).setCheckedRevision(checkedRevision);
+    return command;
+  }
+
+  /** Gives {@code EVENT} these seats, and takes those. */
+  static SeatCommand.Builder correct(
+      SeatGroupView view, List<PlanSeat.Builder> seats, String... removed) {
+    var command = SeatCommand.newBuilder();
+    var correction =
+        command
+            .getCorrectEventPlanBuilder()
+            .setId(EVENT)
+            .setPlanId(view.planOfEvent(EVENT).orElseThrow().id())
+            .addAllRemovedSeatIds(List.of(removed));
+    seats.forEach(correction::addSeats);
     return command;
   }
 }
