@@ -28,6 +28,7 @@ import {
   withNextMark,
 } from './plan-fields.js';
 import { VenuePlan } from './plan-view.js';
+import { QuestionFields } from './questions.js';
 import { labels, v } from './venue-words.js';
 
 /** @import { VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -65,7 +66,7 @@ function usePreview(typed) {
     const end = new AbortController();
     const read = async () => {
       const plan = await planOf(values);
-      const request = { ...plan, venueId: 'hall', validateOnly: true, previewPlan: true };
+      const request = { ...plan, venueId: 'hall', validateOnly: true, previewPlan: true, returnQuestions: true };
       const venue = plan && (await api(CATALOG, 'CreateVenue', request, { ...UPLOAD, signal: end.signal }));
       const isRenamed = Object.keys(plan?.planOptions.sectionNames ?? {}).length > 0;
       const found = new Set(
@@ -103,6 +104,7 @@ export function NewVenuePage() {
     const isOther = chosen.name !== file?.name;
     form.change({
       file: await readTable(chosen),
+      answers: {},
       ...(isOther && { ...NO_MARKS, ...NO_FILE_OPTIONS }),
     });
   });
@@ -120,7 +122,7 @@ export function NewVenuePage() {
   return html`
     <${PageHeader} title=${e.newVenue} text=${v.newText} back=${{ href: '/office/venues', text: e.venues }} />
     <div class="new-venue">
-      <${Form} action=${create} label=${v.create} labels=${labels} disabled=${!preview.venue}>
+      <${Form} action=${create} label=${v.create} labels=${labels} disabled=${!preview.venue?.plan}>
         <${Card}>
           <${TextField} label=${labels.displayName} required maxlength="200" ...${details.field('displayName')} />
           <div class="field-row">
@@ -129,7 +131,7 @@ export function NewVenuePage() {
           </div>
         <//>
         <${Card} title=${v.source} actions=${html`<${Switch} label=${v.source} value=${source} options=${[['drawn', v.draw], ['file', v.fromFile]]}
-          onChange=${(/** @type {string} */ next) => form.change({ source: next, ...NO_MARKS })} />`}>
+          onChange=${(/** @type {string} */ next) => form.change({ source: next, answers: {}, ...NO_MARKS })} />`}>
           ${
             source === 'drawn'
               ? html`<${RowFields} form=${form} />`
@@ -137,6 +139,7 @@ export function NewVenuePage() {
               <p class="hint">${v.fileHint}</p>
               <div class="cluster"><${FileButton} label=${v.chooseFile} onFile=${choose.run} /><bdi>${file?.name}</bdi></div>
               <${Problem} error=${choose.error} />
+              ${file && html`<${QuestionFields} key=${file.content} open=${preview.of?.file === file ? preview.venue?.questions : undefined} ...${form.field('answers')} />`}
               ${file && html`<${FileOptions} form=${form} sections=${preview.sections} />`}`
           }
         <//>
@@ -158,10 +161,10 @@ function Preview({ venue, error, isBusy, isFile, onChoose }) {
   );
   return html`
     <section class="stack preview" aria-label=${v.preview} aria-busy=${isBusy}>
-      <h2>${v.preview}${venue && !error && html` <span class="hint" role="status">${v.placeCount(number(venue.seatCount ?? 0))}</span>`}</h2>
+      <h2>${v.preview}${venue?.plan && !error && html` <span class="hint" role="status">${v.placeCount(number(venue.seatCount ?? 0))}</span>`}</h2>
       ${faults.length > 0 ? html`<${Note} title=${v.faulty}><ul lang="en">${faults.map((fault) => html`<li>${fault}</li>`)}</ul><//>` : error?.code && html`<${Problem} error=${error} />`}
       ${error && !error.code && html`<p class="fault">${error.message}</p>`}
-      ${venue?.plan ? html`<${VenuePlan} plan=${venue.plan} onChoose=${onChoose} />` : !error && html`<${Empty} text=${v.noPreview} />`}
+      ${venue?.plan ? html`<${VenuePlan} plan=${venue.plan} onChoose=${onChoose} />` : !error && html`<${Empty} text=${venue?.questions ? v.answerFirst : v.noPreview} />`}
       ${list(v.repairs, venue?.repairs)}
       ${isFile && list(v.findings, venue?.findings?.map(withoutFlags))}
     </section>`;

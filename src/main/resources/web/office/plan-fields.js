@@ -22,6 +22,8 @@ export const NO_FILE_OPTIONS = {
   sheets: '',
   encoding: '',
   columns: '',
+  order: '',
+  answers: /** @type {Record<string, string>} */ ({}),
   noStanding: false,
   sectionNames: /** @type {Record<string, string>} */ ({}),
 };
@@ -55,6 +57,7 @@ export function optionsOf(values) {
   if (values.source === 'drawn') return { ...common, stage: values.parts.length > 0 ? 'top' : '' };
   return {
     ...{ ...common, stage, noStanding, fileName: file?.name, encoding: encoding.trim(), sheets: lines(values.sheets) },
+    answers: { ...values.answers, ...(values.order.trim() && { sections: lines(values.order).join(';') }) },
     columns: Object.fromEntries(
       lines(values.columns)
         .map((line) => line.split(/\s*=\s*(.*)/, 2))
@@ -124,6 +127,7 @@ export const FileOptions = ({ form, sections }) => html`
       <${TextField} label=${v.encoding} placeholder="windows-1250" ...${form.field('encoding')} />
       <${TextField} label=${v.sheets} hint=${v.sheetsHint} rows=${2} ...${form.field('sheets')} />
       <${TextField} label=${v.columns} hint=${v.columnsHint} rows=${2} ...${form.field('columns')} />
+      <${TextField} label=${v.order} hint=${v.orderHint} rows=${2} ...${form.field('order')} />
       ${sections.map(
         (name) => html`<${TextField} label=${v.rename(name)} placeholder=${name} value=${form.values.sectionNames[name]}
           onChange=${(/** @type {string} */ next) => form.change({ sectionNames: { ...form.values.sectionNames, [name]: next } })} />`,

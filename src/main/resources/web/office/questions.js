@@ -60,7 +60,7 @@ export function QuestionFields({ open = [], value: answers, onChange }) {
 function Question({ question, value, onChange }) {
   const { code, key, text, subject = '', choices = [] } = question;
   const words = wordFor(q.codes, code);
-  const about = code === 'COLUMN' ? (wordFor(q.fields, subject) ?? subject) : subject;
+  const about = code === 'COLUMN' ? (wordFor(q.fields, subject) ?? subject) : subject || q.empty;
   const field = { label: words?.(about) ?? text, hint: placeOf(question), name: key, required: true, value, onChange };
   if (choices.length === 0) return html`<${TextField} ...${field} />`;
   const options = choices.map(({ value: choice, example }) => {

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Creates confirmed accounts that no password opens. Computes no hash. Safe for any thread. */
+/** Creates accounts that no password opens. Computes no hash. Safe for any thread. */
 public final class CustomerImport {
   private static final Duration SESSION_LIFETIME = Duration.ofHours(2);
 
@@ -20,6 +20,9 @@ public final class CustomerImport {
    */
   public record ImportedAccount(
       String userId, String email, Optional<Secret> token, AccountDirectoryOutcome outcome) {}
+
+  public record NewCustomer(
+      String email, String name, String language, boolean isDisabled, boolean isConfirmed) {}
 
   private final AccountDirectoryClient directory;
   private final SecureRandom random;
@@ -31,22 +34,31 @@ public final class CustomerImport {
 
   /** Stops at the first command that is not applied, so an existing account gets no session. */
   public CompletionStage<ImportedAccount> create(
-      String email, boolean withSession, Duration timeout) {
+      NewCustomer customer, boolean withSession, Duration timeout) {
+    var email = customer.email();
     var userId = CredentialFormat.id("u", random);
     var create = DirectoryCommand.newBuilder();
     create
         .getCreateUserBuilder()
         .setUserId(userId)
         .setEmail(email)
+        .setDisplayName(customer.name())
+        .setLanguage(customer.language())
         .setPasswordHash(PasswordHasher.Argon2.dummyHash(random, PasswordHasher.Argon2.MEMORY_KIB))
         .addRoles(Role.CUSTOMER.name());
     var confirm = DirectoryCommand.newBuilder();
     confirm.getConfirmEmailBuilder().setUserId(userId).setEmail(email);
-    var confirmed = then(directory.proposeIdempotent(create.build(), timeout), confirm, timeout);
-    var token = Optional.of(CredentialFormat.token(random)).filter(any -> withSession);
+    var disable = DirectoryCommand.newBuilder();
+    disable.getUpdateUserBuilder().setUserId(userId).setDisabled(true);
+    var created = directory.proposeIdempotent(create.build(), timeout);
+    var confirmed = customer.isConfirmed() ? then(created, confirm, timeout) : created;
+    var done = customer.isDisabled() ? then(confirmed, disable, timeout) : confirmed;
+    var token =
+        Optional.of(CredentialFormat.token(random))
+            .filter(any -> withSession && !customer.isDisabled());
     return token
-        .map(secret -> then(confirmed, session(userId, secret), timeout))
-        .orElse(confirmed)
+        .map(secret -> then(done, session(userId, secret), timeout))
+        .orElse(done)
         .thenApply(outcome -> new ImportedAccount(userId, email, token, outcome));
   }
 

@@ -107,6 +107,11 @@ public final class Violations {
     return cleaned(field, value, maxLength, Names::readLines);
   }
 
+  /** As {@link #lines}, but control characters are dropped. */
+  public String document(String field, String value, int maxLength) {
+    return cleaned(field, value, maxLength, Names::readDocument);
+  }
+
   /** As {@link #lines}, but it must not be empty. */
   public String requiredLines(String field, String value, int maxLength) {
     if (Characters.trim(value).isEmpty()) {

@@ -61,6 +61,27 @@ public final class Names {
     return checked(Characters.trim(lines), true);
   }
 
+  /**
+   * Like {@link #readLines}, for a long text: a page break ends a line, other controls are dropped,
+   * and a refusal names its line.
+   */
+  public static String readDocument(String text) {
+    var lines = text.split("\\R", -1);
+    for (int i = 0; i < lines.length; i++) {
+      var kept = new StringBuilder();
+      lines[i]
+          .codePoints()
+          .filter(c -> c == '\t' || !Characters.isControl(c))
+          .forEach(kept::appendCodePoint);
+      try {
+        lines[i] = checked(kept.toString(), true);
+      } catch (InvalidTextException e) {
+        throw new InvalidTextException(e.getMessage() + " (line " + (i + 1) + ")", e.code());
+      }
+    }
+    return Characters.trim(String.join("\n", lines));
+  }
+
   private static String checked(String text, boolean lines) {
     text.codePoints().filter(c -> !lines || (c != '\n' && c != '\t')).forEach(Names::check);
     if (Characters.hasTooManyMarks(text)) {

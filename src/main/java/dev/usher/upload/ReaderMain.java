@@ -74,6 +74,7 @@ final class ReaderMain {
               .setPlan(imported.plan())
               .addAllRepairs(imported.repairs())
               .addAllFindings(imported.findings());
+      case PlanImport.Unclear unclear -> result.addAllQuestions(unclear.questions());
       case PlanImport.Faulty faulty -> {
         for (var fault : faulty.faults()) {
           result.addFaultsBuilder().setPath(fault.path()).setProblem(fault.problem());

@@ -49,6 +49,9 @@ public final class Uploads {
   }
 
   private static PlanImport.Result toPlan(UploadResult result) {
+    if (result.getQuestionsCount() > 0) {
+      return new PlanImport.Unclear(result.getQuestionsList());
+    }
     return result.getFaultsCount() == 0
         ? new PlanImport.Imported(
             result.getPlanName(),

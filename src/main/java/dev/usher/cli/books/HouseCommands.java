@@ -6,6 +6,7 @@ import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
@@ -13,11 +14,7 @@ import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.UploadFiles;
 import dev.usher.cli.term.Table;
 import dev.usher.text.Characters;
-import dev.usher.text.TextFiles;
 import dev.usher.upload.picture.PictureUse;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +68,6 @@ public final class HouseCommands {
         "  usher house update --logo logo.png --color '#a4243b' --terms terms.txt"
       })
   static final class UpdateHouse extends ApiCommand {
-    private static final int MAX_TEXT_BYTES = 256 << 10;
 
     @Option(names = "--name", paramLabel = "NAME", description = "The name that buyers know.")
     Optional<String> name = Optional.empty();
@@ -151,6 +147,8 @@ public final class HouseCommands {
     @Option(names = "--legal-notice", paramLabel = "FILE", description = "Legal notice, likewise.")
     Optional<String> legalNotice = Optional.empty();
 
+    @Mixin final AnswerOption answers = new AnswerOption();
+
     @Option(
         names = "--accessibility",
         paramLabel = "FILE",
@@ -206,10 +204,10 @@ public final class HouseCommands {
       settings.put("language_code", language);
       settings.put("time_zone", zone);
       settings.put("mail_sender", mailSender);
-      settings.put("terms", terms.map(UpdateHouse::readText));
-      settings.put("privacy_policy", privacy.map(UpdateHouse::readText));
-      settings.put("legal_notice", legalNotice.map(UpdateHouse::readText));
-      settings.put("accessibility_statement", accessibility.map(UpdateHouse::readText));
+      settings.put("terms", terms.map(this::readText));
+      settings.put("privacy_policy", privacy.map(this::readText));
+      settings.put("legal_notice", legalNotice.map(this::readText));
+      settings.put("accessibility_statement", accessibility.map(this::readText));
       return settings;
     }
 
@@ -220,34 +218,14 @@ public final class HouseCommands {
           : Optional.of(String.join("\n", lines).replace("\\n", "\n"));
     }
 
-    static String readText(String file) {
-      if (file.isEmpty() || file.equals(NONE)) {
-        return "";
-      }
-      String text;
-      try {
-        text = TextFiles.read(Path.of(file), MAX_TEXT_BYTES);
-      } catch (IOException e) {
-        throw unreadable(file, e);
-      }
-      if (text.indexOf(0) >= 0 || text.startsWith("%PDF") || text.startsWith("{\\rtf")) {
-        throw CliException.usage(file + " is not plain text; save it as a .txt file");
-      }
-      if (text.isBlank()) {
-        throw CliException.usage(file + " is empty; to remove the text, give none as the file");
-      }
-      return text;
+    private String readText(String file) {
+      return LegalTextFile.read(file, answers, cli);
     }
 
     private static ByteString readLogo(String file) {
       return file.isEmpty() || file.equals(NONE)
           ? ByteString.EMPTY
           : UploadFiles.picture(file, PictureUse.LOGO);
-    }
-
-    private static CliException unreadable(String file, IOException e) {
-      var cause = e instanceof NoSuchFileException ? "there is no such file" : e.getMessage();
-      return CliException.usage("cannot read " + file + ": " + cause);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.usher.api.house.v1.SetTranslationsRequest;
 import dev.usher.api.house.v1.Translation;
 import dev.usher.api.house.v1.Translations;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
@@ -63,6 +64,8 @@ final class TranslateCommand extends ApiCommand {
       description = "Read TEXT from this plain text file.")
   Optional<String> file = Optional.empty();
 
+  @Mixin final AnswerOption answers = new AnswerOption();
+
   @Mixin final RequestIdOption requestId = new RequestIdOption();
 
   @Override
@@ -81,7 +84,7 @@ final class TranslateCommand extends ApiCommand {
         .addTranslationsBuilder()
         .setOriginal(found)
         .setText(
-            file.map(HouseCommands.UpdateHouse::readText)
+            file.map(name -> LegalTextFile.read(name, answers, cli))
                 .or(() -> text.filter(typed -> !typed.equals("none")))
                 .orElse(""));
     requestId.call(cli, client, HouseServiceGrpc.getSetTranslationsMethod(), request.build());

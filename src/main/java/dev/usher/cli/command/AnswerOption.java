@@ -2,11 +2,17 @@ package dev.usher.cli.command;
 
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.text.Characters;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.TextFiles;
 import dev.usher.upload.table.Questions;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Option;
 
 /** {@code --answer}, for every command that imports a file. */
@@ -32,6 +38,20 @@ public final class AnswerOption {
       map.put(parts[0].strip(), parts[1].strip());
     }
     return map;
+  }
+
+  /** Gives a file and the answers to a reader, and ends the command at a fault or a question. */
+  public <T> T read(Path file, int maxBytes, BiFunction<byte[], Map<String, String>, T> reader) {
+    try {
+      return reader.apply(TextFiles.readBytes(file, maxBytes), toMap());
+    } catch (Questions.OpenException e) {
+      throw asking(file, e.questions());
+    } catch (InvalidTextException e) {
+      throw CliException.usage(file + " " + e.getMessage());
+    } catch (IOException e) {
+      var cause = e instanceof NoSuchFileException ? "no such file" : e.getMessage();
+      throw CliException.usage("cannot read " + file + ": " + cause);
+    }
   }
 
   /** Ends the command with the questions, each with the options that answer it. */

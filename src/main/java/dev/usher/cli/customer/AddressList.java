@@ -1,119 +1,168 @@
 package dev.usher.cli.customer;
 
+import static dev.usher.cli.customer.CustomerColumns.EMAIL;
+
+import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
-import dev.usher.text.Names;
-import dev.usher.text.TextFiles;
-import dev.usher.upload.planfile.sheet.CellSheet;
-import dev.usher.upload.planfile.sheet.CellSheet.Line;
-import dev.usher.upload.planfile.sheet.CsvSheets;
+import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableFiles;
+import dev.usher.upload.table.TableHeader;
+import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableSheet;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Map;
 
 /**
- * The email addresses in a table or in a plain list.
+ * The customers in a table or in a plain list of email addresses.
  *
- * @param addresses each once, in the order of the file
+ * @param customers each address once, in the order of the file
  * @param invalid for each cell with an {@code @} that is not one address: its line and text
  * @param linesWithout the numbers of the lines below the headings that have no such cell
+ * @param columns which were read; empty for a plain list
  */
-record AddressList(List<String> addresses, List<String> invalid, List<Long> linesWithout) {
+record AddressList(
+    List<CustomerDetails> customers,
+    List<String> invalid,
+    List<Integer> linesWithout,
+    String columns) {
+  /** Such as "Run by: clerk@example.org". */
+  private static final int MAX_TITLES_WITH_ADDRESS = 3;
+
   /**
-   * @param column a heading or a letter; needed if a table has addresses in several columns
    * @throws InvalidTextException for a fault of the file as a whole
+   * @throws Questions.OpenException unless the answers make it clear
    */
-  static AddressList read(byte[] file, Optional<String> column) {
-    var text = TextFiles.decode(file);
-    if (text.indexOf(0) >= 0) {
-      throw new InvalidTextException("is not text; open it, and save it as CSV");
-    }
-    var lines = CsvSheets.read(text, line -> (int) addressColumns(line).count()).lines();
-    int first = (int) lines.stream().takeWhile(line -> !hasAt(line)).count();
-    var rows = lines.subList(first, lines.size());
-    var headings = first == 0 ? new Line(0, List.of()) : lines.get(first - 1);
-    var found =
-        rows.stream()
-            .flatMapToInt(AddressList::addressColumns)
-            .distinct()
-            .sorted()
-            .boxed()
-            .toList();
-    if (found.isEmpty()) {
-      throw new InvalidTextException("has no email address such as name@example.org");
-    }
-    if (column.isPresent()) {
-      return of(rows, List.of(choose(column.get(), found, headings)));
-    }
-    if (found.size() == 1) {
-      return of(rows, found);
-    }
-    if (headings.filled().size() > 1) {
-      throw new InvalidTextException(
-          "has addresses in several columns; " + choices(found, headings));
-    }
-    if (rows.stream().anyMatch(row -> row.cells().size() == CellSheet.MAX_COLUMNS)) {
-      throw new InvalidTextException("has too many addresses in one line; put each on its own");
-    }
-    return of(rows, IntStream.range(0, CellSheet.MAX_COLUMNS).boxed().toList());
+  static AddressList read(byte[] file, Map<String, String> answers) {
+    var questions = new Questions(answers);
+    var sheets =
+        TableFiles.sheets(
+            file,
+            line -> (int) line.filled().stream().filter(AddressList::isAddress).count(),
+            questions);
+    var sheet =
+        ImportTable.choose(
+            sheets, each -> each.lines().stream().anyMatch(AddressList::hasAt), questions);
+    var table = new ImportTable(sheet, header(sheet, questions), questions);
+    questions.requireAnswers();
+    var indexes = addressColumns(table, questions);
+    var list = of(table, indexes, new CustomerColumns(table, questions));
+    questions.requireAnswers();
+    return list;
   }
 
-  private static boolean hasAt(Line line) {
-    return line.cells().stream().anyMatch(AddressList::hasAt);
+  private static boolean hasAt(TableLine line) {
+    return line.filled().stream().anyMatch(AddressList::hasAt);
   }
 
   private static boolean hasAt(String cell) {
     return cell.contains("@") || cell.contains("＠");
   }
 
-  private static IntStream addressColumns(Line line) {
-    return IntStream.range(0, line.cells().size())
-        .filter(i -> hasAt(line.cell(i)) && EmailAddresses.find(line.cell(i)).isPresent());
+  private static boolean isAddress(String cell) {
+    return hasAt(cell) && EmailAddresses.find(cell).isPresent();
   }
 
-  private static int choose(String typed, List<Integer> found, Line headings) {
-    var key = Names.looseKey(typed);
-    var matches =
-        found.stream()
-            .filter(
-                i ->
-                    CellSheet.columnName(i).equalsIgnoreCase(typed)
-                        || Names.looseKey(headings.cell(i)).equals(key))
+  /** By its words; else the widest line above the first customer; else that customer's line. */
+  private static TableHeader header(TableSheet sheet, Questions questions) {
+    var upper =
+        sheet.lines().stream()
+            .filter(AddressList::hasAt)
+            .limit(MAX_TITLES_WITH_ADDRESS + 1)
             .toList();
-    if (matches.size() != 1) {
-      throw new InvalidTextException(
-          "has no single column %s with addresses; %s"
-              .formatted(Characters.quote(typed), choices(found, headings)));
+    if (upper.isEmpty()) {
+      throw noAddress();
     }
-    return matches.getFirst();
+    var first =
+        upper.stream()
+            .filter(line -> !line.filled().getFirst().matches("[^@]*:( .*)?"))
+            .findFirst()
+            .orElse(upper.getFirst());
+    var widest =
+        sheet.lines().stream()
+            .takeWhile(line -> line.number() < first.number())
+            .filter(line -> !hasAt(line))
+            .reduce((best, next) -> next.filled().size() >= best.filled().size() ? next : best);
+    return TableHeader.find(
+            sheet,
+            CustomerColumns.ALL,
+            questions,
+            header ->
+                header.isLikely()
+                    && header.has(EMAIL)
+                    && header.line().number() < upper.getLast().number()
+                    && header.line().filled().size()
+                        >= widest.map(line -> line.filled().size()).orElse(0))
+        .orElseGet(() -> new TableHeader(widest.orElse(first), CustomerColumns.ALL, questions));
   }
 
-  private static String choices(List<Integer> found, Line headings) {
-    return found.stream()
-        .map(i -> (CellSheet.columnName(i) + " " + Characters.printable(headings.cell(i))).strip())
-        .collect(Collectors.joining(", ", "give the letter or heading of one with --column: ", ""));
+  private static InvalidTextException noAddress() {
+    return new InvalidTextException("has no email address such as name@example.org");
   }
 
-  private static AddressList of(List<Line> rows, List<Integer> columns) {
-    var addresses = new LinkedHashSet<String>();
+  /** One, unless the file is a plain list with several addresses in a line. */
+  private static List<Integer> addressColumns(ImportTable table, Questions questions) {
+    var lines = table.lines();
+    var found =
+        table.filledColumns().stream()
+            .filter(index -> lines.stream().anyMatch(line -> isAddress(line.text(index))))
+            .toList();
+    if (found.isEmpty()) {
+      throw noAddress();
+    }
+    boolean isChosen = questions.given(TableHeader.columnKey(EMAIL)).isPresent();
+    boolean isPlain =
+        (!table.hasHeadings() || table.header().line().filled().size() == 1)
+            && lines.stream()
+                .filter(AddressList::hasAt)
+                .allMatch(line -> line.filled().stream().allMatch(AddressList::hasAt));
+    if (isPlain && !isChosen) {
+      if (lines.stream().anyMatch(line -> line.width() == TableSheet.MAX_COLUMNS)) {
+        throw new InvalidTextException("has too many addresses in one line; put each on its own");
+      }
+      return table.filledColumns();
+    } else if (found.size() == 1 && !isChosen) {
+      table.assign(EMAIL, found.getFirst());
+    } else if (!found.contains(table.index(EMAIL))) {
+      table.askForColumn(EMAIL, found, false);
+      questions.requireAnswers();
+    }
+    return List.of(table.index(EMAIL));
+  }
+
+  private static AddressList of(ImportTable table, List<Integer> indexes, CustomerColumns columns) {
+    var customers = new LinkedHashMap<String, CustomerDetails>();
     var invalid = new ArrayList<String>();
-    var linesWithout = new ArrayList<Long>();
-    for (var row : rows) {
-      var cells = columns.stream().map(row::cell).filter(AddressList::hasAt).toList();
+    var linesWithout = new ArrayList<Integer>();
+    for (var line : table.lines()) {
+      var cells = indexes.stream().map(line::text).filter(AddressList::hasAt).toList();
       if (cells.isEmpty()) {
-        linesWithout.add(row.number());
+        linesWithout.add(line.number());
       }
       for (var cell : cells) {
         EmailAddresses.find(cell)
             .ifPresentOrElse(
-                addresses::add,
-                () -> invalid.add("line " + row.number() + " " + Characters.quote(cell)));
+                email ->
+                    columns
+                        .read(line, email)
+                        .ifPresent(read -> customers.merge(email, read, AddressList::merged)),
+                () -> invalid.add("line " + line.number() + " " + Characters.quote(cell)));
       }
     }
-    return new AddressList(List.copyOf(addresses), invalid, linesWithout);
+    boolean isTable = table.filledColumns().size() > indexes.size();
+    return new AddressList(
+        List.copyOf(customers.values()),
+        invalid,
+        linesWithout,
+        isTable ? table.describeColumns() : "");
+  }
+
+  /** The first name and language that are given. Disabled or unconfirmed if either line says so. */
+  private static CustomerDetails merged(CustomerDetails first, CustomerDetails later) {
+    return later.toBuilder().mergeFrom(first).build();
   }
 }

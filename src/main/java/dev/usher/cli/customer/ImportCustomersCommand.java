@@ -1,22 +1,22 @@
 package dev.usher.cli.customer;
 
+import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.api.customer.v1.ImportCustomersRequest;
 import dev.usher.api.customer.v1.ImportedCustomer;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
-import dev.usher.text.InvalidTextException;
-import dev.usher.text.TextFiles;
-import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import dev.usher.upload.table.TableFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,9 +26,10 @@ import picocli.CommandLine.Parameters;
     header = "Create accounts for the customers of an earlier system.",
     description = {
       "",
-      "Reads the email addresses in a text or CSV file of up to 50,000 lines. They count as"
-          + " confirmed, and get no mail; their owners choose a password by the link for a"
-          + " forgotten one. Accounts that exist stay as they are. Requires the role operator."
+      "Reads the email addresses in a text, CSV or xlsx file of up to 50,000 lines, with name,"
+          + " language and state where it has them. Nobody gets a mail; the owners choose a"
+          + " password by the link for a forgotten one. Accounts that exist stay as they are."
+          + " Requires the role operator."
     },
     footer = {
       "",
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
       "  usher user import customers.csv --column 'E-Mail'"
     })
 public final class ImportCustomersCommand extends ApiCommand {
-  private static final int MAX_FILE_BYTES = 32 << 20;
+
   private static final int ADDRESSES_PER_CALL = 200;
   private static final int MAX_NAMED_LINES = 10;
 
@@ -47,7 +48,7 @@ public final class ImportCustomersCommand extends ApiCommand {
   @Option(
       names = "--column",
       paramLabel = "HEADING",
-      description = "Or its letter. Needed if several columns have addresses.")
+      description = "Of the addresses, or its letter.")
   Optional<String> column = Optional.empty();
 
   @Option(
@@ -55,8 +56,12 @@ public final class ImportCustomersCommand extends ApiCommand {
       description = "Leave invalid addresses out instead of stopping.")
   boolean skipInvalid;
 
-  @Option(names = "--dry-run", description = "Only print the addresses.")
+  @Option(
+      names = "--dry-run",
+      description = "Only print the addresses; with --output json also the details.")
   boolean dryRun;
+
+  @Mixin final AnswerOption answers = new AnswerOption();
 
   @Override
   protected int run(UsherClient client) {
@@ -68,13 +73,22 @@ public final class ImportCustomersCommand extends ApiCommand {
     }
     noteLeftOut("Invalid addresses", list.invalid());
     noteLeftOut("Lines without an address", list.linesWithout());
-    var addresses = list.addresses();
+    var addresses = list.customers();
+    if (!list.columns().isEmpty()) {
+      cli.terminal()
+          .err()
+          .println(
+              "Columns: %s.%nDisabled: %s. Unconfirmed: %s."
+                  .formatted(
+                      list.columns(),
+                      addresses.stream().filter(CustomerDetails::getDisabled).count(),
+                      addresses.stream().filter(CustomerDetails::getUnconfirmed).count()));
+    }
     if (dryRun) {
       return print(
-          addresses.stream()
-              .map(each -> ImportedCustomer.newBuilder().setEmail(each).build())
-              .toList(),
-          () -> String.join("\n", addresses));
+          addresses,
+          () ->
+              addresses.stream().map(CustomerDetails::getEmail).collect(Collectors.joining("\n")));
     }
     var created = create(client, addresses);
     return print(
@@ -85,14 +99,13 @@ public final class ImportCustomersCommand extends ApiCommand {
   }
 
   private AddressList read() {
-    try {
-      return AddressList.read(TextFiles.readBytes(file, MAX_FILE_BYTES), column);
-    } catch (InvalidTextException e) {
-      throw CliException.usage(file + " " + e.getMessage());
-    } catch (IOException e) {
-      var cause = e instanceof NoSuchFileException ? "no such file" : e.getMessage();
-      throw CliException.usage("cannot read " + file + ": " + cause);
-    }
+    return answers.read(
+        file,
+        TableFiles.MAX_FILE_BYTES,
+        (content, given) -> {
+          column.ifPresent(heading -> given.putIfAbsent("column.email", heading));
+          return AddressList.read(content, given);
+        });
   }
 
   private void noteLeftOut(String what, List<?> lines) {
@@ -109,11 +122,11 @@ public final class ImportCustomersCommand extends ApiCommand {
         .collect(Collectors.joining(", ", "", rest > 0 ? " and " + rest + " more" : ""));
   }
 
-  private List<ImportedCustomer> create(UsherClient client, List<String> addresses) {
+  private List<ImportedCustomer> create(UsherClient client, List<CustomerDetails> addresses) {
     var created = new ArrayList<ImportedCustomer>();
     for (int from = 0; from < addresses.size(); from += ADDRESSES_PER_CALL) {
       var part = addresses.subList(from, Math.min(addresses.size(), from + ADDRESSES_PER_CALL));
-      var request = ImportCustomersRequest.newBuilder().addAllEmails(part).build();
+      var request = request(part);
       try {
         created.addAll(
             client
@@ -129,5 +142,13 @@ public final class ImportCustomersCommand extends ApiCommand {
       }
     }
     return created;
+  }
+
+  /** Older nodes take bare addresses, and refuse the request rather than lose details. */
+  private static ImportCustomersRequest request(List<CustomerDetails> customers) {
+    var request = ImportCustomersRequest.newBuilder();
+    return customers.stream().allMatch(each -> each.getAllFields().size() == 1)
+        ? request.addAllEmails(customers.stream().map(CustomerDetails::getEmail).toList()).build()
+        : request.addAllCustomers(customers).build();
   }
 }

@@ -5,7 +5,9 @@ import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.UploadFiles;
@@ -34,9 +36,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Reads a plan in pretix format (JSON), or a spreadsheet (xlsx or CSV) with the columns"
-          + " Section, Row, Seat and Category. Prints what it found, guessed and repaired; options"
-          + " overrule each guess. A file that cannot be repaired is rejected, with the position of"
-          + " every error.",
+          + " Section, Row, Seat and Category. Prints what it found and repaired, and stops with a"
+          + " question where the file can be meant in several ways. A file that cannot be repaired"
+          + " is rejected, with the position of every error.",
     },
     footer = {
       "",
@@ -108,9 +110,11 @@ public final class ImportVenueCommand extends ApiCommand {
 
   @Mixin final PlanOptionFlags flags = new PlanOptionFlags();
 
+  @Mixin final AnswerOption answers = new AnswerOption();
+
   @Override
   protected int run(UsherClient client) {
-    var options = flags.toProto();
+    var options = flags.toProto().putAllAnswers(answers.toMap());
     if (file.isEmpty() && options.getStandingCount() == 0) {
       throw CliException.usage("give a FILE, or --standing NAME=COUNT for a hall without seats");
     }
@@ -127,17 +131,15 @@ public final class ImportVenueCommand extends ApiCommand {
       return preview(content, options.build(), venue);
     }
     Venue created =
-        client
-            .forUploads()
-            .call(
-                CatalogServiceGrpc.getCreateVenueMethod(),
-                CreateVenueRequest.newBuilder()
-                    .setVenueId(venueId().orElseThrow(ImportVenueCommand::noId))
-                    .setVenue(venue)
-                    .setSeatingPlan(packed(content))
-                    .setPlanOptions(options)
-                    .setRequestId(newRequestId())
-                    .build());
+        create(
+            client.forUploads(),
+            CreateVenueRequest.newBuilder()
+                .setVenueId(venueId().orElseThrow(ImportVenueCommand::noId))
+                .setVenue(venue)
+                .setSeatingPlan(packed(content))
+                .setPlanOptions(options)
+                .setRequestId(newRequestId())
+                .build());
     return print(
         created,
         () ->
@@ -145,6 +147,21 @@ public final class ImportVenueCommand extends ApiCommand {
                 + "→ Create an event there: usher event create ID --venue "
                 + ShortNames.id(created.getName())
                 + " …");
+  }
+
+  private Venue create(UsherClient client, CreateVenueRequest request) {
+    var method = CatalogServiceGrpc.getCreateVenueMethod();
+    try {
+      return client.call(method, request);
+    } catch (CallFailedException e) {
+      if (e.violations().stream().noneMatch(each -> each.field().equals("plan_options.answers"))) {
+        throw e;
+      }
+      // An error has room for only a few questions, and not for their examples.
+      var preview = request.toBuilder().setValidateOnly(true).setReturnQuestions(true).build();
+      var questions = client.call(method, preview).getQuestionsList();
+      throw questions.isEmpty() ? e : AnswerOption.asking(file.orElseThrow(), questions);
+    }
   }
 
   private int preview(byte[] content, PlanOptions options, Venue.Builder venue) {
@@ -167,6 +184,8 @@ public final class ImportVenueCommand extends ApiCommand {
                     + "\n→ Nothing is stored. Repeat the command without --dry-run"
                     + (venueId().isEmpty() ? ", and with --id." : "."));
       }
+      case PlanImport.Unclear unclear ->
+          throw AnswerOption.asking(file.orElseThrow(), unclear.questions());
       case PlanImport.Faulty faulty -> {
         var faults = faulty.faults().stream().map(PlanImport.Fault::toString).toList();
         throw CliException.usage(

@@ -82,9 +82,9 @@ final class PlanOptionFlags {
       names = "--column",
       paramLabel = "FIELD=HEADING",
       description =
-          "Column of a list, by heading or by position from 1; nothing to ignore it. Fields:"
-              + " section, block, row, seat, last, category, x, y, access, wheelchair, companion,"
-              + " capacity. Repeatable.",
+          "Column of a list, by heading, letter or position from 1; nothing to ignore it. Fields:"
+              + " level, section, block, row, seat, last, step, category, x, y, access, wheelchair,"
+              + " companion, capacity, status. Repeatable.",
       order = 20)
   List<String> columns = new ArrayList<>();
 

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
 /** Guests, sign-up, addresses, and the calls that take the token of a mailed link. */
 public final class BuyerRpcHandler {
   private static final int MAX_PASSWORD_LENGTH = 128;
-  private static final int MAX_NAME_LENGTH = 200;
+  static final int MAX_NAME_LENGTH = 200;
   private static final int MAX_CODE_LENGTH = 64;
   private static final int MAX_TOKEN_LENGTH = 512;
   private static final Pattern LANGUAGE = Pattern.compile("[a-zA-Z]{2,3}([-_][a-zA-Z0-9]{1,8})*");

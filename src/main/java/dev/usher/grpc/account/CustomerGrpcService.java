@@ -6,6 +6,7 @@ import dev.usher.api.customer.v1.ImportCustomersResponse;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.CustomerImport;
 import dev.usher.auth.CustomerImport.ImportedAccount;
+import dev.usher.auth.CustomerImport.NewCustomer;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.error.ErrorReason;
@@ -18,9 +19,9 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import java.security.SecureRandom;
-import java.util.LinkedHashSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -42,19 +43,20 @@ public final class CustomerGrpcService {
 
   private CompletionStage<ImportCustomersResponse> importCustomers(
       ImportCustomersRequest in, CallContext call) {
-    var emails = parse(in.getEmailsList(), call);
+    var customers = parse(in, call);
     ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(directory.replica()));
     var all =
-        emails.stream()
-            .map(email -> accounts.create(email, in.getCreateSessions(), call.timeout()))
+        customers.stream()
+            .map(customer -> accounts.create(customer, in.getCreateSessions(), call.timeout()))
             .map(CompletionStage::toCompletableFuture)
             .toList();
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
         .thenApply(done -> response(all.stream().map(CompletableFuture::join).toList()));
   }
 
-  private static Set<String> parse(List<String> typed, CallContext call) {
-    if (typed.isEmpty() || typed.size() > MAX_EMAILS) {
+  private static Collection<NewCustomer> parse(ImportCustomersRequest in, CallContext call) {
+    int count = in.getEmailsCount() + in.getCustomersCount();
+    if (count == 0 || count > MAX_EMAILS) {
       call.fields()
           .add(
               "emails",
@@ -63,16 +65,35 @@ public final class CustomerGrpcService {
               1,
               MAX_EMAILS);
     }
-    var emails = new LinkedHashSet<String>();
-    for (int i = 0; i < typed.size(); i++) {
-      try {
-        emails.add(EmailAddresses.read(typed.get(i)));
-      } catch (InvalidTextException e) {
-        call.fields().add("emails[" + i + "]", e);
-      }
+    var customers = new LinkedHashMap<String, NewCustomer>();
+    for (int i = 0; i < in.getCustomersCount(); i++) {
+      var given = in.getCustomers(i);
+      var field = "customers[" + i + "].";
+      var email = address(field + "email", given.getEmail(), call);
+      var name =
+          call.fields()
+              .optionalName(
+                  field + "display_name", given.getDisplayName(), BuyerRpcHandler.MAX_NAME_LENGTH);
+      var language = BuyerRpcHandler.language(given.getLanguage(), call.fields());
+      customers.putIfAbsent(
+          email,
+          new NewCustomer(email, name, language, given.getDisabled(), !given.getUnconfirmed()));
+    }
+    for (int i = 0; i < in.getEmailsCount(); i++) {
+      var email = address("emails[" + i + "]", in.getEmails(i), call);
+      customers.putIfAbsent(email, new NewCustomer(email, "", "", false, true));
     }
     call.check();
-    return emails;
+    return customers.values();
+  }
+
+  private static String address(String field, String typed, CallContext call) {
+    try {
+      return EmailAddresses.read(typed);
+    } catch (InvalidTextException e) {
+      call.fields().add(field, e);
+      return "";
+    }
   }
 
   private ImportCustomersResponse response(List<ImportedAccount> imported) {

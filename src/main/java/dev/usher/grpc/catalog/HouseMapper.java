@@ -61,7 +61,7 @@ final class HouseMapper {
     var field = "house." + path;
     try {
       if (HouseSettings.isLongText(path)) {
-        return violations.limited(field, Names.readLines(typed), HouseSettings.MAX_TEXT_LENGTH);
+        return violations.limited(field, Names.readDocument(typed), HouseSettings.MAX_TEXT_LENGTH);
       }
       if (path.equals("postal_address") || path.equals("box_office_hours")) {
         return violations.limited(field, Names.readLines(typed), HouseSettings.MAX_SETTING_LENGTH);

@@ -184,7 +184,7 @@ public record TranslationRpcHandler(
               (long) MAX_GROWTH * original.length(),
               MAX_NAME_LENGTH,
               HouseSettings.MAX_TEXT_LENGTH);
-      var text = violations.lines(field + "text", given.getText(), maxLength);
+      var text = violations.document(field + "text", given.getText(), maxLength);
       boolean isName = original.length() <= MAX_NAME_LENGTH && !original.contains("\n");
       update
           .addTranslationsBuilder()

@@ -3,6 +3,7 @@ package dev.usher.grpc.catalog;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
@@ -12,6 +13,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.VisitorInfo;
 import dev.usher.upgrade.Version4Plans;
 import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -21,9 +23,14 @@ import java.util.concurrent.CompletionStage;
  * A parsed CreateVenue request.
  *
  * @param findings what the import has found in the seating plan
+ * @param questions only for a preview that wants them; then the venue has no plan
  */
-record VenueImport(CreateVenue venue, List<String> findings) {
+record VenueImport(CreateVenue venue, List<String> findings, List<ImportQuestion> questions) {
   private static final int MAX_NAME_LENGTH = 200;
+
+  private VenueImport(CreateVenue venue, List<String> findings) {
+    this(venue, findings, List.of());
+  }
 
   /**
    * Each fault of the seating plan becomes a violation by the time the stage completes.
@@ -61,6 +68,15 @@ record VenueImport(CreateVenue venue, List<String> findings) {
               PlanImport.displayName(imported, in.getPlanOptions(), in.getVenueId()));
         }
         yield new VenueImport(venue.build(), imported.findings());
+      }
+      case PlanImport.Unclear unclear -> {
+        if (!in.getValidateOnly() || !in.getReturnQuestions()) {
+          unclear
+              .questions()
+              .forEach(
+                  question -> violations.add("plan_options.answers", Questions.describe(question)));
+        }
+        yield new VenueImport(venue.build(), List.of(), unclear.questions());
       }
       case PlanImport.Faulty faulty -> {
         faulty.faults().forEach(fault -> violations.add(path(fault), fault.problem()));
@@ -104,7 +120,7 @@ record VenueImport(CreateVenue venue, List<String> findings) {
     said.add(
         "Some nodes run an older version, so the file's stage, shapes, labels and standing areas"
             + " are left out. To get them, import it after the upgrade.");
-    return new VenueImport(venue.toBuilder().setPlan(plan).build(), said);
+    return new VenueImport(venue.toBuilder().setPlan(plan).build(), said, questions);
   }
 
   /**
@@ -126,6 +142,9 @@ record VenueImport(CreateVenue venue, List<String> findings) {
 
   /** The venue as it would be created. */
   Venue preview(String defaultZone, boolean withPlan) {
+    if (!questions.isEmpty()) {
+      return Venue.newBuilder().addAllQuestions(questions).build();
+    }
     var preview = VenueMapper.preview(venue, defaultZone).addAllFindings(findings);
     if (withPlan) {
       preview.setPlan(VenueMapper.seatingPlan("", venue.getPlan()));

@@ -1,6 +1,7 @@
 package dev.usher.upload.planfile;
 
 import dev.usher.upload.table.WordList;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reads from a name whether its seats are for wheelchair users or their companions. */
@@ -65,6 +66,11 @@ final class AccessWords {
   private static final WordList AND =
       new WordList("and, with, plus, incl*, und, mit, inkl*, et, avec, y, con, e, en, met");
 
+  private static final WordList PLACE =
+      new WordList(
+          "seat*, space*, place*, bay, position, spot, user*, only, reserved, for, a, of, no,"
+              + " platz, plätze, sitz, nur, für, emplacement, plaza, posto, posti");
+
   /** The American abbreviation. In other letter case it is a first name. */
   private static final Pattern ADA = Pattern.compile("\\bADA\\b");
 
@@ -104,6 +110,15 @@ final class AccessWords {
       return Meaning.WHEELCHAIR;
     }
     return denied ? Meaning.DENIED : accessible ? Meaning.ACCESSIBLE : Meaning.NOTHING;
+  }
+
+  /** True for "Wheelchair space", and false for "Behind the wheelchair space". */
+  static boolean saysNothingElse(String remark) {
+    var rest = WordList.plain(ADA.matcher(remark).replaceAll(""));
+    for (var words : List.of(ACCESSIBLE, WHEELCHAIR, COMPANION, AND, PLACE)) {
+      rest = words.removeFrom(rest);
+    }
+    return rest.matches("[\\d ]*");
   }
 
   private static boolean namesAccess(String text) {

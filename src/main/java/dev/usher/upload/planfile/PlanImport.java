@@ -1,13 +1,17 @@
 package dev.usher.upload.planfile;
 
 import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import dev.usher.upload.table.FileText;
+import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,6 +47,9 @@ public final class PlanImport {
   public record Imported(String name, Plan plan, List<String> repairs, List<String> findings)
       implements Result {}
 
+  /** The file could be meant in several ways. */
+  public record Unclear(List<ImportQuestion> questions) implements Result {}
+
   /** The file has faults that cannot be repaired. */
   public record Faulty(List<Fault> faults) implements Result {}
 
@@ -61,13 +68,37 @@ public final class PlanImport {
    * @param file may be compressed with gzip; empty for a hall with only standing areas
    */
   public static Result read(byte[] file, PlanOptions options) {
-    var report = new PlanReport();
     try {
       requireSmall(options);
+      return read(file, options, new PlanReport(new Questions(answers(options))));
+    } catch (Questions.OpenException e) {
+      return new Unclear(e.questions());
+    } catch (InvalidTextException e) {
+      return new Faulty(List.of(new Fault("", String.valueOf(e.getMessage()))));
+    }
+  }
+
+  /** With the options that are answers under another name. */
+  private static Map<String, String> answers(PlanOptions options) {
+    var answers = new HashMap<String, String>();
+    options
+        .getColumnsMap()
+        .forEach((key, heading) -> answers.put("column." + Names.key(key), heading));
+    if (!options.getEncoding().isEmpty()) {
+      answers.put(FileText.KEY, options.getEncoding());
+    }
+    answers.putAll(options.getAnswersMap());
+    return answers;
+  }
+
+  /** Questions come first, since their answers may do away with faults. */
+  private static Result read(byte[] file, PlanOptions options, PlanReport report) {
+    try {
       var draft =
           file.length == 0 && options.getStandingCount() > 0
               ? new PlanDraft()
               : PlanFormats.read(file, options, report);
+      report.questions.requireAnswers();
       if (!report.hasFaults()) {
         var plan = complete(draft, options, report);
         check(plan, report);
@@ -111,10 +142,8 @@ public final class PlanImport {
   private static Plan complete(PlanDraft draft, PlanOptions options, PlanReport report) {
     var seats = draft.seats();
     if (!draft.hasPositions && !seats.isEmpty()) {
-      SeatListLayout.place(seats);
-      report.found(
-          "Positions: none in the file. Sections are laid out in its order, with the first row in"
-              + " front and an aisle where numbers are left out.");
+      new SeatListLayout(report).place(seats, !options.getStage().isEmpty());
+      report.questions.requireAnswers();
     }
     setDefaultCategory(draft, report);
     SeatBlocks.name(draft, report);

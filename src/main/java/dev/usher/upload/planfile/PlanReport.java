@@ -5,6 +5,7 @@ import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.upload.planfile.PlanImport.Fault;
+import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Collects the faults of a file, the changes made to it, and what was found in it. */
+/**
+ * Collects the faults of a file, the questions about it, the changes made to it, and what was found
+ * in it.
+ */
 final class PlanReport {
   private record Repair(String thing, String rest) {}
 
@@ -22,15 +26,35 @@ final class PlanReport {
   /** Not the joiners, which Persian, Indic scripts and emoji need. */
   private static final Pattern UNSEEN = Pattern.compile("[\\xAD\\x{200B}\\x{2060}\\x{FEFF}]");
 
-  private final List<Fault> faults = new ArrayList<>();
+  /** With their lines; those without one come last. */
+  private final List<Map.Entry<Integer, Fault>> faults = new ArrayList<>();
+
   private final Map<Repair, Integer> counted = new LinkedHashMap<>();
   private final List<String> repairs = new ArrayList<>();
   private final List<String> findings = new ArrayList<>();
   private int faultCount;
 
+  final Questions questions;
+
+  PlanReport() {
+    this(new Questions(Map.of()));
+  }
+
+  PlanReport(Questions questions) {
+    this.questions = questions;
+  }
+
   void fault(String path, String problem) {
+    add(Integer.MAX_VALUE, path, problem);
+  }
+
+  void faultInLine(int line, String problem) {
+    add(line, "", problem);
+  }
+
+  private void add(int line, String path, String problem) {
     if (++faultCount <= PlanImport.MAX_FAULTS) {
-      faults.add(new Fault(path, Characters.printable(problem)));
+      faults.add(Map.entry(line, new Fault(path, Characters.printable(problem))));
     }
   }
 
@@ -77,7 +101,9 @@ final class PlanReport {
 
   /** In file order. Above the limit, the last one has the number of further faults. */
   List<Fault> faults() {
-    var all = new ArrayList<>(faults);
+    var all =
+        new ArrayList<>(
+            faults.stream().sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList());
     if (faultCount > faults.size()) {
       all.add(new Fault("", "and " + (faultCount - faults.size()) + " more faults"));
     }

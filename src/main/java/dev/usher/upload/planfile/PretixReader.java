@@ -15,6 +15,7 @@ import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import dev.usher.upload.table.TableFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -111,7 +112,7 @@ final class PretixReader {
       return;
     }
     if (root.has("subChart") || root.has("venueType") || root.path("categories").has("list")) {
-      throw PlanFormats.other("a chart of seats.io", PlanFormats.MAKE_A_LIST);
+      throw TableFiles.other("a chart of seats.io", PlanFormats.MAKE_A_LIST);
     }
     throw new InvalidTextException(
         "is JSON, but not a pretix plan, which is an object with \"zones\"; export it from"

@@ -2,10 +2,13 @@ package dev.usher.upload.planfile;
 
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.seats.proto.SeatAccess;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
-import dev.usher.upload.planfile.sheet.CellSheet;
+import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableSheet;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -22,6 +25,8 @@ final class SeatListReader {
    */
   record Listed(PlanSeat.Builder seat, boolean hasPosition, String place) {}
 
+  private static final int FEW_WHEELCHAIRS = 8;
+
   private final PlanOptions options;
   private final PlanReport report;
   private final PlanDraft draft = new PlanDraft();
@@ -31,16 +36,26 @@ final class SeatListReader {
     this.report = report;
   }
 
-  PlanDraft read(List<CellSheet> sheets) {
+  PlanDraft read(List<TableSheet> sheets) {
     var chosen = choose(sheets);
     var listed = new ArrayList<Listed>();
     for (var sheet : chosen) {
-      var columns = SeatListColumns.find(sheet, options).orElseThrow(() -> noHeader(sheet));
-      columns.requireClear(options);
-      new SeatListLines(sheet, chosen.size() > 1, columns, draft, report).readInto(listed);
+      if (sheet.lines().isEmpty()) {
+        throw new InvalidTextException(
+            "has nothing in the sheet " + Characters.quote(sheet.name()));
+      }
+      var header =
+          SeatListColumns.header(sheet, report.questions)
+              .orElseGet(
+                  () -> ImportTable.likelyHeader(sheet, SeatListColumns.ALL, report.questions));
+      var cells =
+          new SeatListCells(
+              new ImportTable(sheet, header, report.questions), chosen.size() > 1, report);
+      new SeatListLines(cells, draft, report).readInto(listed, isAccessOverruled());
     }
     var seats = listed.stream().map(Listed::seat).toList();
     unifySpellings(seats);
+    askAboutManyWheelchairs(seats);
     draft.hasPositions = listed.stream().anyMatch(Listed::hasPosition);
     var places = new HashMap<PlanSeat, String>();
     for (var each : listed) {
@@ -61,6 +76,32 @@ final class SeatListReader {
         .values()
         .forEach(this::addRow);
     return draft;
+  }
+
+  private boolean isAccessOverruled() {
+    return options.getNoWheelchair() || options.getOrdinaryCount() > 0;
+  }
+
+  /** A column that marks more than a tenth of a hall may only say that the way has no steps. */
+  private void askAboutManyWheelchairs(List<PlanSeat.Builder> seats) {
+    var marked =
+        seats.stream()
+            .filter(seat -> seat.getAccess() == SeatAccess.SEAT_ACCESS_WHEELCHAIR)
+            .toList();
+    if (marked.size() <= FEW_WHEELCHAIRS
+        || marked.size() * 10 <= seats.size()
+        || isAccessOverruled()) {
+      return;
+    }
+    var text =
+        "The list marks %d of %d seats. Are they all places for wheelchairs?"
+            .formatted(marked.size(), seats.size());
+    var question =
+        Questions.of("MANY_WHEELCHAIRS", "wheelchairs", text, "yes", "no")
+            .setSubject(Integer.toString(marked.size()));
+    if (report.questions.ask(question).orElse("no").equals("no")) {
+      marked.forEach(PlanSeat.Builder::clearAccess);
+    }
   }
 
   /** Where a number repeats, the row of another block begins. */
@@ -108,52 +149,35 @@ final class SeatListReader {
     }
   }
 
-  private List<CellSheet> choose(List<CellSheet> sheets) {
-    var wanted = options.getSheetsList();
+  private List<TableSheet> choose(List<TableSheet> sheets) {
+    var wanted =
+        report.questions.given(ImportTable.SHEET_KEY).map(List::of).orElse(options.getSheetsList());
     if (!wanted.isEmpty() && !wanted.contains("*")) {
       return wanted.stream().distinct().map(name -> named(name, sheets)).toList();
     }
     var lists =
-        sheets.stream().filter(sheet -> SeatListColumns.find(sheet, options).isPresent()).toList();
+        sheets.stream()
+            .filter(sheet -> SeatListColumns.header(sheet, report.questions).isPresent())
+            .toList();
     if (lists.isEmpty()) {
-      throw sheets.stream()
-          .filter(sheet -> !sheet.lines().isEmpty())
-          .findFirst()
-          .map(SeatListReader::noHeader)
-          .orElseGet(() -> new InvalidTextException("is empty"));
+      return List.of(ImportTable.choose(sheets, sheet -> true, report.questions));
     }
     if (lists.size() > 1 && wanted.isEmpty()) {
-      throw new InvalidTextException(
-          "has seats in the sheets %s; choose with --sheet NAME, or take all with --sheet '*'"
-              .formatted(Names.listed(lists.stream().map(CellSheet::name).toList())));
+      report.questions.require(ImportTable.whichSheet(lists).addChoices(Questions.choice("*", "")));
     }
     return lists;
   }
 
-  private static CellSheet named(String name, List<CellSheet> sheets) {
-    var found = Names.matching(name, sheets, CellSheet::name);
+  private static TableSheet named(String name, List<TableSheet> sheets) {
+    var found = Names.matching(name, sheets, TableSheet::name);
     if (!found.isEmpty()) {
       return found.getFirst();
     }
-    var names = sheets.stream().map(CellSheet::name).filter(each -> !each.isEmpty()).toList();
+    var names = sheets.stream().map(TableSheet::name).filter(each -> !each.isEmpty()).toList();
     throw new InvalidTextException(
         "has no sheet %s%s"
             .formatted(
                 Characters.quote(name),
                 names.isEmpty() ? "; leave out --sheet" : ", only " + Names.listed(names)));
-  }
-
-  private static InvalidTextException noHeader(CellSheet sheet) {
-    var first =
-        sheet.lines().stream()
-            .filter(line -> line.filled().size() > 1)
-            .findFirst()
-            .or(() -> sheet.lines().stream().findFirst())
-            .map(line -> " (line %d has %s)".formatted(line.number(), Names.listed(line.filled())))
-            .orElse("");
-    return new InvalidTextException(
-        "has no line with headings such as Section, Row, Seat and Category"
-            + PlanReport.cut(first, 200)
-            + "; add one above a line for each seat, or name the columns, as in --column seat=3");
   }
 }

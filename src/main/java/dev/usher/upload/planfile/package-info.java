@@ -6,7 +6,8 @@
  * the other classes each complete one aspect of it, and say in the {@code PlanReport} what they
  * did.
  *
- * <p>Depends on the {@code Plan} message and the limits of {@code seats}. Does no I/O.
+ * <p>Depends on {@code upload.table}, the {@code Plan} message and the limits of {@code seats}.
+ * Does no I/O.
  */
 @NullMarked
 package dev.usher.upload.planfile;

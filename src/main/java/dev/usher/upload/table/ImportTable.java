@@ -6,6 +6,7 @@ import static dev.usher.upload.table.Questions.TAKE;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
+import dev.usher.text.Names;
 import dev.usher.upload.table.TableLine.Cell;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,13 +81,10 @@ public final class ImportTable {
             .filter(line -> line.filled().size() * 2 > usual)
             .findFirst()
             .orElseThrow();
-    // One known word further down may be a value, and in a short line a title.
+    // A short line with one known word is a title.
     Predicate<TableHeader> isLikely =
         header ->
-            header.hasKnownWords()
-                && (header.known() > 1
-                    || (header.line().filled().size() * 2 > usual
-                        && header.line().filled().stream().noneMatch(ImportTable::isValue)));
+            header.isLikely() && (header.known() > 1 || header.line().filled().size() * 2 > usual);
     return TableHeader.find(sheet, columns, questions, isLikely)
         .orElseGet(() -> new TableHeader(first, columns, questions));
   }
@@ -94,12 +92,13 @@ public final class ImportTable {
   /** Throws if a question about the header or a column is open. */
   public ImportTable(TableSheet sheet, TableHeader header, Questions questions) {
     this.sheet = sheet;
-    this.header = header;
+
     this.questions = questions;
     var top = header.line();
     sheet.lines().stream().filter(line -> line.number() >= top.number()).forEach(lines::add);
     width = lines.stream().mapToInt(TableLine::width).max().orElse(0);
-    hasHeadings = header.hasKnownWords() || startsWithHeadings();
+    hasHeadings = header.isLikely() || startsWithHeadings();
+    this.header = hasHeadings ? header : header.withoutWords(questions);
     if (hasHeadings) {
       // A report repeats its header on each page, and a heading may be merged over two lines.
       lines.removeIf(
@@ -137,15 +136,21 @@ public final class ImportTable {
                 "no")
             .setSubject(String.join(", ", top.filled()));
     if (questions.given(question.getKey()).isEmpty()) {
-      if (below.isEmpty()
-          || kinds.equals(List.of(true))
-          || top.filled().stream().anyMatch(text -> text.contains("@"))) {
+      if (!hasAddress(top)
+          && below.stream().anyMatch(ImportTable::hasAddress)
+          && !kinds.equals(List.of(true))) {
+        return true;
+      } else if (below.isEmpty() || kinds.equals(List.of(true)) || hasAddress(top)) {
         return false;
       } else if (kinds.equals(List.of(false)) && width > 1) {
         return true;
       }
     }
     return questions.require(at(top, -1, question)).equals("yes");
+  }
+
+  private static boolean hasAddress(TableLine line) {
+    return line.filled().stream().anyMatch(text -> text.contains("@"));
   }
 
   private static boolean isValue(String text) {
@@ -155,7 +160,8 @@ public final class ImportTable {
   private void findColumn(TableColumn column) {
     var found = header.candidates(column);
     var filled = found.stream().filter(this::isFilled).toList();
-    if (filled.stream().skip(1).anyMatch(other -> differ(filled.getFirst(), other))) {
+    if (!column.isRepeatable()
+        && filled.stream().skip(1).anyMatch(other -> differ(filled.getFirst(), other))) {
       askForColumn(column, filled, !column.isRequired());
     } else if (!found.isEmpty()) {
       indexes.put(column, (filled.isEmpty() ? found : filled).getFirst());
@@ -215,7 +221,7 @@ public final class ImportTable {
             TableHeader.useKey(index),
             "Which field is this, with " + Characters.quote(examples(index)) + "?",
             fields.stream()
-                .filter(field -> !has(field))
+                .filter(field -> field.isRepeatable() || !has(field))
                 .map(TableColumn::key)
                 .toArray(String[]::new));
     question.addChoices(Questions.choice(TableHeader.NONE, "")).setSubject(examples(index));
@@ -283,6 +289,25 @@ public final class ImportTable {
     return indexes.getOrDefault(column, -1);
   }
 
+  /** All columns of a field; several only if it is repeatable. */
+  public List<Integer> indexes(TableColumn column) {
+    if (!has(column)) {
+      return List.of();
+    }
+    return column.isRepeatable() ? header.candidates(column) : List.of(index(column));
+  }
+
+  private boolean isUsed(int index) {
+    return indexes.keySet().stream().anyMatch(column -> indexes(column).contains(index));
+  }
+
+  /** The key of a question about one value of a column, such as {@code status.blocked}. */
+  public String valueKey(int index, String text) {
+    var name = WordList.plain(Questions.shown(heading(index))).replace(' ', '_');
+    boolean isUsable = !List.of("", "column", "use").contains(name);
+    return Questions.key(isUsable ? name : Names.key(TableSheet.columnName(index)), text);
+  }
+
   /** Gives a field the column that its values show it to have. Another field there loses it. */
   public void assign(TableColumn column, int index) {
     indexes.values().remove(index);
@@ -313,7 +338,7 @@ public final class ImportTable {
   /** The columns with values that no field reads, and that no answer has set aside. */
   public List<Integer> unused() {
     return filledColumns().stream()
-        .filter(index -> !indexes.containsValue(index) && !TableHeader.isIgnored(index, questions))
+        .filter(index -> !isUsed(index) && !TableHeader.isIgnored(index, questions))
         .filter(
             index ->
                 header
@@ -336,8 +361,14 @@ public final class ImportTable {
     var used =
         header.columns().stream()
             .filter(this::has)
-            .map(column -> column.key() + " = " + title(index(column)));
-    var others = filledColumns().stream().filter(index -> !indexes.containsValue(index)).toList();
+            .map(
+                column ->
+                    column.key()
+                        + " = "
+                        + indexes(column).stream()
+                            .map(this::title)
+                            .collect(Collectors.joining(" and ")));
+    var others = filledColumns().stream().filter(index -> !isUsed(index)).toList();
     var named = others.stream().limit(8).map(this::title).toList();
     return used.collect(Collectors.joining(", "))
         + (others.isEmpty() ? "" : "; not used: " + String.join(", ", named))

@@ -6,15 +6,21 @@ import java.util.function.Predicate;
 
 /** A field that an import reads from a column, and the headings that it usually has. */
 public final class TableColumn {
+  private enum Count {
+    ONE,
+    AT_MOST_ONE,
+    ANY
+  }
+
   private final String key;
-  private final boolean isRequired;
+  private final Count count;
   private final List<WordList> headings;
   private final Predicate<String> otherHeadings;
 
   private TableColumn(
-      String key, boolean isRequired, List<WordList> headings, Predicate<String> otherHeadings) {
+      String key, Count count, List<WordList> headings, Predicate<String> otherHeadings) {
     this.key = key;
-    this.isRequired = isRequired;
+    this.count = count;
     this.headings = headings;
     this.otherHeadings = otherHeadings;
   }
@@ -25,11 +31,11 @@ public final class TableColumn {
    *     surer heading is taken; two that are equally sure are a question.
    */
   public static TableColumn required(String key, String... headings) {
-    return new TableColumn(key, true, lists(headings), heading -> false);
+    return new TableColumn(key, Count.ONE, lists(headings), heading -> false);
   }
 
   public static TableColumn optional(String key, String... headings) {
-    return new TableColumn(key, false, lists(headings), heading -> false);
+    return new TableColumn(key, Count.AT_MOST_ONE, lists(headings), heading -> false);
   }
 
   private static List<WordList> lists(String... headings) {
@@ -38,7 +44,12 @@ public final class TableColumn {
 
   /** Also takes a heading that no column lists, if it passes the test; as the least sure. */
   public TableColumn orHeadedBy(Predicate<String> test) {
-    return new TableColumn(key, isRequired, headings, test);
+    return new TableColumn(key, count, headings, test);
+  }
+
+  /** Has every column with one of its headings; see {@link ImportTable#indexes}. */
+  public TableColumn repeatable() {
+    return new TableColumn(key, Count.ANY, headings, otherHeadings);
   }
 
   public String key() {
@@ -46,7 +57,11 @@ public final class TableColumn {
   }
 
   boolean isRequired() {
-    return isRequired;
+    return count == Count.ONE;
+  }
+
+  boolean isRepeatable() {
+    return count == Count.ANY;
   }
 
   List<WordList> headings() {

@@ -4,11 +4,13 @@ import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -24,6 +26,7 @@ public final class TableHeader {
 
   private static final String COLUMN_KEY = "column.";
   private static final int MAX_HEADING_LENGTH = 60;
+  private static final Pattern VALUE = Pattern.compile("\\d\\P{L}*|.*@.*");
   private static final Pattern BRACKETS = Pattern.compile("\\(.*\\)|\\[.*]");
   private static final Pattern CAMEL_CASE = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
   private static final Pattern NUMBER_WORDS =
@@ -42,7 +45,7 @@ public final class TableHeader {
   /** Several for a field if their headings are equally sure. */
   private final Map<TableColumn, List<Integer>> indexes = new HashMap<>();
 
-  private final Map<TableColumn, Integer> doubts = new HashMap<>();
+  private final Map<Integer, Integer> doubts = new HashMap<>();
   private final Map<Integer, TableColumn> meanings = new HashMap<>();
   private boolean hasNamedHeading;
 
@@ -61,15 +64,18 @@ public final class TableHeader {
       if (taken.contains(i) || answered.contains(column) || isIgnored(i, questions)) {
         continue;
       }
-      int best = doubts.getOrDefault(column, Integer.MAX_VALUE);
-      if (match.doubt() < best) {
+      doubts.put(i, match.doubt());
+      if (!column.isRepeatable() && match.doubt() < doubt(column)) {
         indexes.remove(column);
-        doubts.put(column, match.doubt());
       }
-      if (match.doubt() <= best) {
-        indexes.computeIfAbsent(column, first -> new ArrayList<>()).add(i);
+      if (column.isRepeatable() || !has(column) || match.doubt() == doubt(column)) {
+        add(column, i);
       }
     }
+  }
+
+  private void add(TableColumn column, int index) {
+    indexes.computeIfAbsent(column, first -> new ArrayList<>()).add(index);
   }
 
   /** The first of the upper lines with most known headings, among those that pass the test. */
@@ -114,16 +120,17 @@ public final class TableHeader {
       if (key.startsWith(COLUMN_KEY)) {
         var column = named(key.substring(COLUMN_KEY.length()));
         answered.add(column);
-        locate(answer).ifPresent(index -> indexes.put(column, List.of(index)));
+        locate(answer).ifPresent(index -> add(column, index));
       } else if (key.matches("use\\.[a-z]{1,2}") && !isNone(answer)) {
         var column = named(answer);
-        var index = List.of(letterIndex(key.substring(key.indexOf('.') + 1)));
-        if (answered.contains(column) && !index.equals(indexes.get(column))) {
+        add(column, letterIndex(key.substring(key.indexOf('.') + 1)));
+        if (!column.isRepeatable()) {
+          answered.add(column);
+        }
+        if (!column.isRepeatable() && candidates(column).stream().distinct().count() > 1) {
           throw new InvalidTextException(
               "has two answers for the column of the " + column.key() + "; keep one");
         }
-        answered.add(column);
-        indexes.put(column, index);
       }
     }
     return answered;
@@ -166,7 +173,7 @@ public final class TableHeader {
         return Optional.of(i);
       }
     }
-    return Optional.empty();
+    return isLetter && answer.length() == 1 ? Optional.of(letterIndex(answer)) : Optional.empty();
   }
 
   private Optional<Match> match(String heading) {
@@ -195,6 +202,12 @@ public final class TableHeader {
         .map(column -> new Match(column, column.headings().size()));
   }
 
+  /** For a line that has turned out to hold values: only the answers give columns. */
+  TableHeader withoutWords(Questions questions) {
+    var blank = Collections.nCopies(line.width(), TableLine.Cell.of("-"));
+    return new TableHeader(new TableLine(line.number(), false, blank), columns, questions);
+  }
+
   public TableLine line() {
     return line;
   }
@@ -217,7 +230,22 @@ public final class TableHeader {
 
   /** Which of its lists of headings has given the field its column; 0 also for an answer. */
   public int doubt(TableColumn column) {
-    return doubts.getOrDefault(column, 0);
+    return has(column) ? doubtAt(candidates(column).getFirst()) : 0;
+  }
+
+  public int doubtAt(int index) {
+    return doubts.getOrDefault(index, 0);
+  }
+
+  /** Whether the line has a number or an address, which headings seldom are. */
+  public boolean hasValues() {
+    return line.filled().stream().anyMatch(VALUE.asMatchPredicate());
+  }
+
+  /** Beside values, a few known words may be values too, such as the rows N and X. */
+  public boolean isLikely() {
+    return hasKnownWords()
+        && (!hasValues() || hasNamedHeading || Set.copyOf(meanings.values()).size() > 2);
   }
 
   /** The field that a heading stands for, even if that is read from another column. */

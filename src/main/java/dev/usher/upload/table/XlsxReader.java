@@ -34,7 +34,10 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  */
 final class XlsxReader {
   /** All parts that are read. 50,000 lines of 80 texts have about 250 MiB. */
-  static final int MAX_UNPACKED_BYTES = 384 << 20;
+  private static final int MAX_UNPACKED_BYTES = 384 << 20;
+
+  /** Of all cells. Each gets a copy of a text that they share. */
+  private static final int MAX_CHARACTERS = 250_000_000;
 
   private static final int MAX_PARTS = 1000;
   private static final int MAX_SHEETS = 100;
@@ -54,6 +57,7 @@ final class XlsxReader {
   private final List<XlsxStyle> styles = new ArrayList<>();
   private LocalDate dayZero = LocalDate.of(1899, 12, 30);
   private long unpackedBytes;
+  private long characters;
   private int lineNumber;
 
   private XlsxReader(ZipFile zip) {
@@ -230,6 +234,8 @@ final class XlsxReader {
             }
           }
         });
+    characters += cells.stream().mapToLong(cell -> cell.text().length()).sum();
+    require(characters <= MAX_CHARACTERS, MAX_CHARACTERS + " characters");
     TableSheet.add(lines, lineNumber, isHidden, cells);
   }
 

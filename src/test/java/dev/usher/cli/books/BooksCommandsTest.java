@@ -17,6 +17,7 @@ import dev.usher.grpc.testing.BooksFixture;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -186,6 +187,31 @@ class BooksCommandsTest {
           .containsPattern("Terms: +-");
       ok(fresh, ORGANIZER, "venue import conf/venues/playhouse.json");
       assertThat(ok(fresh, ALICE, "venues")).containsPattern("playhouse.*Asia/Tokyo");
+    }
+  }
+
+  @Test
+  void aLegalTextIsStoredReadableOrNotAtAll() throws IOException {
+    var mac =
+        Files.write(home.resolve("mac.txt"), "Gebühr 2 €".getBytes(Charset.forName("macroman")));
+    var pages =
+        Files.writeString(
+            home.resolve("pages.txt"), "Für <a@example.org>\r\n\f" + (char) 0x202A + "2.");
+    var html = Files.writeString(home.resolve("terms.html"), "<h1>Terms</h1>");
+    var lost = Files.writeString(home.resolve("lost.txt"), "1.\nGeb" + (char) 0xFFFD + "hr");
+    var update = "house update --output json --privacy " + pages + " --terms ";
+    try (var fresh = new BooksFixture()) {
+      assertThat(run(fresh, ORGANIZER, update + html).err()).contains("is HTML", ".txt file");
+      assertThat(run(fresh, ORGANIZER, update + lost).err()).contains("(line 2)");
+      assertThat(run(fresh, ORGANIZER, update + mac).err())
+          .containsPattern("--answer encoding=macroman +Gebühr €");
+
+      var house =
+          new ObjectMapper()
+              .readTree(ok(fresh, ORGANIZER, update + mac + " --answer encoding=macroman"));
+
+      assertThat(house.get("terms").asText()).isEqualTo("Gebühr 2 €");
+      assertThat(house.get("privacyPolicy").asText()).isEqualTo("Für <a@example.org>\n\n2.");
     }
   }
 }

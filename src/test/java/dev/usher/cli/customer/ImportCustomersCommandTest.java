@@ -1,19 +1,23 @@
 package dev.usher.cli.customer;
 
+import static dev.usher.upload.table.TestAnswers.askedBy;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
+import dev.usher.upload.table.TestAnswers;
+import dev.usher.upload.table.TestWorkbooks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -56,9 +60,11 @@ class ImportCustomersCommandTest {
       })
   void listsAndTablesAreReadAsPeopleSaveThem(String text) {
     for (var charset : List.of(UTF_8, UTF_16, ISO_8859_1)) {
-      var list = AddressList.read(text.getBytes(charset), Optional.empty());
+      var list = AddressList.read(text.getBytes(charset), Map.of());
 
-      assertThat(list.addresses()).containsExactly("ann@example.org", "jörg@example.org");
+      assertThat(list.customers())
+          .map(CustomerDetails::getEmail)
+          .containsExactly("ann@example.org", "jörg@example.org");
       assertThat(list.invalid()).isEmpty();
     }
   }
@@ -82,19 +88,102 @@ class ImportCustomersCommandTest {
 
   @Test
   void ofSeveralColumnsWithAddressesOneMustBeChosen() throws IOException {
-    var file = "Name,E-Mail,Sold by\nAnn,ann@example.org,desk@example.org\n";
+    var file = "Name,Posti,Sold by\nAnn,ann@example.org,desk@example.org\n";
 
-    assertThat(run(file).err()).contains("--column: B E-Mail, C Sold by");
-    assertThat(run(file, "--column", "Name").err()).contains("--column: B E-Mail, C Sold by");
-    assertThat(run(file, "--dry-run", "--column", "e-mail").out()).isEqualTo("ann@example.org\n");
+    assertThat(run(file).err()).contains("--answer column.email=B", "Sold by: desk@example.org");
+    assertThat(run(file, "--column", "Name").err())
+        .contains("--answer column.email=B", "Sold by: desk@example.org");
+    assertThat(run(file, "--dry-run", "--column", "posti").out()).isEqualTo("ann@example.org\n");
     assertThat(run(file, "--dry-run", "--column", "c").out()).isEqualTo("desk@example.org\n");
   }
 
   @Test
   void aFileThatCannotBeReadWholeIsRefusedWithTheNextStep() throws IOException {
     assertThat(run("Name\nAnn\n").err()).contains("has no email address");
-    assertThat(run("PK\3\4\24\0\0\0ann@example.org").err()).contains("save it as CSV");
-    assertThat(run(numbered(101, ", ")).err()).contains("put each on its own");
-    assertThat(run(numbered(50_001, "\n")).err()).contains("more than 50000 lines");
+    assertThat(run("PK\3\4\24\0\0\0ann@example.org").err())
+        .contains("save it again as xlsx or CSV");
+    assertThat(run(numbered(257, ", ")).err()).contains("put each on its own");
+    assertThat(run(numbered(50_101, "\n")).err()).contains("more than 50000 lines");
+  }
+
+  private static List<String> read(String file, String... answers) {
+    return read(file.getBytes(UTF_8), answers);
+  }
+
+  private static List<String> read(byte[] file, String... answers) {
+    return AddressList.read(file, TestAnswers.of(answers)).customers().stream()
+        .map(
+            each ->
+                String.join("/", each.getEmail(), each.getDisplayName(), each.getLanguage())
+                    + (each.getDisabled() ? " disabled" : "")
+                    + (each.getUnconfirmed() ? " unconfirmed" : ""))
+        .toList();
+  }
+
+  @Test
+  void nameLanguageAndStateAreKeptFromCsvAndWorkbooks() throws IOException {
+    var file =
+"""
+Customer ID,Email,Full name,Account active,Verified email address,Language,Newsletter
+A1,a@example.org,Ann Ash,Yes,Yes,German (informal),Yes
+B2,b@example.org,Bo Birch,No,Yes,en_GB,No
+C3,c@example.org,,Yes,No,,No
+D4,C@example.org,Cy,Yes,Yes,,No
+""";
+
+    assertThat(read(file))
+        .containsExactly(
+            "a@example.org/Ann Ash/de",
+            "b@example.org/Bo Birch/en-GB disabled",
+            "c@example.org/Cy/ unconfirmed")
+        .isEqualTo(read(TestWorkbooks.workbook(TestWorkbooks.rows(file))));
+    assertThat(
+            read("Name;Vorname;E-Mail;Gesperrt\nJansen;Jan;j@example.org;x\nLee;;l@example.org;"))
+        .containsExactly("j@example.org/Jan Jansen/ disabled", "l@example.org/Lee/");
+    var imported = run(file);
+    assertThat(imported.out()).startsWith("New accounts: 3.");
+    assertThat(imported.err())
+        .contains("not used: 'Customer ID', 'Newsletter'", "Disabled: 1. Unconfirmed: 1.");
+  }
+
+  @Test
+  void anAddressAboveTheHeaderOrInAnotherColumnGetsNoAccount() {
+    var lines = "\nAnn,a@example.org,clerk@example.org";
+    var foreign = "Tekijä:,boss@example.org\nNimi,Posti,Myyjä" + lines;
+
+    assertThat(read("List\nRun by,boss@example.org\n\nName,Email,Sold by" + lines))
+        .containsExactly("a@example.org/Ann/");
+    assertThat(askedBy(() -> read(foreign))).containsExactly("column.email=B|C");
+    assertThat(read(foreign, "column.email=B", "use.a=name")).containsExactly("a@example.org/Ann/");
+    assertThat(askedBy(() -> read(lines))).containsExactly("column.email=B|C");
+  }
+
+  @Test
+  void columnsAndValuesThatAreNotUnderstoodAreQuestions() {
+    var file =
+        "Nimi;Posti;Tila;Kieli;Puh\n"
+            + "Aino;a@example.org;voimassa;suomi;040 1\n"
+            + "Bo;b@example.org;estetty;sv;040 2";
+
+    assertThat(askedBy(() -> read(file)))
+        .map(asked -> asked.substring(0, 5))
+        .containsExactly("use.a", "use.c", "use.d");
+    assertThat(askedBy(() -> read(file, "use.a=name", "use.c=status", "use.d=language")))
+        .hasSize(3)
+        .contains("tila.estetty=enabled|disabled|unconfirmed|skip", "language.suomi=en|de|none");
+    assertThat(
+            read(
+                file,
+                "use.a=name",
+                "use.c=status",
+                "use.d=language",
+                "tila.voimassa=enabled",
+                "tila.estetty=disabled",
+                "language.suomi=fi"))
+        .containsExactly("a@example.org/Aino/fi", "b@example.org/Bo/sv disabled");
+    assertThat(askedBy(() -> read("Name,Email,Deceased\nAnn,a@example.org,\nBo,b@example.org,yes")))
+        .singleElement()
+        .asString()
+        .startsWith("use.c=");
   }
 }

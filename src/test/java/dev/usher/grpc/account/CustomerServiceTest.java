@@ -49,4 +49,33 @@ class CustomerServiceTest {
     var customers = operator.ok(IMPORT, Map.of("emails", emails.subList(0, 200))).get("customers");
     assertThat(customers).hasSize(200).noneMatch(customer -> customer.has("token"));
   }
+
+  @Test
+  void aCustomerKeepsNameLanguageAndState() {
+    var unconfirmed =
+        Map.of(
+            "email",
+            shop.newEmail(),
+            "displayName",
+            "Ann Ash",
+            "language",
+            "de_AT",
+            "unconfirmed",
+            true);
+    var disabled = Map.of("email", shop.newEmail(), "disabled", true);
+
+    var customers =
+        operator
+            .ok(IMPORT, Map.of("customers", List.of(unconfirmed, disabled), "createSessions", true))
+            .get("customers");
+
+    var ann = shop.visitor();
+    ann.cookie = customers.get(0).get("token").asText();
+    assertThat(ann.me().get("displayName").asText()).isEqualTo("Ann Ash");
+    assertThat(ann.me().get("language").asText()).isEqualTo("de-AT");
+    assertThat(ann.me().path("emailConfirmed").asBoolean()).isFalse();
+    assertThat(customers.get(1).has("token")).isFalse();
+    var barred = operator.ok("auth/GetUser", Map.of("name", customers.get(1).get("user").asText()));
+    assertThat(barred.path("disabled").asBoolean()).isTrue();
+  }
 }

@@ -1,7 +1,9 @@
 package dev.usher.upload.planfile;
 
+import static dev.usher.upload.planfile.PlanFiles.answers;
 import static dev.usher.upload.planfile.PlanFiles.imported;
 import static dev.usher.upload.planfile.PlanFiles.options;
+import static dev.usher.upload.planfile.PlanFiles.questions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +11,7 @@ import dev.usher.upload.planfile.PlanImport.Imported;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AccessWordsTest {
@@ -103,8 +106,40 @@ class AccessWordsTest {
         .isEqualTo("WC--");
     assertThat(marks(imported("Reihe;Platz;Rollstuhl;Begleitung\nA;1;x;\nA;2;nein;WAHR\nA;3;0;")))
         .isEqualTo("WC-");
-    assertThat(PlanFiles.faults("Row,Seat,Wheelchair\nA,1,maybe"))
-        .isEqualTo("line 2, column C: 'maybe' must be yes, no or empty");
+    assertThat(
+            marks(
+                imported(
+                    "Row,Seat,Type,Notes\n"
+                        + "A,1,Seat,Wheelchair space\n"
+                        + "A,2,Carer,\n"
+                        + "A,3,,Behind a pillar")))
+        .isEqualTo("WC-");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Wheelchair, maybe, wheelchair.maybe",
+    "Access, WC, access.wc",
+    "Notes, Near the disabled toilet, notes.near_the_disabled_toilet",
+    "Bemerkung, hinter Rollstuhlplatz, bemerkung.hinter_rollstuhlplatz"
+  })
+  void anUnknownValueOrARemarkMarksNothingWithoutAnAnswer(
+      String heading, String value, String key) {
+    var file = "Row,Seat,%s\nA,1,%s\nA,2,".formatted(heading, value);
+
+    assertThat(questions(file)).containsExactly(key + "=ordinary|wheelchair|companion|skip");
+    assertThat(marks(imported(file, answers(key + "=ordinary")))).isEqualTo("--");
+    assertThat(marks(imported(file, answers(key + "=wheelchair")))).isEqualTo("W-");
+  }
+
+  @Test
+  void aColumnThatMarksMuchOfTheHallIsAQuestion() {
+    var file = "Row,Seat,Accessible\nA,1-10,yes\nB,1-10,no";
+
+    assertThat(questions(file)).containsExactly("wheelchairs=yes|no");
+    assertThat(marks(imported(file, answers("wheelchairs=no")))).isEqualTo("-".repeat(20));
+    assertThat(marks(imported(file, options().setNoWheelchair(true)))).isEqualTo("-".repeat(20));
+    assertThat(marks(imported(file, answers("wheelchairs=yes")))).startsWith("W".repeat(10) + "-");
   }
 
   @ParameterizedTest

@@ -7,6 +7,7 @@ import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.upload.planfile.PlanImport.Faulty;
 import dev.usher.upload.planfile.PlanImport.Imported;
+import dev.usher.upload.table.TestAnswers;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,6 +32,21 @@ final class PlanFiles {
     assertThat(result).isInstanceOf(Imported.class);
     assertThat(SeatCommandChecks.plan(((Imported) result).plan())).isEmpty();
     return (Imported) result;
+  }
+
+  static PlanOptions.Builder answers(String... pairs) {
+    return options().putAllAnswers(TestAnswers.of(pairs));
+  }
+
+  static List<String> questions(String file, String... answers) {
+    return questions(file.getBytes(UTF_8), answers(answers));
+  }
+
+  /** Each as {@code hidden=take|skip}. */
+  static List<String> questions(byte[] file, PlanOptions.Builder options) {
+    var result = PlanImport.read(file, options.build());
+    assertThat(result).isInstanceOf(PlanImport.Unclear.class);
+    return TestAnswers.offered(((PlanImport.Unclear) result).questions());
   }
 
   static String faults(String file) {

@@ -4,6 +4,7 @@ import static dev.usher.upload.planfile.PlanFiles.faults;
 import static dev.usher.upload.planfile.PlanFiles.imported;
 import static dev.usher.upload.planfile.PlanFiles.names;
 import static dev.usher.upload.planfile.PlanFiles.options;
+import static dev.usher.upload.planfile.PlanFiles.questions;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,7 +66,7 @@ class SeatListTest {
     var file = "Где;Линия;Кресло\nПартер;1;2".getBytes(Charset.forName("windows-1251"));
     var options = options().setEncoding("cp1251").putColumns("section", "где");
 
-    assertThat(faults(file, options)).contains("no line with headings", "'Линия'", "--column");
+    assertThat(questions(file, options)).containsExactly("column.seat=A|B|C");
     assertThat(names(imported(file, options.putColumns("row", "2").putColumns("seat", "Кресло"))))
         .containsExactly("Партер/1/2");
     assertThat(
@@ -150,14 +151,14 @@ class SeatListTest {
     assertThat(faults("Row,Seat\nA,1\n\"B,2\n"))
         .startsWith("line 3: a quotation mark is not closed");
     assertThat(faults("Section,Row,Seat\nZ,A,1\nZ;A;2")).contains("line 3", "another separator");
-    assertThat(faults("Row,Seat,Platz\nA,1,2")).contains("columns B and C", "--column seat=3");
+    assertThat(questions("Row,Seat,Platz\nA,1,2")).containsExactly("column.seat=B|C|none");
   }
 
   @Test
   void theLimitsOfSeatsLinesAndStoredBytesHold() {
     assertThat(imported("Row,Seat\nA,1-20000").plan().getSeatsCount()).isEqualTo(20_000);
     assertThat(faults("Row,Seat\nA,1-20000\nB,1")).contains("line 3", "maximum of 20000 seats");
-    assertThat(faults("Row,Seat\n" + "A,1\n".repeat(50_000))).contains("more than 50000 lines");
+    assertThat(faults("Row,Seat\n" + "A,1\n".repeat(50_100))).contains("more than 50000 lines");
     assertThat(faults("Row,Seat" + "\n".repeat(1_100_001))).contains("more than 1100000 lines");
     assertThat(faults("Row,Seat\nA,1" + ",".repeat(300_000))).contains("line 2", "too long");
     assertThat(faults("Section,Row,Seat\n" + "ü".repeat(100) + ",A,1-20000"))

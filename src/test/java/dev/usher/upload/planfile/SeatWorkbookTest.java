@@ -4,19 +4,21 @@ import static dev.usher.upload.planfile.PlanFiles.faults;
 import static dev.usher.upload.planfile.PlanFiles.imported;
 import static dev.usher.upload.planfile.PlanFiles.names;
 import static dev.usher.upload.planfile.PlanFiles.options;
+import static dev.usher.upload.planfile.PlanFiles.questions;
+import static dev.usher.upload.table.TestWorkbooks.row;
+import static dev.usher.upload.table.TestWorkbooks.rows;
+import static dev.usher.upload.table.TestWorkbooks.text;
+import static dev.usher.upload.table.TestWorkbooks.workbook;
+import static dev.usher.upload.table.TestWorkbooks.zip;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.upload.planfile.sheet.XlsxSheets;
+import dev.usher.seats.proto.PlanSeat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
 class SeatWorkbookTest {
@@ -24,7 +26,7 @@ class SeatWorkbookTest {
   private static final String SEAT = row(text("A"), "<c><v>1.0</v></c>");
 
   @Test
-  void theOnlySheetWithSeatsIsReadAsExcelShowsIt() throws IOException {
+  void theOnlySheetWithSeatsIsReadAsExcelShowsIt() {
     var formula = row(text("A"), "<c><f>B2+1</f><v>2.0000000000000004</v></c>");
     var padded = row(text("A"), "<c s='2'><v>3</v></c>");
 
@@ -35,10 +37,10 @@ class SeatWorkbookTest {
   }
 
   @Test
-  void severalSheetsWithSeatsNeedAChoice() throws IOException {
+  void severalSheetsWithSeatsNeedAChoice() {
     var file = workbook(HEADER + SEAT, HEADER + SEAT);
 
-    assertThat(faults(file, options())).contains("'Floor 1', 'Floor 2'", "--sheet");
+    assertThat(questions(file, options())).containsExactly("sheet=Floor 1|Floor 2|*");
     assertThat(names(imported(file, options().addSheets("floor 2")))).containsExactly("Hall/A/1");
     assertThat(names(imported(file, options().addSheets("*"))))
         .containsExactly("Floor 1/A/1", "Floor 2/A/1");
@@ -46,7 +48,7 @@ class SeatWorkbookTest {
   }
 
   @Test
-  void aSeatThatExcelHasMadeADateIsRefused() throws IOException {
+  void aSeatThatExcelHasMadeADateIsRefused() {
     var file = workbook(HEADER + "<row r='9'>" + text("A") + "<c s='1'><v>46024</v></c></row>");
 
     assertThat(faults(file, options())).startsWith("line 9, column B: the cell is a date");
@@ -54,21 +56,36 @@ class SeatWorkbookTest {
 
   @Test
   void filesThatGrowTooMuchAreRefused() throws IOException {
-    var filler = " ".repeat(XlsxSheets.MAX_UNPACKED_BYTES + 1);
+    var filler = " ".repeat(PlanImport.MAX_FILE_BYTES + 1);
     var gzip = new ByteArrayOutputStream();
     try (var out = new GZIPOutputStream(gzip)) {
       out.write(filler.getBytes(UTF_8));
     }
 
-    assertThat(faults(workbook(filler), options())).contains("32 MiB when it is unpacked");
     assertThat(faults(gzip.toByteArray(), options())).contains("larger than 32 MiB");
-    assertThat(faults(workbook(row("<c r='ZZZZZZ1'/>")), options())).contains("16384 columns");
-    assertThat(faults(workbook(row("<c r='XFD1'/>").repeat(2000)), options()))
-        .contains("25000000 cells");
+    // Each of its sheets is the same part.
+    var repeated =
+        Map.of(
+            "[Content_Types].xml",
+            "<Types/>",
+            "xl/workbook.xml",
+            "<workbook>" + "<sheet id='r'/>".repeat(12) + "</workbook>",
+            "xl/_rels/workbook.xml.rels",
+            "<Relationship Id='r' Target='s.xml'/>",
+            "xl/s.xml",
+            "<worksheet>" + filler + "</worksheet>");
+    assertThat(faults(zip(repeated), options())).contains("384 MiB when it is unpacked");
   }
 
   @Test
-  void damagedWorkbooksAndOtherZipFilesAreNamed() throws IOException {
+  void emptyCellsFarToTheRightTakeNoRoom() {
+    var file = workbook(HEADER + SEAT + row("<c r='XFD1'/>", "<c r='ZZZZZZ1'/>").repeat(2000));
+
+    assertThat(names(imported(file, options()))).containsExactly("Hall/A/1");
+  }
+
+  @Test
+  void damagedWorkbooksAndOtherZipFilesAreNamed() {
     assertThat(faults(Arrays.copyOf(workbook(HEADER), 200), options())).contains("damaged");
     assertThat(faults(workbook("<row>"), options())).contains("damaged");
     assertThat(faults(zip(Map.of("content.xml", "<a/>")), options()))
@@ -76,50 +93,23 @@ class SeatWorkbookTest {
     assertThat(faults(zip(Map.of("seats.csv", "")), options())).contains("ZIP archive", "unpack");
   }
 
-  private static String text(String text) {
-    return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
+  @Test
+  void aMergedCategoryHoldsForItsRowsAndAGapBesideItIsAFault() {
+    var list = "Row,Seat,Category\nA,1,Top\nB,1\nC,1,Low";
+    var merged = "<mergeCells><mergeCell ref='C2:C3'/></mergeCells>";
+
+    assertThat(imported(workbook(rows(list) + merged), options()).plan().getSeatsList())
+        .extracting(PlanSeat::getCategory)
+        .containsExactly("Top", "Top", "Low");
+    assertThat(faults(workbook(rows(list + "\nD,1") + merged), options()))
+        .startsWith("line 5, column C: the category is empty");
   }
 
-  private static String row(String... cells) {
-    return Arrays.stream(cells).collect(Collectors.joining("", "<row>", "</row>"));
-  }
+  @Test
+  void hiddenSeatsAreAQuestion() {
+    var file = workbook(HEADER + SEAT + rows("A,2").replace("<row>", "<row hidden='1'>"));
 
-  /** The sheets are called Floor 1, Floor 2 and so on. Style 1 is a date, style 2 two digits. */
-  private static byte[] workbook(String... sheets) throws IOException {
-    var parts = new HashMap<String, String>();
-    var names = new StringBuilder();
-    var links = new StringBuilder();
-    for (int i = 1; i <= sheets.length; i++) {
-      parts.put(
-          "xl/s" + i + ".xml",
-          "<worksheet><sheetData>" + sheets[i - 1] + "</sheetData></worksheet>");
-      names.append("<sheet name='Floor %d' sheetId='%d' r:id='r%d'/>".formatted(i, i, i));
-      links.append("<Relationship Id='r%d' Target='s%d.xml'/>".formatted(i, i));
-    }
-    parts.put(
-        "[Content_Types].xml",
-        "<Types><Override PartName='/xl/styles.xml' ContentType="
-            + "'application/vnd.openxmlformats-officedocument.spreadsheetml.styles+xml'/></Types>");
-    parts.put(
-        "xl/styles.xml",
-        "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='00'/></numFmts><cellXfs>"
-            + "<xf numFmtId='0'/><xf numFmtId='16'/><xf numFmtId='164'/></cellXfs></styleSheet>");
-    parts.put(
-        "xl/workbook.xml",
-        "<workbook xmlns:r='http://schemas.openxmlformats.org/officeDocument/2006/relationships'>"
-            + ("<sheets>" + names + "</sheets></workbook>"));
-    parts.put("xl/_rels/workbook.xml.rels", "<Relationships>" + links + "</Relationships>");
-    return zip(parts);
-  }
-
-  private static byte[] zip(Map<String, String> parts) throws IOException {
-    var file = new ByteArrayOutputStream();
-    try (var zip = new ZipOutputStream(file)) {
-      for (var part : parts.entrySet()) {
-        zip.putNextEntry(new ZipEntry(part.getKey()));
-        zip.write(part.getValue().getBytes(UTF_8));
-      }
-    }
-    return file.toByteArray();
+    assertThat(questions(file, options())).containsExactly("hidden=take|skip");
+    assertThat(names(imported(file, PlanFiles.answers("hidden=skip")))).containsExactly("Hall/A/1");
   }
 }

@@ -1,0 +1,19 @@
+package dev.usher.upload.table;
+
+/** Yes and no as cells have them. A text may be neither. */
+public final class YesNo {
+  private static final WordList YES =
+      new WordList("yes, y, x, 1, true, ja, j, wahr, oui, vrai, sí, sim, tak, ano, да");
+  private static final WordList NO =
+      new WordList("no, n, 0, false, none, n a, nein, falsch, non, faux, não, nee, nej, nie, нет");
+
+  private YesNo() {}
+
+  public static boolean isYes(String cell) {
+    return YES.is(WordList.plain(cell.replaceAll("[✓✔☑✅]", "x")));
+  }
+
+  public static boolean isNo(String cell) {
+    return NO.is(WordList.plain(cell));
+  }
+}
